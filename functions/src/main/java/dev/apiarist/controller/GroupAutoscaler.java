@@ -235,11 +235,16 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
     }
   }
 
-  /** Whether the nodes are old enough, and the pool had no other replacement lately. */
+  /**
+   * Whether the nodes are old enough, and the pool had no other replacement lately. Nodes that
+   * stayed after their last replacement wait longer: it failed to launch, or did not help.
+   */
   private static boolean mayReplace(
       ClusterState state, CapacityPlan.NodeReplacement replacement, Instant now) {
     Instant latest = now.minus(REPLACED_AGE);
     return !state.memory().has(Kind.REPLACEMENT, replacement.by().pool())
+        && replacement.nodes().stream()
+            .noneMatch(id -> state.memory().has(Kind.REPLACED, id.value()))
         && replacement.nodes().stream()
             .allMatch(
                 id ->

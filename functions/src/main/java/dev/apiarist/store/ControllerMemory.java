@@ -226,7 +226,7 @@ public final class ControllerMemory {
     public static final Kind<Boolean> REPLACEMENT =
         present("REPLACEMENT", ofHours(1)).in("unneeded");
 
-    /** A node got a cheaper replacement, so it is the first to be unneeded. */
+    /** A node got a cheaper replacement, so it is the first to be unneeded, and gets no other. */
     public static final Kind<Boolean> REPLACED = present("REPLACED", ofHours(6)).in("unneeded");
 
     /** A token for HTTP routers was created, so the routes are published from now on. */

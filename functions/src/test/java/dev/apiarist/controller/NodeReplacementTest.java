@@ -70,12 +70,13 @@ class NodeReplacementTest {
   }
 
   @Test
-  void triesAgainAnHourAfterAFailedLaunch() {
+  void triesAgainSixHoursAfterAFailedLaunch() {
     cluster.asg.startShortage(SMALL, "no small");
     cluster.run(Duration.ofMinutes(70));
     assertThat(small()).isZero();
     cluster.asg.endShortage(SMALL);
 
+    cluster.clock.advance(Duration.ofHours(5));
     cluster.run(Duration.ofMinutes(45));
     assertThat(small()).isZero();
     cluster.run(Duration.ofMinutes(15));
