@@ -13,6 +13,7 @@ import dev.apiarist.local.cloudwatch.CloudWatch;
 import dev.apiarist.local.cloudwatch.CloudWatchLogs;
 import dev.apiarist.local.dynamodb.DynamoDb;
 import dev.apiarist.local.ec2.Ec2;
+import dev.apiarist.local.ec2.Pricing;
 import dev.apiarist.local.ecr.Ecr;
 import dev.apiarist.local.elb.ElasticLoadBalancing;
 import dev.apiarist.local.events.EventFaults;
@@ -210,6 +211,7 @@ public final class LocalCloud implements AutoCloseable {
             services.clock()));
     endpoint.add(new AutoScalingApi(services.autoScaling()));
     endpoint.add(services.loadBalancing());
+    endpoint.add(new Pricing());
     endpoint.add(new Sts());
   }
 

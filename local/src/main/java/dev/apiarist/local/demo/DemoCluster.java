@@ -30,9 +30,9 @@ public record DemoCluster(
     return managers.get();
   }
 
-  /** A group by its short name. */
+  /** A group by its short name, with the instances of all its sizes. */
   public Group group(String shortName) {
-    return autoScaling.groups().stream()
+    return Group.pools(autoScaling.groups()).stream()
         .filter(group -> group.shortName().equals(shortName))
         .findFirst()
         .orElseThrow(() -> new CommandException("no group '" + shortName + "' in this cluster"));

@@ -105,15 +105,13 @@ final class DescribeInstances {
     xml.open("item").text("privateIpAddress", address).text("primary", primary).close();
   }
 
-  /**
-   * Returns the size of this host for every instance type, because each machine sees the whole
-   * host. Invalid type names are left out.
-   */
-  static AwsResponse types(AwsRequest request, Machines.Size size) {
+  /** Describes types with the size of their machines. Invalid type names are left out. */
+  static AwsResponse types(AwsRequest request, Machines.Size host) {
     XmlWriter xml =
         new XmlWriter("DescribeInstanceTypesResponse", NAMESPACE).open("instanceTypeSet");
     List<String> types = filter(request, "instance-type");
     for (String type : types.stream().filter(each -> each.contains(".")).toList()) {
+      Machines.Size size = InstanceTypes.size(type, host);
       xml.open("item")
           .text("instanceType", type)
           .open("processorInfo")

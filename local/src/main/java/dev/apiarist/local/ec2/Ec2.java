@@ -58,6 +58,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
   private final Set<String> disruptedZones = ConcurrentHashMap.newKeySet();
   private final Volumes volumes;
   private final Set<Thread> backgroundThreads = ConcurrentHashMap.newKeySet();
+  private volatile Duration ageAtLaunch = Duration.ZERO;
 
   /**
    * Creates EC2 without instances.
@@ -115,6 +116,11 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
   /** Makes the instances of an Availability Zone unreadable. Their machines run on. */
   public void disrupt(String zone) {
     disruptedZones.add(zone);
+  }
+
+  /** Gives new instances a launch time in the past, for tests of what waits for their age. */
+  public void backdateLaunches(Duration age) {
+    ageAtLaunch = age;
   }
 
   /** Terminates interrupted instances two minutes after their warning. */
@@ -236,7 +242,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
             placement,
             tags,
             identities.assume(template.role(), id),
-            clock.instant(),
+            clock.instant().minus(ageAtLaunch),
             new CompletableFuture<>(),
             new CopyOnWriteArrayList<>(),
             new AtomicReference<>(State.PENDING));
@@ -343,7 +349,9 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
                         template.imageId(),
                         instance.tags(),
                         imds.uri(),
-                        nodeEndpoint)));
+                        nodeEndpoint,
+                        Optional.of(
+                            InstanceTypes.size(template.instanceType(), machines.size())))));
       }
       if (!instance.advanceTo(State.RUNNING)) {
         removeMachine(instance);

@@ -31,7 +31,7 @@ public interface Machines {
   /** The disks that machines can get. */
   Disks disks();
 
-  /** The size of each machine. */
+  /** The size of the host of all machines. */
   Size size();
 
   /**

@@ -152,6 +152,12 @@ public final class DockerMachines implements Machines {
     options.addAll(List.of("--env", "AWS_ENDPOINT_URL_ECR=" + spec.ecr()));
     options.addAll(List.of("--add-host", Ecr.REGISTRY + ":" + ECR_ADDRESS));
     options.addAll(List.of("--env", "APIARIST_ENGINE_OPTIONS=" + engineOptions()));
+    spec.size()
+        .ifPresent(
+            size -> {
+              options.addAll(List.of("--env", "APIARIST_CPUS=" + size.cpus()));
+              options.addAll(List.of("--env", "APIARIST_MEMORY_KIB=" + (size.memoryBytes() >> 10)));
+            });
     capabilities.forEach(capability -> options.addAll(List.of("--cap-add", capability)));
     options.addAll(UNCONFINED);
     return options;

@@ -5,7 +5,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Machines with a swarm of their own, as users have before they use Apiarist. */
 public final class ExistingNodes {
@@ -57,9 +56,7 @@ public final class ExistingNodes {
 
   private String start(String machine) {
     URI nothing = URI.create("http://" + network.gateway() + ":9");
-    String address =
-        machines.start(
-            new MachineSpec(machine, "", "ami-" + image.tag(), Map.of(), nothing, nothing));
+    String address = machines.start(new MachineSpec(machine, "ami-" + image.tag(), nothing));
     // The machine's first process writes the engine's options.
     on(
         machine,

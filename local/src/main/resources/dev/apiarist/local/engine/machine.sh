@@ -4,6 +4,7 @@
 #              APIARIST_LINK_LOCAL      the link-local range, to which no packet may leave. Tests use another one
 #              AWS_ENDPOINT_URL_ECR     URL of Amazon ECR and its registry
 #              APIARIST_ENGINE_OPTIONS  options of this engine that belong to the machine, not to the cluster
+#              APIARIST_CPUS, APIARIST_MEMORY_KIB  the size of its instance type. Without them it has the size of the host
 set -uo pipefail
 
 log() { printf 'machine: %s\n' "$*"; }
@@ -22,6 +23,17 @@ writable_cgroups() {
     sed -e 's/ / +/g' -e 's/^/+/' </sys/fs/cgroup/cgroup.controllers >/sys/fs/cgroup/cgroup.subtree_control
   fi
   mount --make-rshared /
+}
+
+# The engine tells Swarm the processors that it may run on, and MemTotal of /proc/meminfo (moby pkg/sysinfo, pkg/meminfo).
+# That memory is not set aside, and its use stays what it was at boot. As on EC2, the kernel keeps about 5 % for itself.
+instance_size() {
+  local cpus
+  cpus="$(perl -ne '/^Cpus_allowed_list:\s*(\S+)/ and print map { "$_\n" } map { /(\d+)-(\d+)/ ? $1 .. $2 : $_ } split /,/, $1' /proc/self/status)"
+  taskset --pid --cpu-list "$(shuf -n "$APIARIST_CPUS" <<<"$cpus" | paste -sd ,)" $$ >/dev/null &&
+    awk -v kib="$APIARIST_MEMORY_KIB" '/^MemTotal:/ { share = 0.95 * kib / $2 }
+      $3 == "kB" { $2 = sprintf("%.0f", $2 * share) } { print }' /proc/meminfo >/run/meminfo &&
+    mount --bind /run/meminfo /proc/meminfo
 }
 
 identity() {
@@ -133,6 +145,7 @@ fi
 drop_link_local || { log "no firewall: link-local addresses would be reached" && exit 1; }
 trap power_off TERM INT
 writable_cgroups
+if [[ -n "${APIARIST_CPUS:-}" ]]; then instance_size || log "it keeps the size of the host"; fi
 identity
 engine_options
 volume_socket

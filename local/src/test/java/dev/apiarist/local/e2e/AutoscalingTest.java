@@ -17,12 +17,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,11 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/**
- * Scales a group from zero nodes to three and back to one, as its tasks reserve resources. Every
- * node reports the processors of this machine, so that a task that reserves most of them needs its
- * own node.
- */
+/** Scales a group from zero nodes to three and back to one, as its tasks reserve resources. */
 @Tag("integration")
 @Order(7)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -59,8 +52,7 @@ class AutoscalingTest {
         stuckAfter: 5s
       """;
 
-  private static final String MOST_OF_A_NODE =
-      "--reserve-cpu " + Runtime.getRuntime().availableProcessors() * 0.6;
+  private static final String MOST_OF_A_NODE = "--reserve-memory 2500m";
 
   @TempDir private static Path home;
   private static SmallCloud cloud;
@@ -92,10 +84,6 @@ class AutoscalingTest {
         .toList();
   }
 
-  private static boolean allTasksRun(String service, long replicas) {
-    return cloud.cluster().runningCount(service) == replicas && cloud.cluster().isComplete(service);
-  }
-
   @Test
   @Order(1)
   void addsTheFirstNodeForOneTaskFromTheWarmPool() {
@@ -105,9 +93,9 @@ class AutoscalingTest {
 
     cloud.deploy("big", 1, MOST_OF_A_NODE);
 
-    cloud.await("the task on the first node", () -> allTasksRun("big", 1));
+    cloud.awaitReplicas("big", 1);
     assertThat(cloud.workers()).isEqualTo(warm);
-    assertThat(scaleUps()).containsExactly("it grows from 0 to 1");
+    assertThat(scaleUps()).containsExactly("it grows from 0 to 1 for $25 a month");
     cloud.await("the refilled warm pool", () -> stoppedInstances().size() == 1);
     assertThat(stoppedInstances()).doesNotContainAnyElementsOf(warm);
   }
@@ -124,10 +112,12 @@ class AutoscalingTest {
   void addsAllNodesForSeveralTasksAtOnce() {
     cloud.engine().exec(cloud.manager(), "docker service scale --detach big=3");
 
-    cloud.await("the tasks on three nodes", () -> allTasksRun("big", 3));
+    cloud.awaitReplicas("big", 3);
 
     assertThat(cloud.workers()).hasSize(3);
-    assertThat(scaleUps()).containsExactly("it grows from 0 to 1", "it grows from 1 to 3");
+    assertThat(scaleUps())
+        .containsExactly(
+            "it grows from 0 to 1 for $25 a month", "it grows from 1 to 3 for $49 a month");
   }
 
   @Test
@@ -180,7 +170,7 @@ class AutoscalingTest {
     label(nodes.get(0), "yes");
     cloud.deploy("forgetful", 2, "--constraint node.labels.test==yes --replicas-max-per-node 1");
     cloud.await("the first of two tasks", () -> cloud.cluster().runningCount("forgetful") == 1);
-    Set<String> before = runningTasks("forgetful");
+    Set<String> before = cloud.runningTasks("forgetful");
     cloud
         .engine()
         .exec(cloud.manager(), "docker service update --detach --label-add a=b forgetful");
@@ -197,7 +187,7 @@ class AutoscalingTest {
     label(nodes.get(1), "yes");
 
     cloud.await("both tasks", () -> cloud.cluster().runningCount("forgetful") == 2);
-    assertThat(runningTasks("forgetful")).containsAll(before);
+    assertThat(cloud.runningTasks("forgetful")).containsAll(before);
     assertThat(cloud.journal())
         .anySatisfy(
             decision -> assertThat(decision.reason()).contains("Swarm no longer schedules it"));
@@ -210,19 +200,11 @@ class AutoscalingTest {
         .exec(cloud.manager(), "docker node update --label-add test=" + value + " " + node);
   }
 
-  private static Set<String> runningTasks(String service) {
-    ServiceId id = cloud.cluster().swarm().service(service).id();
-    return cloud.cluster().swarm().state().tasks().stream()
-        .filter(task -> task.service().equals(id) && task.isRunning())
-        .map(Task::id)
-        .collect(Collectors.toSet());
-  }
-
   @Test
   @Order(6)
   void removesIdleNodesWhileAllReplicasKeepRunning() {
     cloud.deploy("small", 6);
-    cloud.await("the replicas on all nodes", () -> allTasksRun("small", 6));
+    cloud.awaitReplicas("small", 6);
     assertThat(cloud.cluster().running("small")).hasSize(3);
     Map<NodeId, Set<String>> before = tasksByNode("small");
     SwarmClient swarm = cloud.cluster().swarm();
@@ -230,37 +212,27 @@ class AutoscalingTest {
             swarm.renewRegistryLogin(
                 swarm.service("small"), new RegistryLogin("registry.example", "user", "new")))
         .isTrue();
-    AtomicBoolean counting = new AtomicBoolean(true);
-    CompletableFuture<List<Long>> counts =
-        CompletableFuture.supplyAsync(
+
+    List<Long> counts =
+        cloud.countReplicasDuring(
+            "small",
             () -> {
-              List<Long> measured = new ArrayList<>();
-              while (counting.get()) {
-                cloud.await("an answer", () -> measured.add(cloud.cluster().runningCount("small")));
-                Polling.pause(Duration.ofMillis(50));
-              }
-              return measured;
+              cloud.engine().exec(cloud.manager(), "docker service scale --detach big=1");
+              cloud.awaitReplicas("big", 1);
+              cloud.wakeController();
+              cloud.await("one node left", () -> cloud.workers().size() == 1);
+              cloud.awaitReplicas("small", 6);
+              cloud.awaitReplicas("big", 1);
             });
 
-    try {
-      cloud.engine().exec(cloud.manager(), "docker service scale --detach big=1");
-      cloud.await("one task of big", () -> allTasksRun("big", 1));
-      cloud.wakeController();
-      cloud.await("one node left", () -> cloud.workers().size() == 1);
-      cloud.await("all replicas", () -> allTasksRun("small", 6) && allTasksRun("big", 1));
-    } finally {
-      counting.set(false);
-    }
-
-    assertThat(counts.join()).as("running replicas over time").hasSizeGreaterThan(50);
-    assertThat(counts.join()).allMatch(running -> running >= 6);
+    assertThat(counts).hasSizeGreaterThan(50).allMatch(running -> running >= 6);
     assertThat(cloud.members("web")).hasSize(1);
     assertThat(scaleUps()).hasSize(2);
     cloud.await(
         "the removed nodes gone from the swarm", () -> cloud.cluster().swarm().nodes().size() == 2);
     cloud.await("the service restored", () -> isRestored("small"));
     NodeId remaining = cloud.nodesOf(cloud.workers().getFirst()).getFirst().id();
-    assertThat(runningTasks("small"))
+    assertThat(cloud.runningTasks("small"))
         .as("tasks of the remaining node keep running, although their login is out of date")
         .containsAll(before.get(remaining));
   }

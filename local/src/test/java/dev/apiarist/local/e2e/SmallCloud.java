@@ -10,6 +10,8 @@ import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.docker.DockerSwarmClientFactory;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.autoscaling.GroupDefinition.TemplateVersion;
@@ -42,12 +44,17 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -211,7 +218,7 @@ final class SmallCloud implements AutoCloseable {
   }
 
   Group group(String name) {
-    return aws().autoScalingGroups(CLUSTER).groups().stream()
+    return Group.pools(aws().autoScalingGroups(CLUSTER).groups()).stream()
         .filter(each -> each.shortName().equals(name))
         .findFirst()
         .orElseThrow();
@@ -331,6 +338,43 @@ final class SmallCloud implements AutoCloseable {
 
   void awaitInService(String instanceId) {
     await(instanceId + " in service", () -> stateOf(instanceId).equals("InService"));
+  }
+
+  void awaitReplicas(String service, long replicas) {
+    await(
+        replicas + " tasks of " + service,
+        () -> cluster().runningCount(service) == replicas && cluster().isComplete(service));
+  }
+
+  /** The IDs of a service's running tasks. */
+  Set<String> runningTasks(String service) {
+    ServiceId id = cluster().swarm().service(service).id();
+    return cluster().swarm().state().tasks().stream()
+        .filter(task -> task.service().equals(id) && task.isRunning())
+        .map(Task::id)
+        .collect(Collectors.toSet());
+  }
+
+  /** Counts the running tasks of a service again and again, until a change has finished. */
+  List<Long> countReplicasDuring(String service, Runnable change) {
+    AtomicBoolean counting = new AtomicBoolean(true);
+    CompletableFuture<List<Long>> counts =
+        CompletableFuture.supplyAsync(
+            () -> {
+              List<Long> measured = new ArrayList<>();
+              while (counting.get()) {
+                await("an answer", () -> measured.add(cluster().runningCount(service)));
+                Polling.pause(Duration.ofMillis(50));
+              }
+              return measured;
+            },
+            Thread::startVirtualThread);
+    try {
+      change.run();
+    } finally {
+      counting.set(false);
+    }
+    return counts.join();
   }
 
   /** Starts a service of idle web servers. */

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.ArchitectureType;
 import software.amazon.awssdk.services.ec2.model.Ec2Exception;
@@ -172,14 +174,22 @@ class Ec2Test {
 
   @Nested
   class AnInstanceType {
-    @Test
-    void hasTheSizeOfTheHost() {
-      assertThat(types("m7g.large", "t3.nano"))
-          .hasSize(2)
-          .allSatisfy(
+    @ParameterizedTest
+    @CsvSource({
+      "t3.nano, 2, 512",
+      "t4g.medium, 2, 4096",
+      "m7g.medium, 1, 4096",
+      "c7i-flex.xlarge, 4, 8192",
+      "r7g.12xlarge, 8, 393216",
+      "g6.xlarge, 8, 16384"
+    })
+    void hasItsSizeAsFarAsTheHostOfEightProcessorsAllows(String name, int cpus, long mebibytes) {
+      assertThat(types(name))
+          .singleElement()
+          .satisfies(
               type -> {
-                assertThat(type.vCpuInfo().defaultVCpus()).isEqualTo(8);
-                assertThat(type.memoryInfo().sizeInMiB()).isEqualTo(16 * 1024);
+                assertThat(type.vCpuInfo().defaultVCpus()).isEqualTo(cpus);
+                assertThat(type.memoryInfo().sizeInMiB()).isEqualTo(mebibytes);
                 assertThat(type.processorInfo().supportedArchitectures())
                     .containsExactly(ArchitectureType.ARM64);
               });

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -71,9 +72,12 @@ class DockerMachinesTest {
   }
 
   private String boot(String instanceId, String imageId, UserDataServer metadata) {
-    String address =
-        machines.start(
-            new MachineSpec(instanceId, "", imageId, Map.of(), metadata.uri(), metadata.uri()));
+    return boot(new MachineSpec(instanceId, imageId, metadata.uri()));
+  }
+
+  private String boot(MachineSpec spec) {
+    String instanceId = spec.instanceId();
+    String address = machines.start(spec);
     assertThat(Polling.until(BOOT, () -> machines.console(instanceId).contains(BOOTED)))
         .as(() -> machines.console(instanceId))
         .isTrue();
@@ -182,9 +186,7 @@ class DockerMachinesTest {
     void aSecondMachineWithTheSameIdIsRefused() throws IOException {
       try (UserDataServer metadata = new UserDataServer(network.gateway(), START_THE_ENGINE)) {
         boot("i-000000a3", "ami-trixie", metadata);
-        MachineSpec again =
-            new MachineSpec(
-                "i-000000a3", "", "ami-trixie", Map.of(), metadata.uri(), metadata.uri());
+        MachineSpec again = new MachineSpec("i-000000a3", "ami-trixie", metadata.uri());
 
         assertThatExceptionOfType(EngineException.class)
             .isThrownBy(() -> machines.start(again))
@@ -250,7 +252,20 @@ class DockerMachinesTest {
   }
 
   @Test
-  void givesEachMachineTheSizeOfTheHost() {
+  void letsAnEngineReportTheSizeOfItsMachine() throws IOException {
+    try (UserDataServer metadata = new UserDataServer(network.gateway(), START_THE_ENGINE)) {
+      Optional<Machines.Size> size = Optional.of(new Machines.Size(1, 1000L << 30, ""));
+      boot(
+          new MachineSpec(
+              "i-000000e1", "", "ami-trixie", Map.of(), metadata.uri(), metadata.uri(), size));
+
+      assertThat(on("i-000000e1", "docker info --format '{{.NCPU}} {{.MemTotal}}'"))
+          .isEqualTo("1 " + (950L << 30));
+    }
+  }
+
+  @Test
+  void knowsTheSizeOfTheHost() {
     Machines.Size size = machines.size();
 
     assertThat(size.cpus()).isPositive();
@@ -261,8 +276,7 @@ class DockerMachinesTest {
   @Test
   void refusesAMetadataServiceOnTheLoopbackAddress() {
     URI loopback = URI.create("http://127.0.0.1:4566");
-    MachineSpec spec =
-        new MachineSpec("i-000000c1", "", "ami-trixie", Map.of(), loopback, loopback);
+    MachineSpec spec = new MachineSpec("i-000000c1", "ami-trixie", loopback);
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> machines.start(spec))

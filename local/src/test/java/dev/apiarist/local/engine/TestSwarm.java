@@ -86,9 +86,7 @@ public final class TestSwarm implements AutoCloseable {
   private String start(
       String instanceId, Map<String, String> engineLabels, List<String> genericResources) {
     URI nothing = URI.create("http://" + network.gateway() + ":9");
-    String address =
-        machines.start(
-            new MachineSpec(instanceId, "", "ami-" + image.tag(), Map.of(), nothing, nothing));
+    String address = machines.start(new MachineSpec(instanceId, "ami-" + image.tag(), nothing));
     TestCertificates.Identity engine = certificates.server(address);
     String files =
         String.join(
