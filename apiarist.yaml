@@ -9,6 +9,7 @@ groups:
   web:
     min: 1
     max: 4
+    sizes: any   # buy the instance types that cost least for the tasks, and replace nodes by cheaper ones
   front:
     min: 0
     max: 2

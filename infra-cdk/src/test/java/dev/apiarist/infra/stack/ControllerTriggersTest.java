@@ -72,20 +72,10 @@ class ControllerTriggersTest {
       assertThat(rule("lifecycle-actions").json("EventPattern"))
           .isEqualTo(
               "{\"detail\":{\"AutoScalingGroupName\":[\"apiarist-demo-managers\","
-                  + "\"apiarist-demo-web\",\"apiarist-demo-front\"]},"
+                  + "\"apiarist-demo-web\",{\"prefix\":\"apiarist-demo-web.\"},\"apiarist-demo-front\"]},"
                   + "\"detail-type\":[\"EC2 Instance-launch Lifecycle Action\","
                   + "\"EC2 Instance-terminate Lifecycle Action\"],"
                   + "\"source\":[\"aws.autoscaling\"]}");
-    }
-
-    @Test
-    void includeLifecycleActionsOfAllSizes() {
-      assertThat(
-              Stacks.of(Stacks.SIZES)
-                  .named("AWS::Events::Rule", "Name", "apiarist-hive-lifecycle-actions")
-                  .json("EventPattern", "detail", "AutoScalingGroupName"))
-          .startsWith(
-              "[\"apiarist-hive-managers\",\"apiarist-hive-web\",{\"prefix\":\"apiarist-hive-web.\"}");
     }
 
     /** https://docs.aws.amazon.com/eventbridge/latest/APIReference/API_PutRule.html */

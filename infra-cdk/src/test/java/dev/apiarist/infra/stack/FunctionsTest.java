@@ -248,7 +248,9 @@ class FunctionsTest {
               "APIARIST_INGRESS_PORTS",
               "APIARIST_WEBHOOK_TOKEN_SHA256",
               "APIARIST_ALERT_TOKEN_SHA256")
-          .containsEntry("APIARIST_SETTINGS", "{\"capacity\":{\"scaleDown\":\"on\"}}")
+          .containsEntry(
+              "APIARIST_SETTINGS",
+              "{\"capacity\":{\"scaleDown\":\"on\"},\"groups\":{\"web\":{\"sizes\":\"any\"}}}")
           .containsEntry("APIARIST_DEFAULT_WORKER_GROUP", "web");
       assertThat(environment(rich.function("apiarist-big-hive-webhook")))
           .containsEntry("APIARIST_DEFAULT_WORKER_GROUP", "gpu")

@@ -79,7 +79,9 @@ class NodeGroupsTest {
     @Test
     void createsOneGroupOfManagersAndEachWorkerGroup() {
       assertThat(stack.all("AWS::AutoScaling::AutoScalingGroup"))
-          .containsExactlyInAnyOrder(managers, web, front);
+          .contains(managers, web, front)
+          .as("with the eight further sizes of web")
+          .hasSize(3 + 8);
       assertThat(stack.all("AWS::AutoScaling::LaunchConfiguration")).isEmpty();
     }
 
@@ -150,7 +152,7 @@ class NodeGroupsTest {
 
     @Test
     void usesTheLatestVersionOfALaunchTemplateForEachGroup() {
-      assertThat(stack.all("AWS::AutoScaling::AutoScalingGroup"))
+      assertThat(List.of(managers, web, front))
           .allSatisfy(
               group -> {
                 Resource template =
@@ -210,6 +212,7 @@ class NodeGroupsTest {
                   "Name", "apiarist-demo-web",
                   "apiarist:cluster", "demo",
                   "apiarist:group", "web",
+                  "apiarist:pool", "web",
                   "apiarist:role", "worker"));
       assertThat(tags(stack.group("apiarist-demo-front")))
           .containsExactlyInAnyOrderEntriesOf(
