@@ -34,10 +34,15 @@ final class Replacement {
   /** The least saving, as a share of the price. Smaller ones would move many more tasks. */
   private static final double LEAST_SAVING = 0.15;
 
+  /** For each pool. */
   private static final int MAX_TRIES = 100;
 
   /** Of each size only the nodes with the fewest tasks are tried. */
   private static final int NODES_PER_SIZE = 10;
+
+  private static final Comparator<Option> BEST_FIRST =
+      Comparator.comparing(Option::isAdviceOnly)
+          .thenComparing(Comparator.comparingDouble(Option::saving).reversed());
 
   private final PlanningContext context;
   private final Consolidation consolidation;
@@ -45,6 +50,10 @@ final class Replacement {
   private record Option(List<Candidate> nodes, GroupForecast by, double saving) {
     Set<String> pools() {
       return groups().map(GroupForecast::pool).collect(Collectors.toSet());
+    }
+
+    List<String> sizes() {
+      return groups().map(GroupForecast::name).toList();
     }
 
     boolean isAdviceOnly() {
@@ -66,19 +75,15 @@ final class Replacement {
   List<NodeReplacement> find() {
     List<NodeReplacement> found = new ArrayList<>();
     Set<String> used = new HashSet<>();
-    Map<String, Integer> tries = new HashMap<>();
     List<Option> options =
         context.pools().stream()
             .filter(Pool::hasSizes)
             .filter(consolidation::isSettled)
-            .flatMap(pool -> options(pool).stream())
-            .sorted(
-                Comparator.comparing(Option::isAdviceOnly)
-                    .thenComparing(Comparator.comparingDouble(Option::saving).reversed()))
+            .flatMap(pool -> worthTrying(options(pool)))
+            .sorted(BEST_FIRST)
             .toList();
     for (Option option : options) {
-      if (Collections.disjoint(used, option.pools())
-          && tries.merge(option.by().pool(), 1, Integer::sum) <= MAX_TRIES) {
+      if (Collections.disjoint(used, option.pools())) {
         Optional<NodeReplacement> replacement = tryOut(option);
         if (replacement.isPresent()) {
           found.add(replacement.get());
@@ -87,6 +92,23 @@ final class Replacement {
       }
     }
     return found;
+  }
+
+  /**
+   * Returns the options that are simulated. Each combination of old and new sizes gets a try before
+   * any gets another, because in a large pool those that save most would use all tries and fail.
+   */
+  private static Stream<Option> worthTrying(List<Option> options) {
+    record Try(Option option, int round) {}
+    Map<List<String>, Integer> rounds = new HashMap<>();
+    return options.stream()
+        .map(it -> new Try(it, rounds.merge(it.sizes(), 1, Integer::sum)))
+        .sorted(
+            Comparator.comparingInt(Try::round)
+                .thenComparingInt(it -> it.option().nodes().size())
+                .thenComparing(Try::option, BEST_FIRST))
+        .map(Try::option)
+        .limit(MAX_TRIES);
   }
 
   private List<Option> options(Pool pool) {
