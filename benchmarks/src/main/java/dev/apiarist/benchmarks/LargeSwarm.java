@@ -1,5 +1,6 @@
 package dev.apiarist.benchmarks;
 
+import dev.apiarist.cluster.Resources;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,7 +23,11 @@ final class LargeSwarm {
   private static final int PENDING_PER_SERVICE = 25;
   private static final long AGENT_MEBIBYTES = 64;
 
+  /** An hour of a group's own type: so dear that plans try to replace its nodes. */
+  private static final double OWN_PRICE = 0.4;
+
   private final int nodes;
+  private final List<NodeSize> sizes;
 
   /** For each pool. With at least ten, no node has two tasks of a service. */
   private final int servicesPerSize;
@@ -46,14 +51,20 @@ final class LargeSwarm {
     }
   }
 
-  private LargeSwarm(int nodes) {
+  private LargeSwarm(int nodes, List<NodeSize> sizes) {
+    this.sizes = sizes;
     this.nodes = nodes;
     this.servicesPerSize = Math.max(10, nodes / 5);
   }
 
   /** The snapshot as JSON in UTF-8. */
   static byte[] snapshot(int nodes) {
-    return new LargeSwarm(nodes).write().getBytes(StandardCharsets.UTF_8);
+    return snapshot(nodes, List.of());
+  }
+
+  /** The same swarm, whose groups can also have nodes of these sizes. */
+  static byte[] snapshot(int nodes, List<NodeSize> sizes) {
+    return new LargeSwarm(nodes, sizes).write().getBytes(StandardCharsets.UTF_8);
   }
 
   private String write() {
@@ -129,19 +140,36 @@ final class LargeSwarm {
                     """
                         .formatted(node, node))
             .toList();
+    group(pool, pool.name(), instances, pool.nodeMembers(), OWN_PRICE);
+    for (NodeSize size : sizes) {
+      Resources resources = size.template().resources();
+      group(
+          pool,
+          pool.name() + "." + size.name(),
+          List.of(),
+          "\"NanoCPUs\":%d,\"MemoryBytes\":%d"
+              .formatted(resources.nanoCpus(), resources.memoryBytes()),
+          size.dollarsPerHour());
+    }
+  }
+
+  private void group(
+      Pool pool, String name, List<String> instances, String resources, double price) {
     add(
         """
-        {"name":"%s","role":"worker","min":0,"max":%d,"desired":%d,"instances":[%s],\
-        "template":{%s,"nodeLabels":{"pool":"%s"},\
+        {"name":"%s",%s"role":"worker","min":0,"max":%d,"desired":%d,"instances":[%s],\
+        "template":{%s,"nodeLabels":{"pool":"%s"},"dollarsPerHour":%s,\
         "platform":{"Architecture":"x86_64","OS":"linux"}}}\
         """
             .formatted(
-                pool.name(),
-                instances.size() * 2,
+                name,
+                sizes.isEmpty() ? "" : "\"pool\":\"%s\",".formatted(pool.name()),
+                nodes,
                 instances.size(),
                 String.join(",", instances),
-                pool.nodeMembers(),
-                pool.name()));
+                resources,
+                pool.name(),
+                price));
   }
 
   private static Pool pool(int node) {

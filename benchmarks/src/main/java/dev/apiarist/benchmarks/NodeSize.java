@@ -2,6 +2,7 @@ package dev.apiarist.benchmarks;
 
 import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.fake.FakeNode;
+import dev.apiarist.infra.config.Architecture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,8 +39,13 @@ record NodeSize(String family, int cpus, int gib, int gpus, double dollarsPerHou
 
   /** The sizes that {@code sizes: any} means. */
   static final List<NodeSize> ANY =
-      Stream.of("4x8", "8x16", "2x8", "4x16", "8x32", "2x16", "4x32", "8x64")
-          .map(name -> ALL.stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow())
+      dev.apiarist.infra.config.NodeSize.any(Architecture.ARM64).stream()
+          .map(
+              size ->
+                  ALL.stream()
+                      .filter(it -> it.name().equals(size.name()))
+                      .findFirst()
+                      .orElseThrow())
           .toList();
 
   private static Stream<NodeSize> family(String name, int gibPerCpu, double dollarsPerCpu) {

@@ -25,6 +25,8 @@ record PlanTimings(List<Row> rows) {
     PASS,
     /** The whole plan, without reading the snapshot. */
     PLAN,
+    /** The same if both groups have {@code sizes: any}, so nine sizes each. */
+    SIZES,
     /** All steps in a new JVM. */
     COLD;
 
@@ -52,7 +54,7 @@ record PlanTimings(List<Row> rows) {
                 ? Optional.of(
                     String.format(Locale.ROOT, "%.0f tasks placed per second", placedPerSecond()))
                 : Optional.empty();
-        case PLAN -> slowerThan(PLAN_MILLIS);
+        case PLAN, SIZES -> slowerThan(PLAN_MILLIS);
         case COLD -> slowerThan(COLD_MILLIS);
       };
     }
@@ -64,7 +66,7 @@ record PlanTimings(List<Row> rows) {
     }
 
     private String line(Optional<Row> smaller) {
-      return String.format(Locale.ROOT, "%-4s %5d nodes %9.1f ms", step.word(), nodes, millis)
+      return String.format(Locale.ROOT, "%-5s %5d nodes %9.1f ms", step.word(), nodes, millis)
           + smaller.map(this::growth).orElse(" ".repeat(22))
           + (placed > 0
               ? String.format(Locale.ROOT, "  %.0f tasks placed per second", placedPerSecond())
@@ -104,7 +106,7 @@ record PlanTimings(List<Row> rows) {
     lines.add(
         String.format(
             Locale.ROOT,
-            "limits at %d nodes: %.0f tasks placed per second, plan %.0f ms, cold %.0f ms",
+            "limits at %d nodes: %.0f tasks placed per second, plan and sizes %.0f ms, cold %.0f ms",
             LIMIT_NODES,
             PLACED_PER_SECOND,
             PLAN_MILLIS,

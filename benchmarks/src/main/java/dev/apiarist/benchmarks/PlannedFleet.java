@@ -36,7 +36,10 @@ final class PlannedFleet implements DoubleUnaryOperator {
   private final Map<NodeId, Integer> launches = new HashMap<>();
   private final Map<String, List<NodeId>> tasks = new LinkedHashMap<>();
   private final Set<NodeId> unneeded = new HashSet<>();
-  private final Set<NodeId> replaced = new HashSet<>();
+
+  /** The step in which a node got its replacement, for six hours. */
+  private final Map<NodeId, Integer> replaced = new HashMap<>();
+
   private int step;
   private int lastReplacement;
   private boolean isReplaceable;
@@ -49,6 +52,7 @@ final class PlannedFleet implements DoubleUnaryOperator {
   @Override
   public double applyAsDouble(double hour) {
     step++;
+    replaced.values().removeIf(since -> since <= step - 6 * Fleets.STEPS_PER_HOUR);
     workload.jobs().forEach(it -> stopSurplus(nodesOf(it.name()), it.replicas(hour)));
     CapacityPlan plan = settle(hour);
     unneeded.retainAll(unneeded(plan));
@@ -62,7 +66,7 @@ final class PlannedFleet implements DoubleUnaryOperator {
     isReplaceable = !plan.replacements().isEmpty();
     if (wasReplaceable && isReplaceable && mayReplace(plan.replacements().getFirst())) {
       launch(plan.replacements().getFirst().by(), 1);
-      replaced.addAll(plan.replacements().getFirst().nodes());
+      plan.replacements().getFirst().nodes().forEach(it -> replaced.put(it, step));
       lastReplacement = step;
       plan = settle(hour);
     }
@@ -70,10 +74,16 @@ final class PlannedFleet implements DoubleUnaryOperator {
     return nodes.values().stream().mapToDouble(NodeSize::dollarsPerHourWithDisk).sum();
   }
 
-  /** Whether the nodes and the last replacement are an hour old, as the controller requires. */
+  /** Returns how many nodes it has bought so far. */
+  int launches() {
+    return launches.size();
+  }
+
+  /** The limits of the controller's {@code GroupAutoscaler}. */
   private boolean mayReplace(CapacityPlan.NodeReplacement replacement) {
     int latest = step - Fleets.STEPS_PER_HOUR;
     return lastReplacement <= latest
+        && Collections.disjoint(replacement.nodes(), replaced.keySet())
         && replacement.nodes().stream().allMatch(it -> launches.getOrDefault(it, step) <= latest);
   }
 
@@ -162,7 +172,7 @@ final class PlannedFleet implements DoubleUnaryOperator {
     cluster.policy(
         "{\"scaleDown\":\"on\",\"unneeded\":[%s]}"
             .formatted(
-                Stream.concat(unneeded.stream(), replaced.stream())
+                Stream.concat(unneeded.stream(), replaced.keySet().stream())
                     .map(it -> '"' + it.value() + '"')
                     .collect(Collectors.joining(","))));
     // Another seed for each plan, because Swarm's next order is none of those that were simulated.

@@ -33,11 +33,13 @@ public class WholePlan {
 
   private byte[] file = {};
   private ClusterSnapshot snapshot = read(LargeSwarm.snapshot(1));
+  private ClusterSnapshot withSizes = snapshot;
 
   @Setup
   public void createSnapshot() {
     file = LargeSwarm.snapshot(nodes);
     snapshot = read(file);
+    withSizes = read(LargeSwarm.snapshot(nodes, NodeSize.ANY));
   }
 
   private static ClusterSnapshot read(byte[] file) {
@@ -57,5 +59,10 @@ public class WholePlan {
   @Benchmark
   public CapacityPlan plan() {
     return CapacityPlanner.plan(snapshot, ORDERS);
+  }
+
+  @Benchmark
+  public CapacityPlan sizes() {
+    return CapacityPlanner.plan(withSizes, ORDERS);
   }
 }

@@ -18,6 +18,33 @@ class FleetsTest {
     assertThat(row).isEqualTo(Row.of(memory));
   }
 
+  @Test
+  void stayTheSameAfterSomeHoursOfConstantLoad() {
+    int replacements = 0;
+    for (Workload workload : Workload.ALL) {
+      PlannedFleet fleet = new PlannedFleet(workload);
+      double _ = fleet.applyAsDouble(13);
+      double _ = fleet.applyAsDouble(22);
+      int before = fleet.launches();
+      double price = run(fleet, 6);
+      int settled = fleet.launches();
+      replacements += settled - before;
+
+      assertThat(run(fleet, 18)).as(workload.name()).isEqualTo(price);
+      assertThat(fleet.launches()).as(workload.name()).isEqualTo(settled);
+    }
+    assertThat(replacements).as("in the first hours").isPositive();
+  }
+
+  /** Keeps the load of the evening for some hours, and returns the last price of an hour. */
+  private static double run(PlannedFleet fleet, int hours) {
+    double price = 0;
+    for (int step = 0; step < hours * Fleets.STEPS_PER_HOUR; step++) {
+      price = fleet.applyAsDouble(22);
+    }
+    return price;
+  }
+
   /** The example of Hillier and Lieberman: 3x + 5y, with x up to 4, y up to 6, 3x + 2y up to 18. */
   @Test
   void solvesALinearProgram() {

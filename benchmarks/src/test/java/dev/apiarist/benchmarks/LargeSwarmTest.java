@@ -69,6 +69,19 @@ class LargeSwarmTest {
   }
 
   @Test
+  void buysAnotherSizeAndFindsAReplacementAmongManyThatFail() {
+    CapacityPlan plan =
+        CapacityPlanner.plan(
+            SnapshotReader.read(new ByteArrayInputStream(LargeSwarm.snapshot(NODES, NodeSize.ANY))),
+            CapacityPlanner.DEFAULT_RUNS);
+
+    assertThat(plan.scaleUp())
+        .singleElement()
+        .matches(it -> it.group().shortName().startsWith("web."));
+    assertThat(plan.replacements()).extracting(it -> it.by().pool()).containsExactly("batch");
+  }
+
+  @Test
   void scalesUpOneGroupAndKeepsAllNodesOfTheOther() {
     CapacityPlan plan = CapacityPlanner.plan(snapshot, CapacityPlanner.DEFAULT_RUNS);
 

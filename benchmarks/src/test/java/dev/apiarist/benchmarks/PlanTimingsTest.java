@@ -19,15 +19,15 @@ class PlanTimingsTest {
 
     assertThat(lines)
         .startsWith(
-            "pass  1000 nodes     250.0 ms                        20000 tasks placed per second",
-            "plan   300 nodes     500.0 ms",
-            "plan  1000 nodes    1700.0 ms  x3.4  for x3.3 nodes");
+            "pass   1000 nodes     250.0 ms                        20000 tasks placed per second",
+            "plan    300 nodes     500.0 ms",
+            "plan   1000 nodes    1700.0 ms  x3.4  for x3.3 nodes");
   }
 
   @Test
   void showsTheLimitsAndResultsOfOtherAutoscalers() {
     assertThat(String.join("\n", timings().lines()))
-        .contains("10000 tasks placed per second, plan 2000 ms, cold 6000 ms")
+        .contains("10000 tasks placed per second, plan and sizes 2000 ms, cold 6000 ms")
         .contains("100 pods per second")
         .contains("10 s (1000 nodes, 30 pods each)");
   }
@@ -48,9 +48,11 @@ class PlanTimingsTest {
             timings(
                     new Row(Step.PASS, 1000, 100, 999),
                     new Row(Step.PLAN, 1000, 2001, 0),
+                    new Row(Step.SIZES, 1000, 2001, 0),
                     new Row(Step.COLD, 1000, 6001, 0))
                 .missed())
-        .containsExactly("9990 tasks placed per second", "plan 2001 ms", "cold 6001 ms");
+        .containsExactly(
+            "9990 tasks placed per second", "plan 2001 ms", "sizes 2001 ms", "cold 6001 ms");
   }
 
   private static PlanTimings timings(Row... rows) {

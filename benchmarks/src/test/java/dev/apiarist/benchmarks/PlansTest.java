@@ -29,7 +29,7 @@ class PlansTest {
 
     assertThat(rows)
         .extracting(Row::step)
-        .containsExactlyInAnyOrder(Step.READ, Step.PASS, Step.PLAN);
+        .containsExactlyInAnyOrder(Step.READ, Step.PASS, Step.PLAN, Step.SIZES);
     assertThat(rows)
         .filteredOn(row -> row.step() == Step.PASS)
         .allMatch(row -> row.placedPerSecond() > 0);

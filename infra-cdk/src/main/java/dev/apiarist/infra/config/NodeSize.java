@@ -43,6 +43,11 @@ public record NodeSize(String name, List<InstanceType> types) {
       throw new IllegalArgumentException(
           "is neither any nor a list of instance types, such as [m7g.large, r7g.xlarge]");
     }
+    return any(architecture);
+  }
+
+  /** Returns the sizes that {@code sizes: any} means. */
+  public static List<NodeSize> any(Architecture architecture) {
     return ANY.stream()
         .map(
             size ->
