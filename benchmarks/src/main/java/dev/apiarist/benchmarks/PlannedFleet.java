@@ -23,15 +23,16 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A swarm that follows Apiarist's plans: a group with {@code sizes: any}, and one with GPUs. */
+/**
+ * A swarm that follows Apiarist's plans: a group with one or more sizes, and one with GPUs if tasks
+ * need them.
+ */
 final class PlannedFleet implements DoubleUnaryOperator {
   private static final int MOST_NODES = 100;
   private static final String POOL = "web";
 
-  private static final List<NodeSize> SIZES =
-      Stream.concat(NodeSize.ANY.stream(), Stream.of(NodeSize.GPU.getFirst())).toList();
-
   private final Workload workload;
+  private final List<NodeSize> sizes;
   private final Map<NodeId, NodeSize> nodes = new LinkedHashMap<>();
   private final Map<NodeId, Integer> launches = new HashMap<>();
   private final Map<String, List<NodeId>> tasks = new LinkedHashMap<>();
@@ -45,8 +46,12 @@ final class PlannedFleet implements DoubleUnaryOperator {
   private boolean isReplaceable;
   private int plans;
 
-  PlannedFleet(Workload workload) {
+  PlannedFleet(Workload workload, List<NodeSize> sizes) {
     this.workload = workload;
+    this.sizes = new ArrayList<>(sizes);
+    if (workload.jobs().stream().anyMatch(it -> it.gpus() > 0)) {
+      this.sizes.add(NodeSize.GPU.getFirst());
+    }
   }
 
   @Override
@@ -132,7 +137,7 @@ final class PlannedFleet implements DoubleUnaryOperator {
   }
 
   private void launch(Group group, int count) {
-    for (NodeSize size : SIZES) {
+    for (NodeSize size : sizes) {
       for (int i = 0; i < count && group(size).equals(group.shortName()); i++) {
         NodeId id = new NodeId("node" + launches.size());
         nodes.put(id, size);
@@ -143,7 +148,7 @@ final class PlannedFleet implements DoubleUnaryOperator {
 
   private CapacityPlan plan(double hour) {
     TestCluster cluster = new TestCluster();
-    for (NodeSize size : SIZES) {
+    for (NodeSize size : sizes) {
       String[] members =
           nodes.keySet().stream()
               .filter(it -> size.equals(nodes.get(it)))

@@ -67,6 +67,16 @@ record Workload(String name, List<Job> jobs) {
     return reserved(it -> it.replicas(hour));
   }
 
+  /** Whether nodes of a size can run all tasks that need no GPU. */
+  boolean fitsOn(NodeSize size) {
+    double[] agents = reservedOnEachNode();
+    return jobs.stream()
+        .filter(it -> it.gpus() == 0)
+        .allMatch(
+            it ->
+                it.cpus() + agents[0] <= size.room()[0] && it.gib() + agents[1] <= size.room()[1]);
+  }
+
   double[] reservedOnEachNode() {
     return reserved(it -> it.isAgent() ? 1 : 0);
   }

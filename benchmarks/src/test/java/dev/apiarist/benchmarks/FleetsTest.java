@@ -14,7 +14,7 @@ class FleetsTest {
     Row row = Row.of(memory);
 
     assertThat(row.ratio()).isBetween(1.0, 1.2);
-    assertThat(row.apiarist()).isLessThan(row.ecs());
+    assertThat(row.apiarist()).isLessThan(row.bestSize()).isLessThan(row.ecs());
     assertThat(row).isEqualTo(Row.of(memory));
   }
 
@@ -22,7 +22,7 @@ class FleetsTest {
   void stayTheSameAfterSomeHoursOfConstantLoad() {
     int replacements = 0;
     for (Workload workload : Workload.ALL) {
-      PlannedFleet fleet = new PlannedFleet(workload);
+      PlannedFleet fleet = new PlannedFleet(workload, NodeSize.ANY);
       double _ = fleet.applyAsDouble(13);
       double _ = fleet.applyAsDouble(22);
       int before = fleet.launches();
