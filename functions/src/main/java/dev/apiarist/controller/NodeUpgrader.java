@@ -176,7 +176,7 @@ record NodeUpgrader(ClusterClients clients) {
       int room = Math.max(1, max - poolCapacity(group));
       int to =
           Math.min(group.desired() + Math.min(room, Math.min(old, maxUnavailable(group))), max);
-      if (to == group.desired() && group.tags().containsKey(Group.POOL_TAG)) {
+      if (to == group.desired()) {
         skip(group, "it has more nodes than its maximum of " + group.max());
         return "no room for new nodes";
       }

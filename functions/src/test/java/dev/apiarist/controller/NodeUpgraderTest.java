@@ -15,7 +15,6 @@ import dev.apiarist.node.Upgrade.Status;
 import dev.apiarist.store.ControllerMemory;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Nested;
@@ -105,19 +104,6 @@ class NodeUpgraderTest {
     }
 
     @Test
-    void journalsALaunchInAGroupWithMoreNodesThanItsMaximum() {
-      cluster.asg.resize(cluster.web, 0, 3);
-      start(false);
-      cluster.run(Duration.ofMinutes(30));
-
-      assertThat(cluster.journal.decisions("upgrade"))
-          .anyMatch(
-              it ->
-                  it.subject().equals("web")
-                      && it.reason().equals("it gets new nodes that replace out-of-date ones"));
-    }
-
-    @Test
     void proceedsInAGroupWithMoreNodesThanItsMaximum() {
       cluster.asg.resize(cluster.web, 0, 5);
       GroupName large =
@@ -132,12 +118,8 @@ class NodeUpgraderTest {
     }
 
     @Test
-    void skipsASizeWithoutRoomForANewNode() {
-      cluster.asg.create("web.4x16", Node.Role.WORKER, 0, 3, Map.of(Group.POOL_TAG, "web"));
+    void skipsAGroupWithoutRoomForANewNode() {
       cluster.asg.resize(cluster.web, 0, 3);
-      Map<String, String> tags = new HashMap<>(cluster.asg.view(cluster.web).tags());
-      tags.put(Group.POOL_TAG, "web");
-      cluster.asg.setTags(cluster.web, tags);
       start(false);
       cluster.run(Duration.ofMinutes(30));
 
