@@ -40,12 +40,20 @@ public record GroupScaleDown(ClusterClients clients) {
    * Starts to remove {@code count} workers and lowers desired capacity accordingly, but not below
    * the group's minimum.
    *
-   * @param tasksMustFit whether to remove only nodes whose tasks all fit on other nodes
+   * @param tasksMustFit whether to remove only nodes whose tasks all fit on other nodes. With
+   *     several sizes they always must: the node may be the only one that is large enough
    * @throws dev.apiarist.cluster.DependencyException when the swarm or AWS fails; removals that
    *     have started continue
    */
   public Removal removeWorkers(GroupCapacity.LockedGroup group, int count, boolean tasksMustFit) {
-    return remove(group, member -> true, "the group is scaled down", count, true, tasksMustFit);
+    // The tasks of others may move to the nodes of a size that is at its minimum.
+    Predicate<Group.Member> aboveMinimum =
+        member ->
+            group.sizes().stream()
+                .anyMatch(
+                    it -> it.desired() > it.min() && it.member(member.instance()).isPresent());
+    boolean mustFit = tasksMustFit || group.sizes().size() > 1;
+    return remove(group, aboveMinimum, "the group is scaled down", count, true, mustFit);
   }
 
   /** Like {@link #removeWorkers}, for out-of-date nodes whose tasks all fit on other nodes. */

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.apiarist.autoscaling.CapacityPlan;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.Group;
+import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
@@ -48,6 +50,27 @@ class GroupScaleDownTest {
           .startsWith("web would lack room for 1 task: no suitable node");
       assertThat(cluster.asg.terminations()).isEmpty();
       assertThat(shrink(1).leaving()).hasSize(1);
+    }
+
+    @Test
+    void alwaysHoldsForAGroupWithSeveralSizes() {
+      cluster.asg.create("web.4x16", Node.Role.WORKER, 0, 8, Map.of(Group.POOL_TAG, "web"));
+      service("web", 3, ONE_PER_NODE);
+
+      assertThat(shrink(1).leaving()).isEmpty();
+    }
+
+    @Test
+    void movesTasksToTheNodesOfASizeAtItsMinimum() {
+      cluster.asg.resize(cluster.web, 3, 8);
+      GroupName large =
+          cluster.asg.create("web.4x16", Node.Role.WORKER, 0, 8, Map.of(Group.POOL_TAG, "web"));
+      cluster.asg.setDesiredCapacity(large, 1);
+      cluster.runUntilIdle();
+      InstanceId instance = cluster.asg.view(large).members().getFirst().instance();
+      service("web", 4, TaskTemplate.PLAIN);
+
+      assertThat(shrink(1).leaving()).containsExactly(instance);
     }
 
     @Test
