@@ -28,7 +28,7 @@ public record NodeSize(String name, List<InstanceType> types) {
     if (!section.isList("sizes")) {
       return section.value("sizes", word -> parse(word, architecture)).orElse(List.of());
     }
-    List<InstanceType> types = section.values("sizes", List.of(), InstanceType::new);
+    List<InstanceType> types = section.values("sizes", List.of(), NodeSize::type);
     if (types.isEmpty()
         || types.size() > MOST
         || types.stream().distinct().count() < types.size()) {
@@ -36,6 +36,15 @@ public record NodeSize(String name, List<InstanceType> types) {
           "sizes: %s: is neither any nor 1 to %d different types".formatted(types, MOST));
     }
     return types.stream().map(type -> new NodeSize(type.value(), List.of(type))).toList();
+  }
+
+  /** AWS would refuse a misspelt size only in the middle of a deployment. */
+  private static InstanceType type(String name) {
+    if (!name.matches(".+\\.(nano|micro|small|medium|large|\\d*xlarge|metal.*)")) {
+      throw new IllegalArgumentException(
+          "is not an instance type, such as m7g.large. To let Apiarist choose, write sizes: any");
+    }
+    return new InstanceType(name);
   }
 
   private static List<NodeSize> parse(String word, Architecture architecture) {

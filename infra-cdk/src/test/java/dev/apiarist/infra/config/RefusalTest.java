@@ -353,7 +353,9 @@ class RefusalTest {
         error("{web: {max: 1, sizes: m7g.large}}", "sizes: m7g.large: is neither any nor a list"),
         error(
             "{web: {max: 1, sizes: [4x16]}}",
-            "groups.web: sizes: 4x16: is not an instance type, such as t4g.small"),
+            "groups.web: sizes: 4x16: is not an instance type, such as m7g.large"),
+        error("{web: {max: 1, sizes: [m7g.lrage]}}", "m7g.lrage: is not an instance type"),
+        error("{web: {max: 1, sizes: [any]}}", "To let Apiarist choose, write sizes: any"),
         error(
             "{web: {max: 1, sizes: []}}",
             "groups.web: sizes: []: is neither any nor 1 to 20 different types"),
