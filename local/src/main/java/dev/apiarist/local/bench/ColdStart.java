@@ -31,7 +31,8 @@ import picocli.CommandLine.Option;
       "The limits are relative to an empty handler. The exit status is 1 when one is exceeded.",
       "./apiarist bench warm measures requests to the running webhook (two minutes): first in"
           + " memory, then over HTTP with fake AWS and Docker APIs.",
-      "./apiarist bench plan measures plans for up to 3,000 nodes in 512 MB (five minutes)."
+      "./apiarist bench plan measures plans for up to 5,000 nodes in 512 MB (seven minutes).",
+      "./apiarist bench fleet compares what the nodes of five simulated clusters cost in a day."
     })
 public final class ColdStart implements Callable<Integer> {
   @Option(
