@@ -167,10 +167,11 @@ test('knows the sizes of a group by one name', () => {
     plan: {
       scaleUp: [{group: 'web', from: 1, to: 2, why: 'no room for api'}, {group: 'web.4x16', from: 1, to: 3, why: 'no room for db'}],
       scaleDown: [{group: 'web.4x16', node: 'node-number-b', moves: [], adviceOnly}], releaseStuckTasks: [], pending: [],
-      replace: [{group: 'web.2x16', nodes: ['node-number-a'], dollarsPerMonth: 160, adviceOnly}],
+      replace: [{group: 'web.2x16', nodes: ['node-number-a'], dollarsPerMonth: 160, adviceOnly, startsAt: '2026-12-01T10:52:00Z'}],
+      refused: [{subject: 'web', node: 'node-number-a', why: 'db would lack room'}],
     },
     snapshot: {
-      services: [], nodes: [node('node-number-a'), node('node-number-b')],
+      takenAt: '2026-12-01T10:00:00Z', services: [], nodes: [node('node-number-a'), node('node-number-b')],
       groups: [{name: 'web', min: 1, max: 9, desired: 1, instances: [instance('node-number-a')]}, {name: 'web.4x16', pool: 'web', min: 0, max: 9, desired: 1, instances: [instance('node-number-b')]}],
     },
   }});
@@ -180,11 +181,12 @@ test('knows the sizes of a group by one name', () => {
     ['group web', 'grows from 1 to 2 nodes', 'no room for api'],
     ['group web', 'grows by 2 nodes of 4x16', 'no room for db'],
     ['ip-node-number-b', 'will leave web', 'no task would have to move'],
-    ['ip-node-number-a', 'will be replaced by a cheaper node', 'one node of 2x16 instead saves $160 a month'],
+    ['ip-node-number-a', 'will be replaced in about 52 min', '1 node of 2x16 instead saves $160 a month'],
   ]);
+  assert.deepEqual(model.refused, [], 'a replaced node does not stay');
   assert.deepEqual(read(answers(true)).unneeded.map(({about, what, why}) => [about[0], what, why]), [
     ['ip-node-number-b', 'of web', 'no task would have to move'],
-    ['ip-node-number-a', 'of web', 'one node of 2x16 instead saves $160 a month'],
+    ['ip-node-number-a', 'of web', '1 node of 2x16 instead saves $160 a month'],
   ]);
 });
 

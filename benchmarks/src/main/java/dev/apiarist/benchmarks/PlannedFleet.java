@@ -70,8 +70,9 @@ final class PlannedFleet implements DoubleUnaryOperator {
     boolean wasReplaceable = isReplaceable;
     isReplaceable = !plan.replacements().isEmpty();
     if (wasReplaceable && isReplaceable && mayReplace(plan.replacements().getFirst())) {
-      launch(plan.replacements().getFirst().by(), 1);
-      plan.replacements().getFirst().nodes().forEach(it -> replaced.put(it, step));
+      CapacityPlan.NodeReplacement replacement = plan.replacements().getFirst();
+      launch(replacement.by(), replacement.count());
+      replacement.nodes().forEach(it -> replaced.put(it, step));
       lastReplacement = step;
       plan = settle(hour);
     }
@@ -88,7 +89,6 @@ final class PlannedFleet implements DoubleUnaryOperator {
   private boolean mayReplace(CapacityPlan.NodeReplacement replacement) {
     int latest = step - Fleets.STEPS_PER_HOUR;
     return lastReplacement <= latest
-        && Collections.disjoint(replacement.nodes(), replaced.keySet())
         && replacement.nodes().stream().allMatch(it -> launches.getOrDefault(it, step) <= latest);
   }
 

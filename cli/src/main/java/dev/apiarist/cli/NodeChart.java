@@ -3,6 +3,7 @@ package dev.apiarist.cli;
 import dev.apiarist.autoscaling.ResourceText;
 import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.ClusterSnapshot;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
@@ -59,8 +60,10 @@ final class NodeChart {
 
   /**
    * One line for each node, with aligned columns. Unschedulable nodes without tasks share a line.
+   *
+   * @param withTypes whether lines name the instance type
    */
-  List<String> lines(List<Node> all) {
+  List<String> lines(List<Node> all, boolean withTypes) {
     Map<String, Integer> unschedulable = new LinkedHashMap<>();
     List<Node> nodes = new ArrayList<>();
     for (Node node : all) {
@@ -90,7 +93,9 @@ final class NodeChart {
                           + "/"
                           + ResourceText.gib(node.resources().memoryBytes())
                           + " GiB"),
-                  ResourceText.count(reserved.tasks(), "task") + volumes(node),
+                  ResourceText.count(reserved.tasks(), "task")
+                      + (withTypes ? type(node) : "")
+                      + volumes(node),
                   node.isSchedulable() ? "" : ", unschedulable (" + state(node) + ")"));
     }
     unschedulable.forEach(
@@ -98,6 +103,11 @@ final class NodeChart {
             lines.add(
                 "  %s without tasks (%s)".formatted(ResourceText.count(count, "node"), state)));
     return lines;
+  }
+
+  private static String type(Node node) {
+    String type = node.engineLabels().get(LabelKeys.INSTANCE_TYPE);
+    return type == null ? "" : ", " + type;
   }
 
   /** The block volumes that its tasks use. They move with their tasks. */

@@ -100,14 +100,14 @@ public final class PlanText {
           nodes.add(node);
         }
       }
-      chart.lines(nodes).forEach(this::line);
+      chart.lines(nodes, group.tags().containsKey(Group.POOL_TAG)).forEach(this::line);
     }
     List<Node> others =
         snapshot.swarm().nodes().stream().filter(node -> !shown.contains(node.id())).toList();
     if (!others.isEmpty()) {
       line("");
       line(snapshot.groups().isEmpty() ? "nodes" : "in no group");
-      chart.lines(others).forEach(this::line);
+      chart.lines(others, false).forEach(this::line);
     }
   }
 
@@ -207,12 +207,16 @@ public final class PlanText {
   private void replacement(CapacityPlan.NodeReplacement replacement) {
     Group by = replacement.by();
     line(
-        "  ~ %s by one of %s%s: saves $%d"
+        "  ~ replace %s by %s%s: saves $%d%s"
             .formatted(
                 replacement.nodes().stream().map(this::priced).collect(Collectors.joining(" and ")),
-                CapacityPlan.size(by).replaceFirst(" \\(.*", ""),
-                CapacityPlan.dollarsPerMonth(by, 1).map(" ($%d)"::formatted).orElse(""),
-                replacement.dollarsSavedPerMonth()));
+                CapacityPlan.nodesOf(by, replacement.count()),
+                ResourceText.cost(" for ", CapacityPlan.dollarsPerMonth(by, replacement.count())),
+                replacement.dollarsSavedPerMonth(),
+                replacement
+                    .startsAt()
+                    .map("; waits until %s, for an age of one hour"::formatted)
+                    .orElse("")));
     moves(replacement.moves());
   }
 
@@ -245,8 +249,16 @@ public final class PlanText {
               .formatted(
                   ResourceText.count(move.count(), "task"),
                   name(move.service()),
-                  move.to().stream().map(this::host).collect(Collectors.joining(", "))));
+                  move.to().stream()
+                      .map(this::target)
+                      .distinct()
+                      .collect(Collectors.joining(", "))));
     }
+  }
+
+  private String target(NodeId id) {
+    boolean exists = snapshot.swarm().nodes().stream().anyMatch(node -> node.id().equals(id));
+    return exists ? host(id) : "a new node";
   }
 
   private void refusals(List<CapacityPlan.Rejection> rejections) {

@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.apiarist.autoscaling.CapacityPlan;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.FakeInstances;
 import dev.apiarist.fake.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,14 +105,25 @@ class PlanCommandTest {
     Group small = cluster.snapshot().groups().getLast();
     CapacityPlan.NodeReplacement replacement =
         new CapacityPlan.NodeReplacement(
-            List.of(new NodeId("big")), small, 160, false, List.of(), "all tasks fit");
+            List.of(new NodeId("big")),
+            small,
+            1,
+            161,
+            false,
+            List.of(
+                new CapacityPlan.TaskMove(
+                    new ServiceId("db"), 1, List.of(new NodeId("web.2x16+1")))),
+            "all tasks fit",
+            Optional.of(Instant.parse("2026-12-01T10:00:00Z")));
 
     String text = PlanText.of(cluster.snapshot(), plan(replacement));
 
     assertThat(text)
         .contains("group web: desired 2, min 1, max 9")
         .doesNotContain("group web.")
-        .contains("($241 a month) by one of 2x16 ($80): saves $160");
+        .contains(
+            "($241 a month) by 1 node of 2x16 (r7g.large) for $80 a month: saves $161; waits until 2026-12-01T10:00:00Z")
+        .contains("1 task of db to a new node");
   }
 
   private static CapacityPlan plan(CapacityPlan.NodeReplacement replacement) {

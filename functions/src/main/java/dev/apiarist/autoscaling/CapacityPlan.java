@@ -4,6 +4,7 @@ import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.cluster.ServiceId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -130,14 +131,22 @@ public record CapacityPlan(
    * One or two nodes whose tasks all fit when a single cheaper node has joined.
    *
    * @param by the group of the new node; the old ones can belong to other groups
+   * @param count the number of new nodes; more than one only if the pool has fewer than it keeps
+   * @param startsAt when the old nodes will have their {@link #MIN_AGE}; empty if they have it, or
+   *     for advice
    */
   public record NodeReplacement(
       List<NodeId> nodes,
       Group by,
+      int count,
       long dollarsSavedPerMonth,
       boolean adviceOnly,
       List<TaskMove> moves,
-      String why) {}
+      String why,
+      Optional<Instant> startsAt) {
+    /** Younger nodes are not replaced. */
+    public static final Duration MIN_AGE = Duration.ofHours(1);
+  }
 
   /** A service with stuck tasks: they are pending although they fit on a node. */
   public record StuckTaskRelease(ServiceId service, String why) {}

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * "count", "to"}], "why", "adviceOnly", "unneededSince", "leavesAt", "dollarsPerMonth"}],
  * "releaseStuckTasks": [{"service", "why"}], "refused": [{"what", "why", "subject", "subjectType",
  * "node", "service"}], "replace": [{"pool", "nodes", "group", "moves", "why", "adviceOnly",
- * "dollarsPerMonth"}]}}; {@code replace} only if there is one. Services, nodes and tasks are
- * identified by ID; sentences contain service names. Scripts may also use the former names {@code
- * scaleIn}, {@code heal} and {@code verdict}.
+ * "dollarsPerMonth", "count", "startsAt"}]}}; {@code replace} only if there is one. Services, nodes
+ * and tasks are identified by ID; sentences contain service names. Scripts may also use the former
+ * names {@code scaleIn}, {@code heal} and {@code verdict}.
  */
 public final class CapacityPlanJson {
   private CapacityPlanJson() {}
@@ -84,14 +84,18 @@ public final class CapacityPlanJson {
   }
 
   private static Map<String, @Nullable Object> replacement(CapacityPlan.NodeReplacement it) {
-    return object(
-        "pool", it.by().pool(),
-        "nodes", it.nodes().stream().map(NodeId::value).toList(),
-        "group", it.by().shortName(),
-        "moves", list(it.moves(), CapacityPlanJson::move),
-        "why", it.why(),
-        "adviceOnly", it.adviceOnly(),
-        "dollarsPerMonth", it.dollarsSavedPerMonth());
+    Map<String, @Nullable Object> tree =
+        object(
+            "pool", it.by().pool(),
+            "nodes", it.nodes().stream().map(NodeId::value).toList(),
+            "group", it.by().shortName(),
+            "moves", list(it.moves(), CapacityPlanJson::move),
+            "why", it.why(),
+            "adviceOnly", it.adviceOnly(),
+            "dollarsPerMonth", it.dollarsSavedPerMonth(),
+            "count", it.count());
+    it.startsAt().ifPresent(at -> tree.put("startsAt", at.toString()));
+    return tree;
   }
 
   private static Map<String, @Nullable Object> priced(

@@ -199,9 +199,9 @@ final class Consolidation {
     }
     return group.removable() <= 0
         ? Optional.of(
-            (pool.hasSizes() ? "its own instance type" : "it")
-                + " is at its minimum of "
-                + group.facts().min())
+            pool.hasSizes()
+                ? "its minimum is " + CapacityPlan.nodesOf(group.facts(), group.facts().min())
+                : "it is at its minimum of " + group.facts().min())
         : Optional.empty();
   }
 
@@ -210,18 +210,19 @@ final class Consolidation {
     return all;
   }
 
-  /** Whether no node of a pool leaves, and no pending task may need one. */
+  /** Whether no node of a pool arrives or leaves, and no pending task may need one. */
   boolean isSettled(Pool pool) {
-    return pool.sum(GroupForecast::leaving) == 0
+    return pool.sum(group -> group.arriving() + group.leaving()) == 0
         && pool.groups().stream().noneMatch(hasPendingTasksFor)
         && pool.nodes().stream()
             .noneMatch(node -> node.nodeLabels().containsKey(LabelKeys.CORDONED))
         && removals.stream().noneMatch(it -> it.group().pool().equals(pool.name()));
   }
 
-  /** Returns where tasks go if a new node replaces others; empty if they lack room. */
-  Optional<Placement> placementWith(GroupForecast by, List<NodeId> old, Set<ServiceId> moved) {
-    Scenario changed = by.withNodes(scenario, 1);
+  /** Returns where tasks go if new nodes replace others; empty if they lack room. */
+  Optional<Placement> placementWith(
+      GroupForecast by, int count, List<NodeId> old, Set<ServiceId> moved) {
+    Scenario changed = by.withNodes(scenario, count);
     for (NodeId node : old) {
       changed = changed.withoutNode(node);
     }
@@ -351,7 +352,7 @@ final class Consolidation {
   private String describeLimit(GroupForecast group) {
     Pool pool = context.pool(group);
     if (pool.hasSizes() && nodesAboveFewest(pool) <= group.policy().maxUnavailable()) {
-      return "it keeps at least " + ResourceText.count(fewestNodes(pool), "node");
+      return "it keeps a node for each task of its largest service, up to " + fewestNodes(pool);
     }
     return group.removable() <= group.policy().maxUnavailable()
         ? "it would fall below its minimum of " + group.facts().min()

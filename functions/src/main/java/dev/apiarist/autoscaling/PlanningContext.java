@@ -103,7 +103,8 @@ final class PlanningContext {
 
   /**
    * Returns how many nodes a pool with several sizes keeps: as many as its largest service has
-   * tasks, up to {@link #ENOUGH_NODES}. Otherwise a single large node would often be the cheapest.
+   * tasks, up to {@link #ENOUGH_NODES} and its maximum. Otherwise a single large node would often
+   * be the cheapest.
    *
    * @param isForPool whether a task without a node counts
    */
@@ -122,7 +123,9 @@ final class PlanningContext {
         tasks.merge(task.service(), 1, Integer::sum);
       }
     }
-    return Math.min(ENOUGH_NODES, tasks.values().stream().max(Integer::compare).orElse(0));
+    int max = pool.groups().stream().mapToInt(group -> group.facts().max()).max().orElse(0);
+    return Math.min(
+        Math.min(ENOUGH_NODES, max), tasks.values().stream().max(Integer::compare).orElse(0));
   }
 
   private static TaskTemplate templateOf(Headroom room) {

@@ -3,14 +3,15 @@ package dev.apiarist.autoscaling;
 import dev.apiarist.autoscaling.CapacityPlan.NodeReplacement;
 import dev.apiarist.autoscaling.CapacityPlan.TaskMove;
 import dev.apiarist.autoscaling.Consolidation.Candidate;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
-import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.scheduler.SimulationResult.Placement;
 import dev.apiarist.settings.CapacitySettings.ScaleDown;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
  * Finds one or two nodes that a single cheaper node of a pool with several sizes can replace: all
  * tasks then fit in every simulated order. The old nodes can belong to a group with one size, such
  * as a node with GPUs that no task uses.
+ *
+ * <p>A pool with fewer nodes than it keeps gets the missing ones too, and they count towards the
+ * price. Otherwise the old node could not leave.
  */
 final class Replacement {
   /** The least saving, as a share of the price. Smaller ones would move many more tasks. */
@@ -47,7 +51,7 @@ final class Replacement {
   private final PlanningContext context;
   private final Consolidation consolidation;
 
-  private record Option(List<Candidate> nodes, GroupForecast by, double saving) {
+  private record Option(List<Candidate> nodes, GroupForecast by, int count, double saving) {
     Set<String> pools() {
       return groups().map(GroupForecast::pool).collect(Collectors.toSet());
     }
@@ -114,20 +118,22 @@ final class Replacement {
   private List<Option> options(Pool pool) {
     Resources free = free();
     int fewest = context.fewestNodes(pool, task -> false);
+    int count = Math.max(1, fewest - pool.size() + 1);
     List<Option> options = new ArrayList<>();
     for (List<Candidate> nodes : oneOrTwo(candidates(pool))) {
       double before = nodes.stream().mapToDouble(it -> it.group().price().orElseThrow()).sum();
-      long size = pool.size() + 1 - nodes.stream().filter(it -> isOf(pool, it)).count();
+      long size = pool.size() + count - nodes.stream().filter(it -> isOf(pool, it)).count();
       for (GroupForecast by : pool.groups()) {
-        double saving = before - by.price().orElse(before);
-        if (saving >= before * LEAST_SAVING
+        double saving = before - count * by.price().orElse(0.0);
+        if (by.price().isPresent()
+            && saving > before * LEAST_SAVING
             && size >= fewest
             && size <= by.facts().max()
             && by.policy().scaleUp()
             && !context.restrictions.isScaleUpBlocked(by.name(), context.now)
             && isRemovable(nodes)
-            && isEnough(free, nodes, by)) {
-          options.add(new Option(nodes, by, saving));
+            && isEnough(free, nodes, by, count)) {
+          options.add(new Option(nodes, by, count, saving));
         }
       }
     }
@@ -149,13 +155,20 @@ final class Replacement {
     Map<String, Integer> counts = new HashMap<>();
     return consolidation.candidates().stream()
         .filter(it -> it.group().price().isPresent())
-        .filter(it -> isOf(pool, it) || isOfSettledGroup(it))
+        .filter(it -> isOf(pool, it) || (isOfSettledGroup(it) && !isSpot(it.node())))
+        // Its last replacement failed to launch or did not help, or it would be leaving.
+        .filter(it -> !context.restrictions.unneededNodes().contains(it.node().id()))
         .filter(it -> counts.merge(it.group().name(), 1, Integer::sum) <= NODES_PER_SIZE)
         .toList();
   }
 
   private static boolean isOf(Pool pool, Candidate node) {
     return node.group().pool().equals(pool.name());
+  }
+
+  /** Plans know only On-Demand prices. A Spot node can cost less than a smaller On-Demand one. */
+  private static boolean isSpot(Node node) {
+    return "spot".equals(node.nodeLabels().get(LabelKeys.PURCHASE));
   }
 
   private boolean isOfSettledGroup(Candidate node) {
@@ -179,11 +192,11 @@ final class Replacement {
         .forEach(it -> it.moves().forEach((id, count) -> tasks.merge(id, count, Integer::sum)));
     List<NodeId> nodes = option.nodes().stream().map(it -> it.node().id()).toList();
     return consolidation
-        .placementWith(option.by(), nodes, tasks.keySet())
+        .placementWith(option.by(), option.count(), nodes, tasks.keySet())
         .map(placement -> replacement(option, nodes, tasks, placement));
   }
 
-  private static NodeReplacement replacement(
+  private NodeReplacement replacement(
       Option option, List<NodeId> nodes, Map<ServiceId, Integer> tasks, Placement placement) {
     List<TaskMove> moves = new ArrayList<>();
     tasks.forEach(
@@ -192,13 +205,25 @@ final class Replacement {
     return new NodeReplacement(
         nodes,
         option.by().facts(),
-        Math.round(option.saving() * NodeTemplate.HOURS_PER_MONTH),
+        option.count(),
+        option.nodes().stream().mapToLong(it -> dollars(it.group(), 1)).sum()
+            - dollars(option.by(), option.count()),
         option.isAdviceOnly(),
         moves,
-        "all tasks fit with one node of "
-            + CapacityPlan.size(option.by().facts())
+        "all tasks fit with "
+            + CapacityPlan.nodesOf(option.by().facts(), option.count())
             + " instead, in every simulated order"
-            + (option.isAdviceOnly() ? "; advice only" : ""));
+            + (option.isAdviceOnly() ? "; advice only" : ""),
+        option.nodes().stream()
+            .flatMap(it -> it.node().joinedAt().stream())
+            .map(joined -> joined.plus(NodeReplacement.MIN_AGE).truncatedTo(ChronoUnit.SECONDS))
+            .max(Comparator.naturalOrder())
+            .filter(at -> at.isAfter(context.now) && !option.isAdviceOnly()));
+  }
+
+  /** Rounded as users see them, so that their difference is the saving. */
+  private static long dollars(GroupForecast group, int nodes) {
+    return CapacityPlan.dollarsPerMonth(group.facts(), nodes).orElseThrow();
   }
 
   /** The sum of the resources that no task reserves. */
@@ -222,8 +247,11 @@ final class Replacement {
   }
 
   /** Whether the sum of the resources is enough: most options fail here. */
-  private static boolean isEnough(Resources free, List<Candidate> nodes, GroupForecast by) {
-    Resources sum = free.plus(by.template().orElseThrow().resources());
+  private static boolean isEnough(
+      Resources free, List<Candidate> nodes, GroupForecast by, int count) {
+    Resources sum =
+        Collections.nCopies(count, by.template().orElseThrow().resources()).stream()
+            .reduce(free, Resources::plus);
     return sum.nanoCpus() >= nodes.stream().mapToLong(it -> it.node().resources().nanoCpus()).sum()
         && sum.memoryBytes()
             >= nodes.stream().mapToLong(it -> it.node().resources().memoryBytes()).sum();

@@ -250,7 +250,9 @@ final class ScaleUp {
       return Optional.empty();
     }
     Pool pool = context.pool(group);
-    count = Math.max(count, Math.min(room(group), fewestNodes(pool) - nodes(pool, candidate)));
+    // Up to a node for each task, because the other nodes of the pool need not have this size.
+    int missing = Math.min(before, fewestNodes(pool) - nodes(pool, candidate));
+    count = Math.max(count, Math.min(room(group), missing));
     int left = leftWith.applyAsInt(count, TOO_MANY);
     ScaleUpCandidate grown = Objects.requireNonNull(tried.get(count));
     return left >= before

@@ -57,9 +57,6 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
   private static final Duration ADVICE_INTERVAL = Duration.ofHours(6);
   private static final Duration RELEASE_INTERVAL = Duration.ofMinutes(2);
 
-  /** The least age of replaced nodes. */
-  private static final Duration REPLACED_AGE = Duration.ofHours(1);
-
   @Override
   public void run(ClusterState state, Guard guard) {
     Observation observation = observer.observe(state);
@@ -235,16 +232,11 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
     }
   }
 
-  /**
-   * Whether the nodes are old enough, and the pool had no other replacement lately. Nodes that
-   * stayed after their last replacement wait longer: it failed to launch, or did not help.
-   */
+  /** Whether the nodes are old enough, and the pool had no other replacement lately. */
   private static boolean mayReplace(
       ClusterState state, CapacityPlan.NodeReplacement replacement, Instant now) {
-    Instant latest = now.minus(REPLACED_AGE);
+    Instant latest = now.minus(CapacityPlan.NodeReplacement.MIN_AGE);
     return !state.memory().has(Kind.REPLACEMENT, replacement.by().pool())
-        && replacement.nodes().stream()
-            .noneMatch(id -> state.memory().has(Kind.REPLACED, id.value()))
         && replacement.nodes().stream()
             .allMatch(
                 id ->
@@ -260,9 +252,8 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
       CapacityPlan.NodeReplacement replacement, Observation observation, CapacityPlan plan) {
     Group by = replacement.by();
     String what =
-        "a node of %s can replace %s and save $%d a month"
+        "replacing %s saves $%d a month"
             .formatted(
-                CapacityPlan.size(by),
                 replacement.nodes().stream()
                     .map(NodeId::value)
                     .collect(Collectors.joining(" and ")),
@@ -272,13 +263,15 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
           .recordOnce(
               by.pool(),
               Outcome.REFUSED,
-              what + "; capacity.scaleDown only advises",
+              "with %s, %s; capacity.scaleDown only advises"
+                  .formatted(CapacityPlan.nodesOf(by, replacement.count()), what),
               Map.of("why", replacement.why()),
               ADVICE_INTERVAL);
       return;
     }
     grow(
-        new CapacityPlan.CapacityIncrease(by, by.desired(), by.desired() + 1, what),
+        new CapacityPlan.CapacityIncrease(
+            by, by.desired(), by.desired() + replacement.count(), what),
         observation,
         plan,
         Optional.of(replacement));

@@ -10,8 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * What the instances of a group cost, in US dollars a month: without disks, traffic and discounts.
@@ -32,15 +30,10 @@ public record GroupCost(double total, double unneeded) {
     if (instances.values().stream().allMatch(it -> it.dollars().isEmpty())) {
       return costs;
     }
-    Set<NodeId> unneeded =
-        plan.scaleDown().stream().map(CapacityPlan.NodeRemoval::node).collect(Collectors.toSet());
+    Map<NodeId, Double> savings = savedShares(plan);
     for (Group group : Group.pools(groups)) {
       double total = 0;
-      double saved =
-          plan.replacements().stream()
-              .filter(it -> it.by().pool().equals(group.shortName()))
-              .mapToLong(CapacityPlan.NodeReplacement::dollarsSavedPerMonth)
-              .sum();
+      double saved = 0;
       for (Group.Member member : group.members()) {
         if (member.countsInDesiredCapacity()) {
           double price =
@@ -48,7 +41,7 @@ public record GroupCost(double total, double unneeded) {
                   .flatMap(InstanceCost::dollars)
                   .orElse(Double.NaN);
           total += price;
-          saved += member.node().filter(unneeded::contains).isPresent() ? price : 0;
+          saved += price * member.node().map(savings::get).orElse(0.0);
         }
       }
       if (!Double.isNaN(total)) {
@@ -56,5 +49,17 @@ public record GroupCost(double total, double unneeded) {
       }
     }
     return costs;
+  }
+
+  /** Returns shares of the nodes' prices, because plans count Spot at the On-Demand price. */
+  private static Map<NodeId, Double> savedShares(CapacityPlan plan) {
+    Map<NodeId, Double> shares = new HashMap<>();
+    plan.scaleDown().forEach(removal -> shares.put(removal.node(), 1.0));
+    for (CapacityPlan.NodeReplacement it : plan.replacements()) {
+      double saved = (double) it.dollarsSavedPerMonth();
+      double share = saved / (saved + CapacityPlan.dollarsPerMonth(it.by(), it.count()).orElse(0L));
+      it.nodes().forEach(node -> shares.put(node, share));
+    }
+    return shares;
   }
 }

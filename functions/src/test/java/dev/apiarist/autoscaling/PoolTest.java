@@ -145,6 +145,16 @@ class PoolTest {
     }
 
     @Test
+    void takeOneLargeNodeForOneTaskEvenIfTheGroupHasTooFew() {
+      cluster.service("web", 0.1, 0.1).service("search", 1, 30).pending("search", 1);
+      size("web.2x8", "m7g.large", "n1");
+      size("web.4x32", "r7g.xlarge");
+      cluster.running("web", "n1", "n1", "n1");
+
+      assertThat(growth(cluster.plan())).containsExactly("group web: 1 node of 4x32 (r7g.xlarge)");
+    }
+
+    @Test
     void keepTheHeadroomOnceForAllSizes() {
       cluster.policy(
           """
@@ -184,7 +194,8 @@ class PoolTest {
 
       assertThat(plan.scaleDown()).hasSize(1);
       assertThat(refused(plan))
-          .contains("scale-down of more nodes of group web: it keeps at least 3 nodes");
+          .contains(
+              "scale-down of more nodes of group web: it keeps a node for each task of its largest service, up to 3");
     }
 
     @Test
@@ -246,6 +257,30 @@ class PoolTest {
                 assertThat(it.by().shortName()).isEqualTo("web.2x8");
                 assertThat(it.adviceOnly()).as("its own group only advises").isTrue();
               });
+    }
+
+    @Test
+    void leaveSpotNodesOfOtherGroups() {
+      cluster.service("web", 1, 1);
+      gpu("n1");
+      size("web.2x8", "m7g.large");
+      size("web.4x16", "m7g.xlarge");
+      cluster.running("web", "n1").labelled("n1", "apiarist.purchase", "spot");
+
+      assertThat(cluster.plan().replacements()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 178", "2, 2, 119", "10, 3, 59"})
+    void bringAGroupToTheNodesThatItKeeps(int max, int count, long saving) {
+      cluster.service("web", 0.1, 0.1);
+      cluster.size("web.8x32", max, "m7g.2xlarge", 0.3264, "n1");
+      cluster.size("web.2x8", max, "m7g.large", 0.0816);
+      cluster.running("web", "n1", "n1", "n1");
+      CapacityPlan.NodeReplacement replacement = cluster.plan().replacements().getFirst();
+
+      assertThat(replacement.count()).isEqualTo(count);
+      assertThat(replacement.dollarsSavedPerMonth()).isEqualTo(saving);
     }
 
     @Test

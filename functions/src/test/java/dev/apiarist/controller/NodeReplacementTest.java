@@ -10,8 +10,10 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.fake.Interruptions;
 import dev.apiarist.node.Upgrade;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A group has a node for 73 dollars a month, and another size would do for 15 dollars. */
@@ -54,10 +56,9 @@ class NodeReplacementTest {
     assertThat(cluster.desired("web")).isEqualTo(1);
     assertThat(cluster.reasons())
         .containsExactly(
-            "web: it grows by 1 node of 2x4 (small) for $15 a month: a node of 2x4"
-                + " (small) can replace "
+            "web: it grows by 1 node of 2x4 (small) for $15 a month: replacing "
                 + old
-                + " and save $58 a month");
+                + " saves $58 a month");
 
     assertThat(cluster.observer().observe(cluster.swarm).snapshot().restrictions())
         .as("two old nodes can be cheaper than the new one, and must still leave first")
@@ -105,6 +106,34 @@ class NodeReplacementTest {
   }
 
   @Test
+  void buysTheNodesThatAGroupLacksSoThatTheOldOneCanLeave() {
+    cluster.service("shop", 0.1, 0.1).running("shop", old, old, old);
+    cluster.clock.advance(Duration.ofHours(1));
+    cluster.pass();
+    assertThat(small()).isEqualTo(3);
+    assertThat(cluster.reasons()).singleElement().asString().endsWith("saves $29 a month");
+
+    cluster.launchInstances();
+    cluster.run(Duration.ofMinutes(12));
+    assertThat(cluster.desired("web")).isZero();
+    assertThat(small()).isEqualTo(3);
+  }
+
+  @Test
+  void savesAShareOfWhatASpotNodeReallyCosts() {
+    ClusterObserver.Observation seen = cluster.observer().observe(cluster.swarm);
+    Group web = cluster.asg.view(CapacityTestCluster.name("web"));
+    GroupCost.InstanceCost spot = new GroupCost.InstanceCost(Instant.EPOCH, Optional.of(20.0));
+
+    assertThat(
+            GroupCost.of(
+                seen.snapshot().groups(),
+                seen.plan(),
+                Map.of(web.members().getFirst().instance(), spot)))
+        .containsEntry(web.name(), new GroupCost(20, 20 * (58.0 / 73)));
+  }
+
+  @Test
   void waitsForAnUpgrade() {
     cluster.asg.setTemplateVersion(CapacityTestCluster.name("managers"), "2");
     new Upgrade.Request("1", 0, false, Map.of()).write(cluster.clients().memory());
@@ -123,8 +152,8 @@ class NodeReplacementTest {
     assertThat(advised.reasons())
         .singleElement()
         .asString()
-        .startsWith("web: a node of 2x4 (small) can replace ")
-        .endsWith("and save $58 a month; capacity.scaleDown only advises");
+        .startsWith("web: with 1 node of 2x4 (small), replacing ")
+        .endsWith("saves $58 a month; capacity.scaleDown only advises");
   }
 
   @Test

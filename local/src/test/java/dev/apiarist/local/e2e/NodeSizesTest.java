@@ -67,7 +67,7 @@ class NodeSizesTest {
 
       assertThat(replicas).hasSizeGreaterThan(50).allMatch(running -> running >= 2);
       assertThat(cloud.runningTasks("cache")).isEqualTo(cache);
-      assertThat(purchases(cloud)).hasSize(3).last().asString().endsWith("save $54 a month");
+      assertThat(purchases(cloud)).hasSize(3).last().asString().endsWith("saves $53 a month");
     }
   }
 
