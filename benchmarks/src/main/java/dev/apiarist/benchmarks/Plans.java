@@ -69,7 +69,7 @@ public final class Plans {
   private static int placed(int nodes) {
     WholePlan benchmark = new WholePlan();
     benchmark.nodes = nodes;
-    benchmark.createSnapshot();
+    benchmark.createSnapshot(List.of());
     return benchmark.pass().placements().stream().mapToInt(Placement::total).sum();
   }
 }

@@ -8,6 +8,7 @@ import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.SnapshotReader;
 import java.io.ByteArrayInputStream;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -17,6 +18,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * Measures the plan for a swarm with pending tasks, and its two largest steps. It simulates ten
@@ -33,13 +35,16 @@ public class WholePlan {
 
   private byte[] file = {};
   private ClusterSnapshot snapshot = read(LargeSwarm.snapshot(1));
-  private ClusterSnapshot withSizes = snapshot;
 
+  /** Creates only the snapshot that is measured, because another would take part of the heap. */
   @Setup
-  public void createSnapshot() {
-    file = LargeSwarm.snapshot(nodes);
+  public void setUp(BenchmarkParams run) {
+    createSnapshot(run.getBenchmark().endsWith(".sizes") ? NodeSize.ANY : List.of());
+  }
+
+  void createSnapshot(List<NodeSize> sizes) {
+    file = LargeSwarm.snapshot(nodes, sizes);
     snapshot = read(file);
-    withSizes = read(LargeSwarm.snapshot(nodes, NodeSize.ANY));
   }
 
   private static ClusterSnapshot read(byte[] file) {
@@ -63,6 +68,6 @@ public class WholePlan {
 
   @Benchmark
   public CapacityPlan sizes() {
-    return CapacityPlanner.plan(withSizes, ORDERS);
+    return plan();
   }
 }
