@@ -8,6 +8,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs each EC2 instance as a container with its own Docker engine, so that it can join a swarm. A
@@ -44,6 +45,7 @@ public final class DockerMachines implements Machines {
   private final String linkLocal;
   private final List<String> capabilities = Capabilities.ofThisHost();
   private final LoopDisks disks;
+  private @Nullable Size host;
 
   /**
    * Creates machines on a network.
@@ -122,10 +124,15 @@ public final class DockerMachines implements Machines {
   }
 
   @Override
-  public Size size() {
-    String[] parts =
-        docker.run("info", "--format", "{{.NCPU}} {{.MemTotal}} {{.Architecture}}").split(" ", -1);
-    return new Size(Integer.parseInt(parts[0]), Long.parseLong(parts[1]), parts[2]);
+  public synchronized Size size() {
+    if (host == null) {
+      String[] parts =
+          docker
+              .run("info", "--format", "{{.NCPU}} {{.MemTotal}} {{.Architecture}}")
+              .split(" ", -1);
+      host = new Size(Integer.parseInt(parts[0]), Long.parseLong(parts[1]), parts[2]);
+    }
+    return host;
   }
 
   /** Kills a machine without warning, like a host failure. */
