@@ -3,7 +3,6 @@ package dev.apiarist.cli;
 import dev.apiarist.autoscaling.ResourceText;
 import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.ClusterSnapshot;
-import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
@@ -106,8 +105,7 @@ final class NodeChart {
   }
 
   private static String type(Node node) {
-    String type = node.engineLabels().get(LabelKeys.INSTANCE_TYPE);
-    return type == null ? "" : ", " + type;
+    return node.instanceType().isEmpty() ? "" : ", " + node.instanceType();
   }
 
   /** The block volumes that its tasks use. They move with their tasks. */

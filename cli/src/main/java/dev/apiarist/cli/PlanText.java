@@ -5,7 +5,6 @@ import dev.apiarist.autoscaling.ResourceText;
 import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Group;
-import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -100,7 +99,7 @@ public final class PlanText {
           nodes.add(node);
         }
       }
-      chart.lines(nodes, group.tags().containsKey(Group.POOL_TAG)).forEach(this::line);
+      chart.lines(nodes, group.hasSizes()).forEach(this::line);
     }
     List<Node> others =
         snapshot.swarm().nodes().stream().filter(node -> !shown.contains(node.id())).toList();
@@ -224,7 +223,7 @@ public final class PlanText {
     String type =
         snapshot.swarm().nodes().stream()
             .filter(node -> node.id().equals(id))
-            .map(node -> node.engineLabels().getOrDefault(LabelKeys.INSTANCE_TYPE, ""))
+            .map(Node::instanceType)
             .collect(Collectors.joining());
     Optional<Long> dollars =
         snapshot.groups().stream()
@@ -257,8 +256,7 @@ public final class PlanText {
   }
 
   private String target(NodeId id) {
-    boolean exists = snapshot.swarm().nodes().stream().anyMatch(node -> node.id().equals(id));
-    return exists ? host(id) : "a new node";
+    return hosts.names().getOrDefault(id.value(), "a new node");
   }
 
   private void refusals(List<CapacityPlan.Rejection> rejections) {

@@ -88,7 +88,7 @@ public record CapacityPlan(
      * pool: {@code group web: 2 nodes of 4x32 (r7g.xlarge)}.
      */
     public String what() {
-      return group.tags().containsKey(Group.POOL_TAG)
+      return group.hasSizes()
           ? "group %s: %s".formatted(group.pool(), nodesOf(group, to - from))
           : "group %s from %d to %d".formatted(group.shortName(), from, to);
     }
@@ -128,7 +128,7 @@ public record CapacityPlan(
   public record TaskMove(ServiceId service, int count, List<NodeId> to) {}
 
   /**
-   * One or two nodes whose tasks all fit when a single cheaper node has joined.
+   * One or two nodes whose tasks all fit when their cheaper replacement has joined.
    *
    * @param by the group of the new node; the old ones can belong to other groups
    * @param count the number of new nodes; more than one only if the pool has fewer than it keeps

@@ -66,6 +66,11 @@ public record Group(
     return tags.getOrDefault(POOL_TAG, shortName);
   }
 
+  /** Returns whether its group in {@code apiarist.yaml} has the key {@code sizes}. */
+  public boolean hasSizes() {
+    return tags.containsKey(POOL_TAG);
+  }
+
   /** Returns each pool as one group. Pools with one size stay as they are. */
   public static List<Group> pools(List<Group> groups) {
     return groups.stream()

@@ -63,6 +63,11 @@ public record Node(
     return instance(nodeLabels.containsKey(LabelKeys.INSTANCE) ? nodeLabels : engineLabels);
   }
 
+  /** Returns the EC2 instance type that its engine names; empty if it names none. */
+  public String instanceType() {
+    return engineLabels.getOrDefault(LabelKeys.INSTANCE_TYPE, "");
+  }
+
   /** After a restore it differs from {@link #instance()}, until the node is bound again. */
   public Optional<InstanceId> claimedInstance() {
     return instance(engineLabels);

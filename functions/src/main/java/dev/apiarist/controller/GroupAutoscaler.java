@@ -162,7 +162,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
   /** A request may have added nodes of another size since the plan. AWS limits only each size. */
   private boolean exceedsMaximum(CapacityPlan.CapacityIncrease increase, int replacements) {
     String name = increase.group().pool();
-    return increase.group().tags().containsKey(Group.POOL_TAG)
+    return increase.group().hasSizes()
         && Group.pools(clients.groups().groups()).stream()
             .filter(pool -> pool.shortName().equals(name))
             .anyMatch(
@@ -171,7 +171,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
   }
 
   private static String growth(CapacityPlan.CapacityIncrease increase) {
-    return increase.group().tags().containsKey(Group.POOL_TAG)
+    return increase.group().hasSizes()
         ? "by " + CapacityPlan.nodesOf(increase.group(), increase.to() - increase.from())
         : "from %d to %d".formatted(increase.from(), increase.to());
   }

@@ -97,21 +97,17 @@ record NodeTemplateResolver(
 
   /** After a change of instance types, old nodes say nothing about the next one. */
   private static boolean hasCurrentType(Node node, Group group) {
-    String type = type(node);
+    String type = node.instanceType();
     return type.isEmpty()
         || group.instanceTypes().isEmpty()
         || group.instanceTypes().contains(type);
-  }
-
-  private static String type(Node node) {
-    return node.engineLabels().getOrDefault(LabelKeys.INSTANCE_TYPE, "");
   }
 
   private static void remember(
       Group group, List<Node> nodes, NodeTemplate learned, ControllerMemory memory) {
     Set<String> types = new TreeSet<>();
     for (Node node : nodes) {
-      String type = type(node);
+      String type = node.instanceType();
       types.addAll(type.isEmpty() ? group.instanceTypes() : List.of(type));
     }
     memory.put(KNOWN, group.shortName(), new KnownTemplate(List.copyOf(types), learned));
@@ -146,7 +142,7 @@ record NodeTemplateResolver(
         .map(
             template ->
                 template.withPrice(
-                    groups.stream().anyMatch(it -> it.tags().containsKey(Group.POOL_TAG))
+                    groups.stream().anyMatch(it -> it.hasSizes())
                         ? comparablePrice(group, template, memory)
                         : price(group.instanceTypes().stream().limit(1), memory)));
   }

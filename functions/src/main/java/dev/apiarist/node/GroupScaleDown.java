@@ -48,10 +48,7 @@ public record GroupScaleDown(ClusterClients clients) {
   public Removal removeWorkers(GroupCapacity.LockedGroup group, int count, boolean tasksMustFit) {
     // The tasks of others may move to the nodes of a size that is at its minimum.
     Predicate<Group.Member> aboveMinimum =
-        member ->
-            group.sizes().stream()
-                .anyMatch(
-                    it -> it.desired() > it.min() && it.member(member.instance()).isPresent());
+        member -> minimumOfSize(group, member.instance(), List.of()).isEmpty();
     boolean mustFit = tasksMustFit || group.sizes().size() > 1;
     return remove(group, aboveMinimum, "the group is scaled down", count, true, mustFit);
   }
@@ -157,7 +154,11 @@ public record GroupScaleDown(ClusterClients clients) {
           candidate
               .node()
               .map(node -> blockers.get(node.id()))
-              .or(() -> decrement ? minimumOfSize(locked, candidate, chosen) : Optional.empty());
+              .or(
+                  () ->
+                      decrement
+                          ? minimumOfSize(locked, candidate.instance(), chosen)
+                          : Optional.empty());
       if (blocker.isPresent()) {
         blocked.add(candidate.instance() + " must stay: " + blocker.get());
       } else if (chosen.size() < allowed && (candidate.fitting() || !tasksMustFit)) {
@@ -199,11 +200,9 @@ public record GroupScaleDown(ClusterClients clients) {
 
   /** AWS keeps the minimum of each size, and a pool has its minimum in one of them. */
   private static Optional<String> minimumOfSize(
-      GroupCapacity.LockedGroup locked,
-      RemovalOrder.Candidate candidate,
-      List<RemovalOrder.Candidate> leaving) {
+      GroupCapacity.LockedGroup locked, InstanceId instance, List<RemovalOrder.Candidate> leaving) {
     return locked.sizes().stream()
-        .filter(size -> size.member(candidate.instance()).isPresent())
+        .filter(size -> size.member(instance).isPresent())
         .filter(
             size ->
                 size.desired() - size.min()

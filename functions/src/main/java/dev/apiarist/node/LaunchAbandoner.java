@@ -92,7 +92,7 @@ record LaunchAbandoner(ClusterClients clients, LifecycleActions actions) {
 
   /** They have the same machine image, so their launches would fail too. */
   private List<Group> otherSizes(Group group) {
-    return group.tags().containsKey(Group.POOL_TAG)
+    return group.hasSizes()
         ? clients.groups().groups().stream()
             .filter(it -> it.pool().equals(group.pool()) && !it.name().equals(group.name()))
             .toList()

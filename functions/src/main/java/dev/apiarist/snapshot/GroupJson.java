@@ -46,7 +46,7 @@ public final class GroupJson {
             "max", group.max(),
             "desired", group.desired(),
             "instances", group.members().stream().map(GroupJson::writeMember).toList());
-    if (group.tags().containsKey(Group.POOL_TAG)) {
+    if (group.hasSizes()) {
       tree.put("pool", group.pool());
       tree.put("instanceTypes", group.instanceTypes());
     }

@@ -86,10 +86,7 @@ class NodeUpgraderTest {
     @Test
     void replacesTheSizesOfAGroupOneAfterTheOther() {
       cluster.asg.resize(cluster.web, 0, 8);
-      GroupName large =
-          cluster.asg.create("web.4x16", Node.Role.WORKER, 0, 8, Map.of(Group.POOL_TAG, "web"));
-      cluster.asg.setDesiredCapacity(large, 1);
-      cluster.runUntilIdle();
+      GroupName large = cluster.addSize(8, 1);
       cluster.asg.setTemplateVersion(large, "2");
       List<InstanceId> old = members(large);
 
@@ -106,10 +103,7 @@ class NodeUpgraderTest {
     @Test
     void proceedsInAGroupWithMoreNodesThanItsMaximum() {
       cluster.asg.resize(cluster.web, 0, 5);
-      GroupName large =
-          cluster.asg.create("web.4x16", Node.Role.WORKER, 0, 5, Map.of(Group.POOL_TAG, "web"));
-      cluster.asg.setDesiredCapacity(large, 4);
-      cluster.runUntilIdle();
+      cluster.addSize(5, 4);
       start(false);
       cluster.run(Duration.ofHours(2));
 

@@ -236,6 +236,15 @@ public final class SimulatedCluster extends EnrollTestCluster {
     return launched;
   }
 
+  /** Gives the group {@code web} a second size, and waits until its nodes are in service. */
+  public GroupName addSize(int max, int nodes) {
+    GroupName size =
+        asg.create("web.4x16", Node.Role.WORKER, 0, max, Map.of(Group.POOL_TAG, "web"));
+    asg.setDesiredCapacity(size, nodes);
+    runUntilIdle();
+    return size;
+  }
+
   /** Launches workers and waits for an hour, so that they do not count as possible replacements. */
   List<InstanceId> oldWorkers(int count) {
     List<InstanceId> launched = workers(count);

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.apiarist.autoscaling.CapacityPlan;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
-import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
@@ -54,7 +53,7 @@ class GroupScaleDownTest {
 
     @Test
     void alwaysHoldsForAGroupWithSeveralSizes() {
-      cluster.asg.create("web.4x16", Node.Role.WORKER, 0, 8, Map.of(Group.POOL_TAG, "web"));
+      cluster.addSize(8, 0);
       service("web", 3, ONE_PER_NODE);
 
       assertThat(shrink(1).leaving()).isEmpty();
@@ -63,10 +62,7 @@ class GroupScaleDownTest {
     @Test
     void movesTasksToTheNodesOfASizeAtItsMinimum() {
       cluster.asg.resize(cluster.web, 3, 8);
-      GroupName large =
-          cluster.asg.create("web.4x16", Node.Role.WORKER, 0, 8, Map.of(Group.POOL_TAG, "web"));
-      cluster.asg.setDesiredCapacity(large, 1);
-      cluster.runUntilIdle();
+      GroupName large = cluster.addSize(8, 1);
       InstanceId instance = cluster.asg.view(large).members().getFirst().instance();
       service("web", 4, TaskTemplate.PLAIN);
 

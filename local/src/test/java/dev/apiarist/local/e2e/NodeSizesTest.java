@@ -3,7 +3,7 @@ package dev.apiarist.local.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Group;
-import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ class NodeSizesTest {
 
   private static List<String> types(SmallCloud cloud) {
     return cloud.cluster().nodesOf(SmallCloud.WEB).stream()
-        .map(node -> node.engineLabels().getOrDefault(LabelKeys.INSTANCE_TYPE, ""))
+        .map(Node::instanceType)
         .sorted()
         .toList();
   }
