@@ -36,7 +36,8 @@ public final class DemoImages {
   /** Publishes HAProxy for {@code stacks/ingress/ingress.yml}. */
   public String publishRouter() {
     return publishProgram(
-        "haproxy cat cp cut grep mv sed sh sha256sum sleep timeout wget".split(" ", -1));
+        "haproxy cat cp cut dirname grep mv printenv sed sh sha256sum sleep timeout tr wget"
+            .split(" ", -1));
   }
 
   /**

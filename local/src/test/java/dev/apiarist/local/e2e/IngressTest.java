@@ -55,6 +55,9 @@ class IngressTest {
 
   private static final Duration LONGEST_ANSWER = Duration.ofSeconds(30);
 
+  private static final List<String> BOTH_ADMIT = List.of("200", "200");
+  private static final List<String> BOTH_REFUSE = List.of("401", "401");
+
   @TempDir private Path home;
 
   @Test
@@ -74,7 +77,6 @@ class IngressTest {
       cloud.run("echo ann:secret | docker secret create dfp_users_staff -");
       deployRouter(cloud);
       int port = cloud.cloud().loadBalancerPorts().getOrDefault(80, 0);
-      String entry = "127.0.0.1:" + port;
       cloud.await(
           "all tasks",
           () ->
@@ -87,6 +89,11 @@ class IngressTest {
               + PUBLISHED);
       cloud.await("the port that a service publishes", () -> answers(PUBLISHED));
       cloud.await("the routers", () -> areRoutersReady(cloud));
+      String front = cloud.members("front").getFirst().instance().value();
+      assertThat(cloud.engine().exec(front, "docker logs $(docker ps -qf name=router) 2>&1"))
+          .as("the image has every program of the entry point")
+          .contains("Loading success")
+          .doesNotContain(": not found");
 
       ConstantLoad load = new ConstantLoad(port);
       try (load) {
@@ -94,9 +101,8 @@ class IngressTest {
         for (String host : ConstantLoad.HOSTS) {
           cloud.run("docker service update --quiet --detach --image " + image + " " + host);
         }
-        String replaced = cloud.members("front").getFirst().instance().value();
-        cloud.aws().autoScalingGroups(SmallCloud.CLUSTER).terminate(new InstanceId(replaced));
-        cloud.await("its node removed", () -> hasLeft(cloud, replaced));
+        cloud.aws().autoScalingGroups(SmallCloud.CLUSTER).terminate(new InstanceId(front));
+        cloud.await("its node removed", () -> hasLeft(cloud, front));
         cloud.await(
             "all updates and a new router",
             () -> cloud.cluster().isComplete() && areRoutersReady(cloud));
@@ -105,9 +111,9 @@ class IngressTest {
 
       assertThat(load.failures()).isEmpty();
       cloud.run("docker service update --detach --label-add com.df.usersSecret=staff mail");
-      cloud.await("a password", () -> status(entry, "mail", "ann:wrong").equals("401"));
-      assertThat(status(entry, "mail", "ann:secret")).isEqualTo("200");
-      WebhookApi page = new WebhookApi("http://" + entry, "");
+      cloud.await("a password", () -> statuses(cloud, "mail", "ann:wrong").equals(BOTH_REFUSE));
+      cloud.await("the user of the secret", () -> areRoutersReady(cloud));
+      WebhookApi page = new WebhookApi("http://127.0.0.1:" + port, "");
       doesMoreWithMoreWorkers(cloud, page);
       long jobs = Json.longAt(totals(page), 0, "jobs");
       String dead = cloud.workers().getFirst();
@@ -122,6 +128,15 @@ class IngressTest {
 
   /** Whether the load balancer uses two routers, and both know all services. */
   private static boolean areRoutersReady(SmallCloud cloud) {
+    return ConstantLoad.HOSTS.stream()
+        .allMatch(host -> statuses(cloud, host, "ann:secret").equals(BOTH_ADMIT));
+  }
+
+  /**
+   * Asks each router that the load balancer uses. They get new routes at different times, so one
+   * answer says nothing about the other.
+   */
+  private static List<String> statuses(SmallCloud cloud, String host, String user) {
     String arn =
         cloud
             .cloud()
@@ -134,19 +149,12 @@ class IngressTest {
             .get("APIARIST_INGRESS_LOAD_BALANCER");
     LoadBalancer loadBalancer =
         cloud.aws().loadBalancer(Objects.requireNonNull(arn), SmallCloud.CLUSTER);
-    List<String> routers =
-        loadBalancer.targetGroups().stream()
-            .filter(group -> group.port() == 80)
-            .flatMap(group -> loadBalancer.targets(group).entrySet().stream())
-            .filter(target -> target.getValue().equals("healthy"))
-            .map(target -> cloud.address(target.getKey().value()))
-            .toList();
-    return routers.size() == 2
-        && ConstantLoad.HOSTS.stream()
-            .allMatch(
-                host ->
-                    routers.stream()
-                        .allMatch(router -> status(router, host, "ann:secret").equals("200")));
+    return loadBalancer.targetGroups().stream()
+        .filter(group -> group.port() == 80)
+        .flatMap(group -> loadBalancer.targets(group).entrySet().stream())
+        .filter(target -> target.getValue().equals("healthy"))
+        .map(target -> status(cloud.address(target.getKey().value()), host, user))
+        .toList();
   }
 
   private static boolean answers(int port) {
