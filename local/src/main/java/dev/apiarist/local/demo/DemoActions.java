@@ -74,9 +74,12 @@ final class DemoActions {
     alertmanager.post(alerts);
   }
 
-  /** Deploys the router and {@code stacks/demo}, in place of the services that use its port. */
+  /**
+   * Deploys the router and {@code stacks/demo}, in place of the services that use its port. Their
+   * network stays, because {@code docker stack rm} can fail to remove it while their tasks stop.
+   */
   void deployExample() {
-    local.docker(Map.of(), "stack", "rm", "demo");
+    local.docker(Map.of(), "service", "rm", "demo_edge", "demo_hello");
     if (StackScript.ROUTER.deploy(checkout, local) != 0
         || StackScript.EXAMPLE.deploy(checkout, local) != 0) {
       throw new CommandException("the example does not run");
