@@ -284,7 +284,7 @@ final class Consolidation {
   }
 
   /** If the choice changed with every plan, no node would be unneeded for long enough. */
-  private boolean wasUnneededBefore(Candidate candidate) {
+  boolean wasUnneededBefore(Candidate candidate) {
     return context.restrictions.unneededNodes().contains(candidate.node().id());
   }
 

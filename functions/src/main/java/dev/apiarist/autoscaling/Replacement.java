@@ -157,7 +157,7 @@ final class Replacement {
         .filter(it -> it.group().price().isPresent())
         .filter(it -> isOf(pool, it) || (isOfSettledGroup(it) && !isSpot(it.node())))
         // Its last replacement failed to launch or did not help, or it would be leaving.
-        .filter(it -> !context.restrictions.unneededNodes().contains(it.node().id()))
+        .filter(it -> !consolidation.wasUnneededBefore(it))
         .filter(it -> counts.merge(it.group().name(), 1, Integer::sum) <= NODES_PER_SIZE)
         .toList();
   }

@@ -142,7 +142,7 @@ record NodeTemplateResolver(
         .map(
             template ->
                 template.withPrice(
-                    groups.stream().anyMatch(it -> it.hasSizes())
+                    groups.stream().anyMatch(Group::hasSizes)
                         ? comparablePrice(group, template, memory)
                         : price(group.instanceTypes().stream().limit(1), memory)));
   }

@@ -79,7 +79,7 @@ final class DemoActions {
    * network stays, because {@code docker stack rm} can fail to remove it while their tasks stop.
    */
   void deployExample() {
-    local.docker(Map.of(), "service", "rm", "demo_edge", "demo_hello");
+    local.docker(Map.of(), "service", "rm", DemoSteps.EDGE, DemoSteps.HELLO);
     if (StackScript.ROUTER.deploy(checkout, local) != 0
         || StackScript.EXAMPLE.deploy(checkout, local) != 0) {
       throw new CommandException("the example does not run");

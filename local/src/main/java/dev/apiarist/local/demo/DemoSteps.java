@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 
 /** Steps 2 to 8 of the demo. Each step changes the cluster and checks the result. */
 final class DemoSteps {
-  private static final String HELLO = "demo_hello";
-  private static final String EDGE = "demo_edge";
+  static final String HELLO = "demo_hello";
+  static final String EDGE = "demo_edge";
   private static final String FRONT = "front";
   private static final int MANAGERS = 3;
   private static final int HELLO_REPLICAS = 6;

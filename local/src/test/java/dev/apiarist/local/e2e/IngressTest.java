@@ -111,7 +111,8 @@ class IngressTest {
 
       assertThat(load.failures()).isEmpty();
       cloud.run("docker service update --detach --label-add com.df.usersSecret=staff mail");
-      cloud.await("a password", () -> statuses(cloud, "mail", "ann:wrong").equals(BOTH_REFUSE));
+      cloud.await(
+          "a password", () -> statuses(routers(cloud), "mail", "ann:wrong").equals(BOTH_REFUSE));
       cloud.await("the user of the secret", () -> areRoutersReady(cloud));
       WebhookApi page = new WebhookApi("http://127.0.0.1:" + port, "");
       doesMoreWithMoreWorkers(cloud, page);
@@ -128,15 +129,18 @@ class IngressTest {
 
   /** Whether the load balancer uses two routers, and both know all services. */
   private static boolean areRoutersReady(SmallCloud cloud) {
+    List<String> routers = routers(cloud);
     return ConstantLoad.HOSTS.stream()
-        .allMatch(host -> statuses(cloud, host, "ann:secret").equals(BOTH_ADMIT));
+        .allMatch(host -> statuses(routers, host, "ann:secret").equals(BOTH_ADMIT));
   }
 
-  /**
-   * Asks each router that the load balancer uses. They get new routes at different times, so one
-   * answer says nothing about the other.
-   */
-  private static List<String> statuses(SmallCloud cloud, String host, String user) {
+  /** Routers get new routes at different times, so one answer says nothing about the other. */
+  private static List<String> statuses(List<String> routers, String host, String user) {
+    return routers.stream().map(router -> status(router, host, user)).toList();
+  }
+
+  /** The addresses of the routers that the load balancer uses. */
+  private static List<String> routers(SmallCloud cloud) {
     String arn =
         cloud
             .cloud()
@@ -153,7 +157,7 @@ class IngressTest {
         .filter(group -> group.port() == 80)
         .flatMap(group -> loadBalancer.targets(group).entrySet().stream())
         .filter(target -> target.getValue().equals("healthy"))
-        .map(target -> status(cloud.address(target.getKey().value()), host, user))
+        .map(target -> cloud.address(target.getKey().value()))
         .toList();
   }
 
