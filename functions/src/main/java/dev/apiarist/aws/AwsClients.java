@@ -9,6 +9,7 @@ import dev.apiarist.cluster.LoadBalancer;
 import dev.apiarist.cluster.ParameterStore;
 import dev.apiarist.cluster.RegistryLogin;
 import dev.apiarist.cluster.StackResources;
+import dev.apiarist.cluster.UsageReports;
 import dev.apiarist.notification.EventBusTarget;
 import dev.apiarist.notification.SnsTopicTarget;
 import dev.apiarist.pass.ControllerTrigger;
@@ -149,6 +150,10 @@ public record AwsClients(
 
   public LeaseStore leases(String table) {
     return new DynamoLeaseStore(new DynamoTable(sdk, table));
+  }
+
+  public UsageReports usageReports(String table) {
+    return new DynamoUsageReports(sdk, table);
   }
 
   public Locks locks(String table) {

@@ -58,6 +58,7 @@ record Wiring(EnvironmentVariables environment, InstantSource clock, AwsClients 
         environment.settings().section("storage", storage -> storage.isTrue("volumes", false))
             ? Optional.of(aws.blockVolumes(environment.cluster()))
             : Optional.empty(),
+        environment.optional("APIARIST_USAGE_TABLE").map(aws::usageReports),
         new DockerSwarmClientFactory(() -> credentials(parameters)),
         parameters,
         aws.backups(),

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Instances;
 import dev.apiarist.cluster.ParameterStore;
 import dev.apiarist.cluster.SwarmClient;
+import dev.apiarist.cluster.UsageReports;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -26,12 +27,14 @@ import java.util.Set;
  * The external services that Apiarist uses.
  *
  * @param volumes empty unless {@code storage.volumes} is set
+ * @param usage empty if the nodes do not measure their use
  * @param suppressedUntil the cache of {@link JournalWriter}
  */
 public record ClusterClients(
     AutoScalingGroups groups,
     Instances instances,
     Optional<BlockVolumes> volumes,
+    Optional<UsageReports> usage,
     SwarmClient.Factory managers,
     ParameterStore parameters,
     BackupStore backups,

@@ -24,6 +24,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Task.VolumeAttachment;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UsageReports;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ControllerTrigger;
@@ -63,6 +64,11 @@ public class TestCluster {
   public final InMemoryControllerLease lease = new InMemoryControllerLease();
   public final InMemoryControllerQueue events = new InMemoryControllerQueue();
   public final Interruptions interruptions = new Interruptions();
+  public final InMemoryUsageReports usageReports = new InMemoryUsageReports();
+
+  /** Whether the clients have {@link #usageReports}. */
+  public boolean measuresUsage;
+
   public FakeBackupStore backups = new FakeBackupStore();
   final String name;
   private Predicate<String> hidden = id -> false;
@@ -356,6 +362,9 @@ public class TestCluster {
         wrapper.wrap(AutoScalingGroups.class, new DelayedGroups(asg, id -> hidden.test(id))),
         wrapper.wrap(Instances.class, instances),
         hasVolumes ? Optional.of(wrapper.wrap(BlockVolumes.class, volumes)) : Optional.empty(),
+        measuresUsage
+            ? Optional.of(wrapper.wrap(UsageReports.class, usageReports))
+            : Optional.empty(),
         addresses -> wrapper.wrap(SwarmClient.class, swarm.connect(addresses)),
         wrapper.wrap(ParameterStore.class, parameters),
         backups,

@@ -92,6 +92,7 @@ class FunctionCheckTest {
                   others.groups(),
                   aws.instances(),
                   others.volumes(),
+                  others.usage(),
                   others.managers(),
                   others.parameters(),
                   others.backups(),

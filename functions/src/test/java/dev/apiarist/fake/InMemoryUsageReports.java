@@ -1,0 +1,25 @@
+package dev.apiarist.fake;
+
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.UsageReports;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The nodes' reports in memory. A report stays until its instance sends another. */
+public final class InMemoryUsageReports implements UsageReports {
+  private final Map<InstanceId, Report> reports = new ConcurrentHashMap<>();
+
+  public void put(InstanceId instance, Report report) {
+    reports.put(instance, report);
+  }
+
+  /** Removes a report, as the table's time to live does. */
+  public void expire(InstanceId instance) {
+    reports.remove(instance);
+  }
+
+  @Override
+  public Map<InstanceId, Report> read() {
+    return Map.copyOf(reports);
+  }
+}
