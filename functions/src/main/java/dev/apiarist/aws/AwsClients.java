@@ -6,6 +6,8 @@ import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.IdentityProof;
 import dev.apiarist.cluster.Instances;
 import dev.apiarist.cluster.LoadBalancer;
+import dev.apiarist.cluster.LoadPermissions;
+import dev.apiarist.cluster.LoadSources;
 import dev.apiarist.cluster.ParameterStore;
 import dev.apiarist.cluster.RegistryLogin;
 import dev.apiarist.cluster.StackResources;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 
 /**
@@ -170,6 +173,12 @@ public record AwsClients(
 
   public RegistryLogin registryLogin() {
     return new EcrRegistry(aws).login();
+  }
+
+  /** Reads the queues that are in the same account as the one whose URL is given, and metrics. */
+  public LoadSources loadSources(LoadPermissions permissions, Supplier<String> knownQueue) {
+    return new AwsLoadSources(
+        permissions, new SqsBacklogs(aws, knownQueue), new CloudWatchMetrics(aws), READ);
   }
 
   public Alarms alarms() {

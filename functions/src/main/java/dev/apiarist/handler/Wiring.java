@@ -1,6 +1,7 @@
 package dev.apiarist.handler;
 
 import dev.apiarist.aws.AwsClients;
+import dev.apiarist.cluster.LoadPermissions;
 import dev.apiarist.cluster.ParameterStore;
 import dev.apiarist.cluster.PortRange;
 import dev.apiarist.cluster.TagLabelMapping;
@@ -59,6 +60,9 @@ record Wiring(EnvironmentVariables environment, InstantSource clock, AwsClients 
             ? Optional.of(aws.blockVolumes(environment.cluster()))
             : Optional.empty(),
         environment.optional("APIARIST_USAGE_TABLE").map(aws::usageReports),
+        aws.loadSources(
+            environment.settings().section("services", LoadPermissions::read),
+            () -> environment.text("APIARIST_EVENTS_QUEUE_URL")),
         new DockerSwarmClientFactory(() -> credentials(parameters)),
         parameters,
         aws.backups(),

@@ -5,6 +5,7 @@ import dev.apiarist.cluster.BackupStore;
 import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Instances;
+import dev.apiarist.cluster.LoadSources;
 import dev.apiarist.cluster.ParameterStore;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.UsageReports;
@@ -35,6 +36,7 @@ public record ClusterClients(
     Instances instances,
     Optional<BlockVolumes> volumes,
     Optional<UsageReports> usage,
+    LoadSources loadSources,
     SwarmClient.Factory managers,
     ParameterStore parameters,
     BackupStore backups,

@@ -63,6 +63,7 @@ public class TestCluster {
   public final InMemoryLocks locks = new InMemoryLocks();
   public final InMemoryControllerLease lease = new InMemoryControllerLease();
   public final InMemoryControllerQueue events = new InMemoryControllerQueue();
+  public final FakeLoadSources loads = new FakeLoadSources();
   public final Interruptions interruptions = new Interruptions();
   public final InMemoryUsageReports usageReports = new InMemoryUsageReports();
 
@@ -365,6 +366,7 @@ public class TestCluster {
         measuresUsage
             ? Optional.of(wrapper.wrap(UsageReports.class, usageReports))
             : Optional.empty(),
+        loads,
         addresses -> wrapper.wrap(SwarmClient.class, swarm.connect(addresses)),
         wrapper.wrap(ParameterStore.class, parameters),
         backups,

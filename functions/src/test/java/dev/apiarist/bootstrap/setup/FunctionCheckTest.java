@@ -93,6 +93,7 @@ class FunctionCheckTest {
                   aws.instances(),
                   others.volumes(),
                   others.usage(),
+                  others.loadSources(),
                   others.managers(),
                   others.parameters(),
                   others.backups(),

@@ -1,0 +1,74 @@
+package dev.apiarist.controller.load;
+
+import dev.apiarist.cluster.LoadReading;
+import dev.apiarist.cluster.LoadSource;
+import dev.apiarist.cluster.LoadTarget;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The readings of the labels {@code queue}, {@code metric} and {@code requests} at one time. */
+public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
+  /**
+   * What one label of a service asks for.
+   *
+   * @param label one of {@link LoadTarget#LABELS}
+   * @param tasks the necessary tasks by what is known, not rounded; 0 if nothing is known
+   * @param isComplete if not, the service may need more tasks, so it must not lose any
+   * @param reason such as {@code the queue orders has 58 messages, 5 for each task}
+   */
+  public record Load(String label, double tasks, boolean isComplete, String reason) {}
+
+  /** Reads each source once. It does not fail for a source, and makes no call without one. */
+  public static ServiceLoads read(
+      ClusterClients clients, ClusterState state, Collection<Service> services) {
+    Set<LoadSource> sources = new HashSet<>();
+    for (Service service : services) {
+      for (String label : LoadTarget.LABELS) {
+        target(service, label, target -> sources.add(target.source()), problem -> {});
+      }
+    }
+    return new ServiceLoads(new HashMap<>(clients.loadSources().read(sources, clients.now())));
+  }
+
+  /** Returns a load for each of the service's labels, also for a wrong one. */
+  public List<Load> of(Service service) {
+    List<Load> loads = new ArrayList<>();
+    for (String label : LoadTarget.LABELS) {
+      target(
+          service,
+          label,
+          target -> loads.add(load(label, target)),
+          problem -> loads.add(new Load(label, 0, false, problem)));
+    }
+    return loads;
+  }
+
+  private Load load(String label, LoadTarget target) {
+    LoadReading unread = new LoadReading.Missing(target.source().text() + " was not read");
+    return switch (readings.getOrDefault(target.source(), unread)) {
+      case LoadReading.Value(double amount) ->
+          new Load(label, target.tasks(amount), true, target.describe(amount));
+      case LoadReading.AtLeast(double amount, String reason) ->
+          new Load(label, target.tasks(amount), false, target.describe(amount) + ", but " + reason);
+      case LoadReading.Missing(String reason) -> new Load(label, 0, false, reason);
+    };
+  }
+
+  private static void target(
+      Service service, String label, Consumer<LoadTarget> valid, Consumer<String> wrong) {
+    try {
+      LoadTarget.of(service, label).ifPresent(valid);
+    } catch (IllegalArgumentException problem) {
+      wrong.accept(String.valueOf(problem.getMessage()));
+    }
+  }
+}
