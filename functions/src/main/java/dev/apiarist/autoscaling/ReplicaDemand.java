@@ -1,0 +1,48 @@
+package dev.apiarist.autoscaling;
+
+/**
+ * How many tasks one scaling label of a service asks for at this moment.
+ *
+ * @param tasks a fraction in general
+ * @param reason what was measured, or what is missing: "the queue orders has 58 messages, 5 for
+ *     each task"
+ */
+public record ReplicaDemand(Kind kind, double tasks, String reason) {
+  /** The tolerance of Kubernetes' HorizontalPodAutoscaler. */
+  private static final double TOLERANCE = 1.1;
+
+  /** Keeps 3.0000000001, a result of rounding, from asking for a fourth task. */
+  private static final double ROUNDING = 1e-9;
+
+  public enum Kind {
+    MEASURED,
+    /** Some or all values are missing, so the service may need more. */
+    INCOMPLETE,
+    /** A number that the user wrote. It has no tolerance. */
+    EXACT
+  }
+
+  public static ReplicaDemand measured(double tasks, String reason) {
+    return new ReplicaDemand(Kind.MEASURED, tasks, reason);
+  }
+
+  public static ReplicaDemand atLeast(double tasks, String whatIsMissing) {
+    return new ReplicaDemand(Kind.INCOMPLETE, tasks, whatIsMissing);
+  }
+
+  public static ReplicaDemand missing(String why) {
+    return atLeast(0, why);
+  }
+
+  public static ReplicaDemand exactly(int tasks, String reason) {
+    return new ReplicaDemand(Kind.EXACT, tasks, reason);
+  }
+
+  /** Returns the replicas that are enough for a service that has this many. */
+  int replicas(int present) {
+    int whole = (int) Math.ceil(tasks - ROUNDING);
+    return kind == Kind.EXACT || tasks - ROUNDING > TOLERANCE * present
+        ? whole
+        : Math.min(whole, present);
+  }
+}
