@@ -54,9 +54,6 @@ public final class ConfirmedPlan {
         .noneMatch(it -> it.state() == Task.State.REJECTED && moving.contains(it.service()))) {
       return plan;
     }
-    return CapacityPlanner.plan(
-        new ClusterSnapshot(
-            current.takenAt(), whole, current.groups(), current.capacity(), current.restrictions()),
-        runs);
+    return CapacityPlanner.plan(current.with(whole), runs);
   }
 }

@@ -10,8 +10,27 @@ public record ClusterSnapshot(
     SwarmState swarm,
     List<Group> groups,
     CapacitySettings capacity,
-    ScalingRestrictions restrictions) {
+    ScalingRestrictions restrictions,
+    Usage usage) {
   public ClusterSnapshot {
     groups = List.copyOf(groups);
+  }
+
+  /** Creates a snapshot in which all use is unknown. */
+  public ClusterSnapshot(
+      Instant takenAt,
+      SwarmState swarm,
+      List<Group> groups,
+      CapacitySettings capacity,
+      ScalingRestrictions restrictions) {
+    this(takenAt, swarm, groups, capacity, restrictions, Usage.NONE);
+  }
+
+  public ClusterSnapshot with(Usage measured) {
+    return new ClusterSnapshot(takenAt, swarm, groups, capacity, restrictions, measured);
+  }
+
+  public ClusterSnapshot with(SwarmState other) {
+    return new ClusterSnapshot(takenAt, other, groups, capacity, restrictions, usage);
   }
 }

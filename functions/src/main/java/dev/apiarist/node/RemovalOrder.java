@@ -21,6 +21,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.CapacitySettings.GroupPolicy;
 import dev.apiarist.settings.CapacitySettings.ScaleDown;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
@@ -243,7 +244,7 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
             now,
             swarm,
             List.of(simulated),
-            new CapacitySettings(policy, Map.of(), false, Duration.ZERO),
+            new CapacitySettings(policy, Map.of(), false, Duration.ZERO, UsePolicy.DEFAULT),
             ScalingRestrictions.NONE));
   }
 

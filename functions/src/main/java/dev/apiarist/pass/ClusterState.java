@@ -17,8 +17,10 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.settings.CapacitySettings;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
@@ -78,6 +80,8 @@ public final class ClusterState {
   private Map<String, Long> pendingTasks = Map.of();
   private List<PendingLifecycleAction> pendingActions = List.of();
   private Function<Group, Optional<NodeTemplate>> nextNode = Group::template;
+  private Usage usage = Usage.NONE;
+  private UsePolicy usePolicy = UsePolicy.DEFAULT;
   private boolean managersChanged;
   private boolean nodesTrusted;
 
@@ -304,8 +308,26 @@ public final class ClusterState {
         clients.now(),
         history,
         groups.stream().map(group -> group.with(nextNode.apply(group), history.nodes())).toList(),
-        CapacitySettings.DEFAULT,
-        ScalingRestrictions.NONE);
+        CapacitySettings.DEFAULT.with(usePolicy),
+        ScalingRestrictions.NONE,
+        usage);
+  }
+
+  /** Returns the use at the last reading, without curves. It is unknown if the reading failed. */
+  public Usage usage() {
+    return usage;
+  }
+
+  public void usage(Usage measured) {
+    usage = measured;
+  }
+
+  public UsePolicy usePolicy() {
+    return usePolicy;
+  }
+
+  public void usePolicy(UsePolicy configured) {
+    usePolicy = configured;
   }
 
   /** Without it, the next node of a group is estimated from its present nodes. */

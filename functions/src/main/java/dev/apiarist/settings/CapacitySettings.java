@@ -27,14 +27,16 @@ public record CapacitySettings(
     GroupPolicy standard,
     Map<String, GroupPolicy> groups,
     boolean releaseStuckTasks,
-    Duration stuckAfter) {
+    Duration stuckAfter,
+    UsePolicy use) {
   /** The default settings: adds nodes for pending tasks, and only reports unneeded nodes. */
   public static final CapacitySettings DEFAULT =
       new CapacitySettings(
           new GroupPolicy(true, ScaleDown.ADVISE, Duration.ofMinutes(10), 10, 0, Optional.empty()),
           Map.of(),
           true,
-          Duration.ofSeconds(10));
+          Duration.ofSeconds(10),
+          UsePolicy.DEFAULT);
 
   /** Reads the section {@code capacity} and those of the groups. */
   public static CapacitySettings read(Section root) {
@@ -62,11 +64,16 @@ public record CapacitySettings(
         GroupPolicy.read(section, DEFAULT.standard, saved, saved),
         Map.of(),
         section.isOn("releaseStuckTasks", DEFAULT.releaseStuckTasks, "heal"),
-        section.duration("stuckAfter", DEFAULT.stuckAfter, ZERO, Duration.ofHours(1), "healAfter"));
+        section.duration("stuckAfter", DEFAULT.stuckAfter, ZERO, Duration.ofHours(1), "healAfter"),
+        UsePolicy.read(section));
   }
 
   private CapacitySettings with(Map<String, GroupPolicy> named) {
-    return new CapacitySettings(standard, named, releaseStuckTasks, stuckAfter);
+    return new CapacitySettings(standard, named, releaseStuckTasks, stuckAfter, use);
+  }
+
+  public CapacitySettings with(UsePolicy other) {
+    return new CapacitySettings(standard, groups, releaseStuckTasks, stuckAfter, other);
   }
 
   public GroupPolicy of(String group) {
@@ -78,6 +85,7 @@ public record CapacitySettings(
     Map<String, @Nullable Object> tree = standard.write(DEFAULT.standard);
     putChanged(tree, "releaseStuckTasks", releaseStuckTasks, true);
     putChanged(tree, "stuckAfter", stuckAfter, DEFAULT.stuckAfter);
+    use.writeTo(tree);
     Map<String, @Nullable Object> named = new LinkedHashMap<>();
     groups.keySet().stream()
         .sorted()
