@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,14 +21,18 @@ import org.jspecify.annotations.Nullable;
  *     join
  * @param unneededNodes nodes that earlier plans did not need; they are removed first
  * @param unneededSince since when they have been unneeded, by node ID
+ * @param pause the operator's pause, if it is in force
  */
 public record ScalingRestrictions(
     Map<String, Instant> backOff,
     Map<String, Instant> scaleUpBlocked,
     Set<NodeId> unneededNodes,
-    Map<String, Instant> unneededSince) {
+    Map<String, Instant> unneededSince,
+    Optional<Pause> pause) {
   public static final ScalingRestrictions NONE =
-      new ScalingRestrictions(Map.of(), Map.of(), Set.of(), Map.of());
+      new ScalingRestrictions(Map.of(), Map.of(), Set.of(), Map.of(), Optional.empty());
+
+  private static final String NO_TIME = "is not a time such as 2026-11-28T12:00:00Z";
 
   public ScalingRestrictions {
     backOff = Map.copyOf(backOff);
@@ -41,7 +46,16 @@ public record ScalingRestrictions(
         times(policy.section("backOff")),
         times(policy.section("scaleUpBlocked")),
         policy.texts("unneeded", List.of()).stream().map(NodeId::new).collect(Collectors.toSet()),
-        times(policy.section("unneededSince")));
+        times(policy.section("unneededSince")),
+        policy.optionalSection("pause", ScalingRestrictions::pause));
+  }
+
+  private static Pause pause(Section section) {
+    try {
+      return Pause.fromTree(section.texts());
+    } catch (DateTimeException malformed) {
+      throw section.refusal("until", NO_TIME);
+    }
   }
 
   private static Map<String, Instant> times(Section section) {
@@ -53,7 +67,7 @@ public record ScalingRestrictions(
               try {
                 times.put(name, Instant.parse(time));
               } catch (DateTimeException malformed) {
-                throw section.refusal(name, "is not a time such as 2026-11-28T12:00:00Z");
+                throw section.refusal(name, NO_TIME);
               }
             });
     return times;
@@ -66,6 +80,7 @@ public record ScalingRestrictions(
       policy.put("unneeded", unneededNodes.stream().map(NodeId::value).sorted().toList());
     }
     write(policy, "unneededSince", unneededSince);
+    pause.ifPresent(it -> policy.put("pause", it.tree()));
   }
 
   private static void write(

@@ -11,6 +11,7 @@ import dev.apiarist.cluster.InstanceDescriptions;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ParameterStore;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +37,23 @@ import org.jspecify.annotations.Nullable;
 public record ManagerDirectory(ClusterClients clients) {
   public static final String PARAMETER = "managers";
 
+  private static final List<String> WITH_PAUSE = List.of(PARAMETER, Pause.PARAMETER);
+
   /** How long after a change of leader node states are not trusted. */
   private static final Duration LEADER_GRACE_PERIOD = Duration.ofSeconds(60);
 
-  /** A connection with the swarm's nodes, and the stored manager list to compare. */
-  public record SwarmView(SwarmClient api, List<Node> nodes, String storedManagers) {}
+  /**
+   * A connection with the swarm's nodes, the stored manager list to compare, and the stored pause,
+   * which the same call has read.
+   */
+  public record SwarmView(
+      SwarmClient api, List<Node> nodes, String storedManagers, Optional<Pause> pause) {}
 
   /** Connects to the first manager that answers, or fails with {@code SWARM_UNREACHABLE}. */
   public SwarmView open() {
-    String stored = storedText();
-    return call(stored, api -> new SwarmView(api, api.nodes(), stored), () -> true);
+    Map<String, String> read = clients.parameters().get(WITH_PAUSE);
+    String stored = read.getOrDefault(PARAMETER, "");
+    return call(stored, api -> new SwarmView(api, api.nodes(), stored, Pause.of(read)), () -> true);
   }
 
   /** Returns why the managers' answers must not be acted on now; empty when they can be trusted. */
@@ -88,6 +97,14 @@ public record ManagerDirectory(ClusterClients clients) {
    */
   public <T> T call(Function<SwarmClient, T> call, BooleanSupplier mayRepeat) {
     return call(storedText(), call, mayRepeat);
+  }
+
+  /** Like {@link #call}, and passes on the stored pause without a further call to AWS. */
+  public <T> T callWithPause(
+      BiFunction<SwarmClient, Optional<Pause>, T> call, BooleanSupplier mayRepeat) {
+    Map<String, String> read = clients.parameters().get(WITH_PAUSE);
+    return call(
+        read.getOrDefault(PARAMETER, ""), api -> call.apply(api, Pause.of(read)), mayRepeat);
   }
 
   private <T> T call(String stored, Function<SwarmClient, T> call, BooleanSupplier mayRepeat) {

@@ -39,6 +39,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -161,7 +162,8 @@ public record ClusterStatus(
         Takeover.read(facts.memory())
             .filter(it -> it.status() == Upgrade.Status.RUNNING)
             .ifPresent(it -> operations.put("takeover", it.progress()));
-        ClusterObserver.Observation observation = observer.observe(groups, state, facts.memory());
+        ClusterObserver.Observation observation =
+            observer.observe(groups, state, facts.memory(), Optional.empty());
         memoryUsed = observation.memoryUsed();
         closedPorts =
             observation

@@ -6,6 +6,7 @@ import dev.apiarist.bootstrap.pki.CertificateAuthority;
 import dev.apiarist.bootstrap.pki.ClientCertificate;
 import dev.apiarist.cluster.Hash;
 import dev.apiarist.cluster.ParameterStore;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.pass.ManagerDirectory;
 import java.time.Duration;
@@ -101,9 +102,13 @@ public record ClusterSetup(ParameterStore parameters, InstantSource clock) {
     }
   }
 
-  /** Also deletes the token of {@code ./apiarist adopt}, which stays if no manager has joined. */
+  /**
+   * Also deletes what commands have stored: a pause, and the token of {@code ./apiarist adopt},
+   * which stays if no manager has joined.
+   */
   public void deleteSecrets() {
-    parameters.delete(Stream.concat(ALL.stream(), Stream.of(ExistingSwarm.TOKEN)).toList());
+    parameters.delete(
+        Stream.concat(ALL.stream(), Stream.of(ExistingSwarm.TOKEN, Pause.PARAMETER)).toList());
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.NodeTemplate;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.ScalingRestrictions;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
@@ -167,10 +168,14 @@ public final class ClusterObserver {
 
   /** Reads everything except tasks that have ended. */
   public Observation observe(SwarmClient swarm) {
-    return observe(swarm, clients.groups().groups());
+    return observe(
+        clients.groups().groups(),
+        swarm.state(),
+        clients.memory(),
+        Pause.read(clients.parameters()));
   }
 
-  /** Reads everything except the groups and tasks that have ended. */
+  /** Reads everything except the groups, a pause and tasks that have ended. */
   public Observation observe(SwarmClient swarm, List<Group> groups) {
     return observe(groups, swarm.state());
   }
@@ -183,26 +188,33 @@ public final class ClusterObserver {
   /** Reads everything, including tasks that have ended, and keeps the text of the snapshot. */
   public Observation observeText(SwarmClient swarm) {
     SnapshotWriter writer = new SnapshotWriter(SnapshotWriter.MAX_RESPONSE_LENGTH);
-    Observation observed = observe(clients.groups().groups(), swarm.history(writer::reset));
+    Observation observed =
+        observe(
+            clients.groups().groups(),
+            swarm.history(writer::reset),
+            clients.memory(),
+            Pause.read(clients.parameters()));
     return new Observation(
         observed.snapshot, observed.memory, writer.build(otherMembers(observed.snapshot)));
   }
 
   /** Uses the state that a pass of the controller has already read. */
   Observation observe(ClusterState state) {
-    return observe(state.groups(), state.swarmState(), state.memory());
+    return observe(state.groups(), state.swarmState(), state.memory(), state.view().pause());
   }
 
   private Observation observe(List<Group> groups, SwarmState state) {
-    return observe(groups, state, clients.memory());
+    return observe(groups, state, clients.memory(), Optional.empty());
   }
 
   /** Read the groups first, so that the swarm has the node of every instance in service. */
-  public Observation observe(List<Group> groups, SwarmState state, ControllerMemory memory) {
+  public Observation observe(
+      List<Group> groups, SwarmState state, ControllerMemory memory, Optional<Pause> pause) {
     Instant now = clients.now().truncatedTo(ChronoUnit.SECONDS);
     List<Group> described = describe(groups, state.nodes(), memory);
     ClusterSnapshot snapshot =
-        new ClusterSnapshot(now, state, described, capacity, restrictions(groups, memory, now));
+        new ClusterSnapshot(
+            now, state, described, capacity, restrictions(groups, memory, pause, now));
     return new Observation(snapshot, memory, Optional.empty());
   }
 
@@ -224,7 +236,7 @@ public final class ClusterObserver {
   }
 
   private ScalingRestrictions restrictions(
-      List<Group> groups, ControllerMemory memory, Instant now) {
+      List<Group> groups, ControllerMemory memory, Optional<Pause> pause, Instant now) {
     Map<String, Instant> backOff = new LinkedHashMap<>();
     Map<String, Instant> scaleUpBlocked = new LinkedHashMap<>();
     for (Group group : groups) {
@@ -252,7 +264,8 @@ public final class ClusterObserver {
         Stream.concat(unneeded.keySet().stream(), memory.subjects(REPLACED).stream())
             .map(NodeId::new)
             .collect(Collectors.toSet()),
-        unneeded);
+        unneeded,
+        pause.filter(it -> it.isInForce(now)));
   }
 
   private static Map<String, String> otherMembers(ClusterSnapshot snapshot) {

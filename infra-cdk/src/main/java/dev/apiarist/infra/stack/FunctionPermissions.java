@@ -1,5 +1,6 @@
 package dev.apiarist.infra.stack;
 
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.IngressConfig;
 import dev.apiarist.node.ExistingSwarm;
@@ -31,7 +32,9 @@ record FunctionPermissions(
       Stream.concat(SIGNING_PARAMETERS.stream(), Stream.of(ExistingSwarm.TOKEN)).toList();
 
   private static final List<String> DELETED_PARAMETERS =
-      Stream.concat(PolicyStatements.ALL_PARAMETERS.stream(), Stream.of(ExistingSwarm.TOKEN))
+      Stream.concat(
+              PolicyStatements.ALL_PARAMETERS.stream(),
+              Stream.of(ExistingSwarm.TOKEN, Pause.PARAMETER))
           .toList();
 
   List<PolicyStatement> of(FunctionKind kind) {

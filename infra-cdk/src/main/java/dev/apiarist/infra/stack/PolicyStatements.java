@@ -18,7 +18,7 @@ import software.amazon.awscdk.services.iam.PolicyStatement;
 record PolicyStatements(Stack stack, ResourceNames resourceNames) {
   /** The parameters for clients of the managers' Docker API. */
   static final List<String> CLIENT_PARAMETERS =
-      List.of("ca-certificate", "client-certificate", "client-key", "managers");
+      List.of("ca-certificate", "client-certificate", "client-key", "managers", "pause");
 
   /** All parameters, for the setup function. */
   static final List<String> ALL_PARAMETERS =

@@ -170,11 +170,11 @@ class PermissionsTest {
   class AFunction {
     @ParameterizedTest
     @CsvSource({
-      "webhook, 'app-token-keys ca-certificate client-certificate client-key managers', ''",
-      "alarms, 'ca-certificate client-certificate client-key managers', ''",
-      "enroll, 'ca-certificate ca-key client-certificate client-key identity-proof-since managers',"
-          + " managers",
-      "controller, 'ca-certificate client-certificate client-key managers', managers"
+      "webhook, 'app-token-keys ca-certificate client-certificate client-key managers pause', ''",
+      "alarms, 'ca-certificate client-certificate client-key managers pause', ''",
+      "enroll, 'ca-certificate ca-key client-certificate client-key identity-proof-since managers"
+          + " pause', managers",
+      "controller, 'ca-certificate client-certificate client-key managers pause', managers"
     })
     void mayReadAndWriteOnlyTheParametersItNeeds(String function, String read, String written) {
       List<Statement> statements = stack.statementsOfFunction("apiarist-demo-" + function);
