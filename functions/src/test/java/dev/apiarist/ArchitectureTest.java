@@ -70,9 +70,9 @@ class ArchitectureTest {
     "pass, cluster json settings store",
     "node, cluster json settings store autoscaling pass",
     "service, cluster json scheduler store pass node",
-    "request, cluster json store pass node service settings",
+    "request, cluster json store autoscaling pass node service settings",
     "controller, cluster json settings monitoring routing scheduler snapshot store autoscaling pass"
-        + " node service",
+        + " node service request",
     "status, cluster json scheduler store autoscaling pass node service controller",
     "bootstrap, cluster json settings store pass node controller",
     "aws, cluster json store notification pass request",

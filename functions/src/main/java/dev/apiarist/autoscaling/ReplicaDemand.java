@@ -38,6 +38,11 @@ public record ReplicaDemand(Kind kind, double tasks, String reason) {
     return new ReplicaDemand(Kind.EXACT, tasks, reason);
   }
 
+  /** Whether the label gave a number at all. */
+  public boolean isKnown() {
+    return kind != Kind.INCOMPLETE || tasks > 0;
+  }
+
   /** Returns the replicas that are enough for a service that has this many. */
   int replicas(int present) {
     int whole = (int) Math.ceil(tasks - ROUNDING);

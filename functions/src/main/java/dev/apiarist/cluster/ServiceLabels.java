@@ -7,7 +7,7 @@ public final class ServiceLabels {
   public static final List<String> NAMES =
       List.of(
           """
-          scaleMin scaleMax scaleUpBy scaleDownBy
+          scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter schedule
           cpu memory reschedule protect evacuate
           evacuating surge previousImage promotedFrom
           port servicePath serviceDomain pathType srcPort reqMode

@@ -87,7 +87,10 @@ public record Phases(ClusterClients clients) {
     Consumer<ClusterState> routes =
         reporting(DecisionKind.ROUTE, "route", ConfigurationPublisher::publishRoutes);
     Consumer<ClusterState> rules =
-        reporting(DecisionKind.RULE, "rule", ConfigurationPublisher::publishRules);
+        reporting(
+            DecisionKind.RULE,
+            "rule",
+            state -> ConfigurationPublisher.publishRules(clients, state));
     Consumer<ClusterState> listeners =
         reporting(DecisionKind.INGRESS, "ingress", certificates::reconcile);
     return List.of(

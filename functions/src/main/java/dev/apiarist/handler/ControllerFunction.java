@@ -13,6 +13,7 @@ import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.GroupAutoscaler;
 import dev.apiarist.controller.health.EmbeddedMetrics;
 import dev.apiarist.controller.ingress.TargetReconciler;
+import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.http.WebhookSettings;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
@@ -26,6 +27,7 @@ import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.request.ScaleResult;
 import dev.apiarist.request.ScalingPolicy;
+import dev.apiarist.request.ServiceScaler;
 import dev.apiarist.settings.Section;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,6 +87,11 @@ public record ControllerFunction(
       Supplier<RegistryLogin> registryLogin) {
     NodeLifecyclePolicy policy = NodeLifecyclePolicy.read(settings);
     MinimumReplicas minimum = new MinimumReplicas(clients, services(settings));
+    ServiceAutoscaler byLabels =
+        new ServiceAutoscaler(
+            clients,
+            new ServiceScaler(
+                services(settings), clients, new RequestJournal("", clients, System.out::println)));
     GroupAutoscaler autoscaler =
         new GroupAutoscaler(
             clients,
@@ -92,6 +99,7 @@ public record ControllerFunction(
                 clients, EnvironmentVariables.capacity(settings), policy.tagLabels()));
     Phase.Action capacity =
         (state, guard) -> {
+          byLabels.run(state, guard);
           minimum.raise(state, guard);
           autoscaler.run(state, guard);
         };

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * its own file, so that Prometheus can refuse one and use the others.
  */
 public final class PrometheusFiles {
+  private static final String USE_RULES = "scaleMax.rules";
   private static final Pattern ALERT =
       Pattern.compile("(?:apiarist|com\\.df)\\.alert(?:Name|If)((?:\\.\\d+)?)");
 
@@ -67,9 +68,14 @@ public final class PrometheusFiles {
                         List.of(Json.object("targets", targets))))));
   }
 
+  /** Returns the name of the file whose rules scale a service by {@code cpu} and {@code memory}. */
+  public static String useRules(Service service) {
+    return service.name() + "." + USE_RULES;
+  }
+
   private void add(Service service) {
     add(service, "scrapePort.jobs", () -> scrapeJob(service));
-    add(service, "scaleMax.rules", () -> rules(service, UtilizationTarget.rules(service)));
+    add(service, USE_RULES, () -> rules(service, UtilizationTarget.rules(service)));
     TreeSet<String> numbers = new TreeSet<>();
     for (String label : service.labels().keySet()) {
       Matcher alert = ALERT.matcher(label);

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterState {
   /** A little less than a minute, because passes do not start exactly on time. */
-  private static final Duration MINUTE = Duration.ofSeconds(55);
+  public static final Duration MINUTE = Duration.ofSeconds(55);
 
   /** When the work of each minute was done. Expires when the controller has stopped. */
   public static final Kind<Instant> MINUTE_DONE = Kind.since("MINUTE", Duration.ofMinutes(3));

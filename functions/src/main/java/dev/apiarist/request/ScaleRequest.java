@@ -115,6 +115,8 @@ public sealed interface ScaleRequest {
   enum Source {
     ALERTMANAGER,
     ALARM,
+    /** The controller, for a service's scaling labels. */
+    LABELS,
     /** A person or a program. */
     REQUEST
   }

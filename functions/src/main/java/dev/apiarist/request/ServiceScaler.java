@@ -2,12 +2,14 @@ package dev.apiarist.request;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.pass.MutualExclusion;
+import dev.apiarist.request.ScaleRequest.Direction;
 import dev.apiarist.service.PendingRollout;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +38,45 @@ public record ServiceScaler(
           .run(
               "service#" + resolveName(request.service()),
               "scaling " + request.service(),
-              lock -> new Attempt(request, lock).scale(kind, inputs));
+              lock -> new Attempt(request, Optional.empty(), lock).scale(kind, inputs));
     } catch (DependencyException failed) {
       return journal
           .write(kind, Subject.service(request.service()), ScaleResult.failed("", failed), inputs)
           .withService(request.service(), OptionalInt.empty());
     }
   }
+
+  /**
+   * Scales a service as its labels ask, unless it has changed since the controller read it. Only a
+   * change is written to the journal, because the controller asks again every minute.
+   *
+   * @throws DependencyException if the service cannot be locked or changed
+   */
+  public ScaleResult scaleByLabels(Service seen, int to, String reason) {
+    ScaleRequest.Replicas request =
+        new ScaleRequest.Replicas(
+            new ScaleRequest.Origin(
+                ScaleRequest.Source.LABELS,
+                "labels",
+                Optional.of(seen.id() + "#" + seen.version()),
+                "",
+                Optional.empty()),
+            seen.name(),
+            to > seen.replicas().orElse(0) ? Direction.UP : Direction.DOWN,
+            OptionalLong.empty(),
+            OptionalLong.of(to));
+    Optional<ByLabels> labels = Optional.of(new ByLabels(seen.version(), reason));
+    return new MutualExclusion(clients, journal::warn)
+        .run(
+            "service#" + seen.name(),
+            "scaling " + seen.name(),
+            lock ->
+                new Attempt(request, labels, lock)
+                    .scale(DecisionKind.SCALE_SERVICE, request.inputs()));
+  }
+
+  /** A decision of the controller, for this version of the service. */
+  private record ByLabels(long version, String reason) {}
 
   /** Describes why a service cannot be read. Docker Scaler returns Docker's own message. */
   public static String describeFailure(DependencyException failed, String service) {
@@ -65,12 +100,17 @@ public record ServiceScaler(
   /** One request. It is decided again whenever somebody else has changed the service meanwhile. */
   private final class Attempt implements SwarmClient.ReplicaChoice {
     private final ScaleRequest.Replicas request;
+    private final Optional<ByLabels> byLabels;
     private final ScalingHistory history;
     private @Nullable ScaleResult result;
     private ScalingHistory.@Nullable Change change;
     private @Nullable ServiceId service;
 
-    Attempt(ScaleRequest.Replicas request, MutualExclusion.LockHandle lock) {
+    Attempt(
+        ScaleRequest.Replicas request,
+        Optional<ByLabels> byLabels,
+        MutualExclusion.LockHandle lock) {
+      this.byLabels = byLabels;
       this.request = request;
       this.history =
           new ScalingHistory(lock, clients.clock(), request.origin(), request.direction());
@@ -84,6 +124,9 @@ public record ServiceScaler(
                 .call(it -> it.changeReplicas(request.service(), this), () -> service == null);
       } catch (DependencyException failed) {
         ScaleResult failure = failure(failed);
+        if (byLabels.isPresent()) {
+          throw failed;
+        }
         // Alerts outlive their service. The response stays that of Docker Scaler.
         boolean isGone =
             failed.code() == ErrorCode.NOT_FOUND
@@ -97,6 +140,9 @@ public record ServiceScaler(
                 : failure,
             inputs);
         return failure.withService(request.service(), OptionalInt.empty());
+      }
+      if (byLabels.isPresent() && !Objects.requireNonNull(result).changed()) {
+        return result;
       }
       addService(before, inputs);
       ScaleResult changed =
@@ -132,6 +178,12 @@ public record ServiceScaler(
       service = now.id();
       Optional<ScaleResult> earlier = finishEarlier(now);
       result = earlier.isPresent() ? earlier.get() : decide(now);
+      boolean isUp = request.direction() == Direction.UP;
+      if (byLabels.isEmpty() && (isUp || change != null) && ScalingLabels.of(now).scales()) {
+        int replicas = change == null ? now.replicas().orElseThrow() : change.to();
+        RequestedReplicas.store(
+            clients.memory(), now, request.direction(), replicas, clients.now());
+      }
       return change == null ? OptionalInt.empty() : OptionalInt.of(change.to());
     }
 
@@ -178,7 +230,14 @@ public record ServiceScaler(
     }
 
     private ScaleResult decide(Service now) {
-      ScaleResult decided = ScalingPolicy.ofService(now, rules).decide(now, request);
+      ScalingPolicy policy = ScalingPolicy.ofService(now, rules);
+      ScaleResult decided = policy.decide(now, request);
+      if (decided.changed()) {
+        decided =
+            byLabels.isPresent()
+                ? ifUnchanged(now, decided, byLabels.get())
+                : notBelowTheLabels(now, policy, decided);
+      }
       if (decided.size().isEmpty()) {
         return decided;
       }
@@ -197,6 +256,34 @@ public record ServiceScaler(
       PendingRollout.of(now, size.to(), change.at(), change.at().toString())
           .store(clients.leases());
       return decided;
+    }
+
+    private static ScaleResult ifUnchanged(Service now, ScaleResult decided, ByLabels labels) {
+      ScaleResult.Size size = decided.size().orElseThrow();
+      return now.version() == labels.version()
+          ? ScaleResult.changed(size.from(), size.to(), decided.message() + ": " + labels.reason())
+          : ScaleResult.of(ScaleResult.Kind.UNCHANGED, "it has just been changed");
+    }
+
+    /** The controller would undo a request that takes replicas which the labels ask for. */
+    private ScaleResult notBelowTheLabels(Service now, ScalingPolicy policy, ScaleResult decided) {
+      ScaleResult.Size size = decided.size().orElseThrow();
+      if (size.to() > size.from() || !ScalingLabels.of(now).scales()) {
+        return decided;
+      }
+      ScalingRecord last =
+          clients
+              .memory()
+              .get(ScalingRecord.SCALING, now.id().value())
+              .filter(it -> it.isCurrent(clients.now()))
+              .orElse(ScalingRecord.NONE);
+      return last.needed() < size.from()
+          ? policy.replicasChanged(
+              request.service(), size.from(), Math.max(size.to(), last.needed()))
+          : ScaleResult.of(
+              ScaleResult.Kind.UNCHANGED,
+              "%s stays at %d replicas, because its labels ask for them: %s"
+                  .formatted(request.service(), size.from(), last.reason()));
     }
   }
 

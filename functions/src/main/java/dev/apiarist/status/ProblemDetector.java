@@ -156,7 +156,12 @@ final class ProblemDetector {
 
   private void addRefusal(String kind, String service, String why) {
     if (why.equals(ConfigurationPublisher.NO_PROMETHEUS)) {
-      add(service, "it does not scale by use without Prometheus", "./apiarist monitoring CLUSTER");
+      add(
+          service,
+          "it does not scale by use without Prometheus, because its nodes do not report their use",
+          clients.usage().isPresent()
+              ? "./apiarist upgrade CLUSTER"
+              : "./apiarist monitoring CLUSTER");
       return;
     }
     switch (kind) {

@@ -46,6 +46,14 @@ class SavedFactsTest {
       Map.ofEntries(
           Map.entry("VOLUME_PROOF", "{\"instance\":\"i-1\"}"),
           Map.entry("PRICE_LIST_FAILED", "{\"at\":\"2026-12-24T09:00:00Z\"}"),
+          Map.entry(
+              "SCALING",
+              "{\"version\":7,\"replicas\":4,\"reason\":\"why\",\"needed\":2,\"kept\":4,"
+                  + "\"knownAt\":\"2026-12-24T09:00:00Z\",\"decidedAt\":\"2026-12-24T09:00:00Z\","
+                  + "\"peaks\":[{\"at\":\"2026-12-24T08:55:00Z\",\"replicas\":4}]}"),
+          Map.entry(
+              "REQUESTED_REPLICAS",
+              "{\"at\":\"2026-12-24T09:00:00Z\",\"version\":7,\"replicas\":4}"),
           Map.entry("VOLUME_WANTED", "{}"),
           Map.entry("VOLUME_RECORD", "{\"value\":\"vol-1\"}"),
           Map.entry("VOLUME_WAS_LOCAL", "{\"service\":\"service-db\"}"),

@@ -209,22 +209,13 @@ class PrometheusFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-        strings = {
-          "apiarist.cpu=0.7 must be a percentage such as 70%, not 0.7",
-          "apiarist.memory=80% needs a reservation of memory",
-          "apiarist.cpu=70% needs the label scaleMax with a number",
-        })
-    void areRefusedWithTheReason(String labelAndReason) {
-      int space = labelAndReason.indexOf(' ');
-      String label = labelAndReason.substring(0, space);
-
-      assertThat(files(label)).isEmpty();
-      assertThat(refused)
-          .containsExactly(
-              "shop_web-1: its label "
-                  + label.replaceAll("=.*", "")
-                  + labelAndReason.substring(space));
+    @CsvSource({
+      "apiarist.cpu=0.7, apiarist.scaleMax=9",
+      "apiarist.memory=80%, apiarist.scaleMax=9",
+      "apiarist.cpu=70%, apiarist.scaleMax=many",
+    })
+    void areLeftOutIfALabelIsWrong(String target, String max) {
+      assertThat(files(target, "apiarist.scaleMin=1", max)).isEmpty();
     }
   }
 

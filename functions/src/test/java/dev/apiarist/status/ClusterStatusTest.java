@@ -321,8 +321,10 @@ class ClusterStatusTest {
   }
 
   @Test
-  void aServiceThatScalesByUseNeedsOnlyPrometheus() {
-    cluster.swarm.createService("shop", 2, Map.of("apiarist.cpu", "60%"), List.of());
+  void aServiceThatScalesByUseNeedsPrometheusIfNodesDoNotReport() {
+    Map<String, String> labels =
+        Map.of("apiarist.cpu", "60%", "apiarist.scaleMin", "1", "apiarist.scaleMax", "5");
+    cluster.swarm.createService("shop", 2, labels, List.of());
     cluster.swarm.settle();
     cluster.nextMinute();
 

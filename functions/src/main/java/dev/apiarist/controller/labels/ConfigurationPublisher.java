@@ -1,8 +1,11 @@
 package dev.apiarist.controller.labels;
 
+import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.controller.load.UseDemand;
 import dev.apiarist.json.Json;
 import dev.apiarist.monitoring.PrometheusFiles;
+import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.routing.RouterConfiguration;
 import dev.apiarist.routing.TraefikFilter;
@@ -112,22 +115,31 @@ public final class ConfigurationPublisher {
   }
 
   /** Returns why rules are refused and other labels have no effect, by service. */
-  public static Map<String, String> publishRules(ClusterState state) {
+  public static Map<String, String> publishRules(ClusterClients clients, ClusterState state) {
     Map<String, String> refused = new TreeMap<>();
     for (Service service : state.services()) {
       IneffectiveLabels.of(service).forEach(why -> into(refused).accept(service.name(), why));
     }
     ControllerMemory memory = state.memory();
+    UseDemand use = new UseDemand(clients, state);
     if (memory.has(PROMETHEUS, SUBJECT)) {
       Map<String, Map<String, @Nullable Object>> files =
           PrometheusFiles.of(state.services(), into(refused));
+      for (Service service : state.services()) {
+        // Either Prometheus or the controller scales a service by use.
+        String rules = PrometheusFiles.useRules(service);
+        if (files.containsKey(rules) && !use.needsPrometheus(service)) {
+          files.remove(rules);
+        }
+      }
       files.putAll(PrometheusFiles.ofEngines(state.nodes()));
       files.forEach((name, content) -> memory.put(RULES, name, content));
       memory.retain(RULES, files::containsKey);
       return refused;
     }
     state.services().stream()
-        .filter(service -> service.label("cpu").or(() -> service.label("memory")).isPresent())
+        .filter(service -> !ScalingLabels.of(service).useTargets().isEmpty())
+        .filter(use::needsPrometheus)
         .forEach(service -> into(refused).accept(service.name(), NO_PROMETHEUS));
     return refused;
   }

@@ -1,6 +1,7 @@
 package dev.apiarist.controller.labels;
 
 import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceLabels;
 import dev.apiarist.settings.KeySuggestion;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds service labels that are meant for Apiarist but have no effect. */
 final class IneffectiveLabels {
@@ -38,6 +40,11 @@ final class IneffectiveLabels {
 
   /** Says why labels of a service have no effect. */
   static List<String> of(Service service) {
+    return Stream.concat(ScalingLabels.of(service).problems().stream(), ofEachLabel(service))
+        .toList();
+  }
+
+  private static Stream<String> ofEachLabel(Service service) {
     return service.labels().keySet().stream()
         .filter(label -> label.startsWith(LabelKeys.PREFIX) || label.startsWith("com.df."))
         .sorted()
@@ -45,8 +52,7 @@ final class IneffectiveLabels {
             label ->
                 reason(service, label, service.labels().getOrDefault(label, ""))
                     .map(reason -> "its label " + label + " " + reason)
-                    .stream())
-        .toList();
+                    .stream());
   }
 
   private static Optional<String> reason(Service service, String label, String value) {

@@ -153,7 +153,8 @@ class ConfigurationPublisherTest {
 
   @Test
   void reportsAServiceThatNeedsPrometheusToScale() {
-    service("web", Map.of("apiarist.cpu", "70%"));
+    service(
+        "web", Map.of("apiarist.cpu", "70%", "apiarist.scaleMin", "1", "apiarist.scaleMax", "5"));
     cluster.nextMinute();
 
     assertRefused(

@@ -1,0 +1,128 @@
+package dev.apiarist.controller.load;
+
+import dev.apiarist.autoscaling.ReplicaDemand;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Usage;
+import dev.apiarist.cluster.UseTarget;
+import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** How many tasks the labels {@code cpu} and {@code memory} ask for, by what the nodes report. */
+public record UseDemand(ClusterClients clients, ClusterState state) {
+  /** Many programs need more CPU while they start. */
+  private static final Duration START = Duration.ofMinutes(2);
+
+  /** How long a new node may take to send its first report. */
+  private static final Duration FIRST_REPORT = Duration.ofMinutes(3);
+
+  /**
+   * Whether only Prometheus can scale the service by use: measuring is off, or a task is on a node
+   * that has never reported. The controller then leaves that to Prometheus.
+   */
+  public boolean needsPrometheus(Service service) {
+    return clients.usage().isEmpty()
+        || state.tasksOf(service).stream()
+            .filter(Task::isRunning)
+            .flatMap(task -> task.node().stream())
+            .anyMatch(this::neverReports);
+  }
+
+  private boolean neverReports(NodeId node) {
+    Instant joined = state.node(node).flatMap(Node::joinedAt).orElse(Instant.EPOCH);
+    return state.usage().missing().containsKey(node)
+        && !state.usage().hasReported(node)
+        && joined.plus(FIRST_REPORT).isBefore(clients.now());
+  }
+
+  ReplicaDemand of(Service service, UseTarget target) {
+    int replicas = service.replicas().orElse(0);
+    if (replicas == 0) {
+      return ReplicaDemand.measured(0, "it has no tasks");
+    }
+    if (needsPrometheus(service)) {
+      return ReplicaDemand.missing("its nodes do not report their use, so Prometheus scales it");
+    }
+    List<Task> running = state.tasksOf(service).stream().filter(Task::isRunning).toList();
+    List<Task> measured = running.stream().filter(it -> state.usage().of(it).isPresent()).toList();
+    double mean =
+        measured.stream()
+            .filter(task -> !isStarting(task, target))
+            .mapToDouble(task -> use(task, target))
+            .average()
+            .orElse(-1);
+    if (mean < 0) {
+      return ReplicaDemand.missing(
+          running.isEmpty()
+              ? "none of its tasks runs"
+              : running.stream().allMatch(task -> isStarting(task, target))
+                  ? "its tasks are starting"
+                  : "the use of its tasks is unknown");
+    }
+    double sum = 0;
+    for (Task task : measured) {
+      sum += isStarting(task, target) ? Math.min(use(task, target), mean) : use(task, target);
+    }
+    // The extra tasks of a surge or an update use something even without load.
+    double use = sum * replicas / Math.max(replicas, measured.size());
+    double tasks = use / target.perTask().doubleValue();
+    String reason =
+        "its tasks use %s, and each should use %s (%d%%)"
+            .formatted(
+                amount(use, target),
+                amount(target.perTask().doubleValue(), target),
+                target.percent());
+    return whyIncomplete(service, measured.size())
+        .map(why -> ReplicaDemand.atLeast(tasks, why + "; " + reason))
+        .orElseGet(() -> ReplicaDemand.measured(tasks, reason));
+  }
+
+  /** A task that waits for a node is no missing value: it uses nothing. */
+  private Optional<String> whyIncomplete(Service service, int measured) {
+    long placed =
+        state.tasksOf(service).stream().filter(it -> it.isDesired() && !it.isPending()).count();
+    if (service.surge().isPresent() || service.isUpdating()) {
+      return Optional.of("its tasks are being " + (service.isUpdating() ? "updated" : "moved"));
+    }
+    long pending = state.tasksOf(service).stream().filter(Task::isPending).count();
+    long unknown = Math.max(placed, service.replicas().orElse(0) - pending) - measured;
+    return unknown > 0
+        ? Optional.of("the use of %d of its tasks is unknown".formatted(unknown))
+        : Optional.empty();
+  }
+
+  private boolean isStarting(Task task, UseTarget target) {
+    Instant started = task.statusUpdatedAt().orElse(Instant.EPOCH);
+    return target.resource() == UseTarget.Resource.CPU
+        && started.plus(state.usePolicy().scaled(START)).isAfter(clients.now());
+  }
+
+  /** Memory includes the cache, like the working set that Prometheus knows. */
+  private double use(Task task, UseTarget target) {
+    Usage.TaskUse use = state.usage().of(task).orElseThrow();
+    return switch (target.resource()) {
+      case CPU -> use.current().nanoCpus() / 1e9;
+      case MEMORY -> use.current().memoryBytes() + use.cacheBytes();
+    };
+  }
+
+  private static String amount(double amount, UseTarget target) {
+    if (target.resource() == UseTarget.Resource.MEMORY) {
+      return Math.round(amount / (1 << 20)) + " MiB";
+    }
+    String cpus =
+        BigDecimal.valueOf(Math.round(amount * 1000), 3)
+            .round(new MathContext(3))
+            .stripTrailingZeros()
+            .toPlainString();
+    return cpus + (cpus.equals("1") ? " CPU" : " CPUs");
+  }
+}
