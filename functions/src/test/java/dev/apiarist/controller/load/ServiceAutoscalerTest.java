@@ -1,0 +1,433 @@
+package dev.apiarist.controller.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.Usage;
+import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.controller.labels.ConfigurationPublisher;
+import dev.apiarist.fake.FunctionKilledError;
+import dev.apiarist.fake.Interruptions;
+import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.request.RequestJournal;
+import dev.apiarist.request.ScaleRequest;
+import dev.apiarist.request.ScaleRequestHandler;
+import dev.apiarist.request.ScalingPolicy;
+import dev.apiarist.request.ServiceScaler;
+import dev.apiarist.store.Decision;
+import dev.apiarist.store.DecisionKind;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+class ServiceAutoscalerTest {
+  private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
+  private final List<InstanceId> workers = cluster.workers(2);
+  private final Map<NodeId, Usage.Missing> silent = new HashMap<>();
+  private ScalingPolicy.ServiceDefaults defaults = ScalingPolicy.ServiceDefaults.STANDARD;
+  private ServiceId id = new ServiceId("none");
+
+  /** The CPUs that each task uses. */
+  private ToDoubleFunction<Task> cpus = _ -> 0;
+
+  /** Creates a service whose tasks reserve 0.1 CPUs and 100 MiB, and have run for a while. */
+  private void service(int replicas, String... labels) {
+    cluster.measuresUsage = true;
+    Map<String, String> all =
+        new HashMap<>(Map.of("apiarist.scaleMin", "1", "apiarist.scaleMax", "12"));
+    for (String label : labels) {
+      all.put("apiarist." + label.split("=", 2)[0], label.split("=", 2)[1]);
+    }
+    id = cluster.swarm.createService("app", 0, all, List.of());
+    Resources reserved = new Resources(100_000_000, 100 << 20);
+    cluster.swarm.change(id, it -> it.template(TaskTemplate.PLAIN.withReservation(reserved)));
+    scale(replicas);
+    cluster.clock.advance(Duration.ofMinutes(5));
+  }
+
+  private void scale(int replicas) {
+    cluster.swarm.scale(id, replicas);
+    cluster.swarm.settle();
+  }
+
+  /** The tasks share this load. */
+  private void load(double total) {
+    cpus = _ -> total / running().size();
+  }
+
+  private List<Task> running() {
+    return cluster.swarm.tasksOf(id).stream().filter(Task::isRunning).toList();
+  }
+
+  private ClusterState state(ClusterClients clients) {
+    Map<String, Usage.TaskUse> tasks = new HashMap<>();
+    for (Task task : running()) {
+      if (!silent.containsKey(task.node().orElseThrow())) {
+        Resources use = new Resources(Math.round(cpus.applyAsDouble(task) * 1e9), 30 << 20);
+        tasks.put(task.id(), new Usage.TaskUse(use, 40 << 20));
+      }
+    }
+    ClusterState state = new ClusterState(clients, new HashMap<>(), true);
+    state.usage(
+        new Usage(false, Map.of(), tasks, Map.of(), Map.of(), silent, Map.of(), Usage.Curves.NONE));
+    return state;
+  }
+
+  private void run(ClusterClients clients, ClusterState state) {
+    ServiceScaler scaler =
+        new ServiceScaler(defaults, clients, new RequestJournal("demo", clients, _ -> {}));
+    new ServiceAutoscaler(clients, scaler).run(state, (_, step) -> step.run());
+  }
+
+  private int pass() {
+    run(cluster.cluster(), state(cluster.cluster()));
+    cluster.swarm.settle();
+    return cluster.swarm.service(id).replicas().orElseThrow();
+  }
+
+  private int minutes(int count) {
+    int replicas = 0;
+    for (int i = 0; i < count; i++) {
+      cluster.clock.advance(Duration.ofMinutes(1));
+      replicas = pass();
+    }
+    return replicas;
+  }
+
+  private String reason() {
+    return ServiceAutoscaler.reasons(
+            cluster.swarm.services(), cluster.clients().memory(), cluster.clock.instant())
+        .getOrDefault(id, "");
+  }
+
+  private List<String> journal() {
+    return cluster.journal.decisions(DecisionKind.SCALE_SERVICE).stream()
+        .map(Decision::reason)
+        .toList();
+  }
+
+  private String request(int by) {
+    ClusterClients clients = cluster.clients();
+    ScaleRequest.Origin origin =
+        new ScaleRequest.Origin(
+            ScaleRequest.Source.REQUEST, "request", Optional.empty(), "", Optional.empty());
+    return new ScaleRequestHandler(
+            "",
+            ScalingPolicy.Windows.NONE,
+            defaults,
+            clients,
+            new RequestJournal("demo", clients, _ -> {}))
+        .handle(
+            new ScaleRequest.Replicas(
+                origin,
+                "app",
+                by > 0 ? ScaleRequest.Direction.UP : ScaleRequest.Direction.DOWN,
+                OptionalLong.of(Math.abs(by)),
+                OptionalLong.empty()))
+        .message();
+  }
+
+  @Test
+  void makesNoCallForServicesWithoutLabelsToScaleBy() {
+    service(2);
+    ClusterState state = state(cluster.cluster());
+    state.services();
+    int calls = cluster.interruptions.count();
+
+    run(cluster.cluster(), state);
+
+    assertThat(cluster.interruptions.count()).isEqualTo(calls);
+  }
+
+  @Test
+  void aChangeThatIsCutOffAnywhereIsMadeOnce() {
+    for (int call = 0; ; call++) {
+      ServiceAutoscalerTest test = new ServiceAutoscalerTest();
+      test.service(1, "queue=orders");
+      test.cluster.loads.set("orders", 20);
+      test.cluster.interruptions.killBeforeCall(call);
+      try {
+        test.pass();
+        assertThat(call).isGreaterThan(5);
+        return;
+      } catch (FunctionKilledError killed) {
+        test.cluster.interruptions.killBeforeCall(Interruptions.NEVER);
+      }
+      assertThat(test.minutes(2)).as("killed at call %d", call).isEqualTo(4);
+      assertThat(test.journal()).hasSizeLessThan(2);
+    }
+  }
+
+  @Nested
+  class ByUse {
+    @Test
+    void followsTheCpuUpAtOnceAndDownAfterFifteenMinutes() {
+      service(2, "cpu=70%");
+      load(0.5);
+
+      assertThat(minutes(1)).isEqualTo(8);
+      assertThat(journal())
+          .containsExactly(
+              "Scaling app from 2 to 8 replicas (min: 1, max: 12): its tasks use 0.5 CPUs, and each"
+                  + " should use 0.07 CPUs (70%)");
+
+      load(0.2);
+      assertThat(minutes(14)).isEqualTo(8);
+      assertThat(reason()).startsWith("kept for another 1m, although 3 would do");
+      assertThat(minutes(1)).isEqualTo(3);
+    }
+
+    @Test
+    void countsTheCacheAsMemory() {
+      service(4, "memory=50%");
+
+      assertThat(minutes(1)).isEqualTo(6);
+      assertThat(reason()).isEqualTo("its tasks use 280 MiB, and each should use 50 MiB (50%)");
+    }
+
+    @Test
+    void doesNotTakeTheStartOfATaskForLoad() {
+      service(2, "cpu=70%");
+      Set<Task> old = new HashSet<>(running());
+      scale(4);
+      cpus = task -> old.contains(task) ? 0.05 : 1;
+
+      assertThat(minutes(1)).isEqualTo(4);
+      assertThat(minutes(1)).isEqualTo(12);
+    }
+
+    @Test
+    void doesNotTakeASurgeForLoadOrReplicas() {
+      service(4, "memory=70%");
+      minutes(1);
+      cluster.swarm.beginSurge(cluster.swarm.service(id), 3, Instant.parse("2099-01-01T00:00:00Z"));
+      cluster.swarm.settle();
+
+      assertThat(minutes(4)).isEqualTo(4);
+      cluster.swarm.endSurge(cluster.swarm.service(id));
+      cluster.swarm.settle();
+      assertThat(minutes(1)).isEqualTo(4);
+    }
+
+    @Test
+    void goesUpByWhatIsKnownButNotDownWhileANodeIsSilent() {
+      service(4, "cpu=70%");
+      silent.put(
+          cluster.node(workers.getFirst()).id(), new Usage.Missing(cluster.clock.instant(), true));
+      cpus = _ -> 0.2;
+      assertThat(minutes(1)).isEqualTo(6);
+
+      cpus = _ -> 0;
+      assertThat(minutes(30)).isEqualTo(6);
+      assertThat(reason()).startsWith("it does not scale down while the use of 3 of its tasks is");
+    }
+
+    @Test
+    void tasksWithoutRoomDoNotKeepTheServiceLarge() {
+      service(100, "cpu=70%", "scaleMax=500");
+      assertThat(running()).hasSizeLessThan(100);
+      cpus = _ -> 0.001;
+
+      assertThat(minutes(17)).isEqualTo(1);
+    }
+
+    @Test
+    void hasEitherPrometheusOrTheControllerAsItsOwner() {
+      service(2, "cpu=70%");
+      load(0.5);
+      silent.put(
+          cluster.node(workers.getFirst()).id(), new Usage.Missing(cluster.clock.instant(), false));
+      ConfigurationPublisher.rules(cluster.clients().memory());
+
+      assertThat(publishedRules()).singleElement().asString().startsWith("app.scaleMax.rules");
+      assertThat(minutes(2)).isEqualTo(2);
+
+      silent.clear();
+      assertThat(publishedRules()).isEmpty();
+      assertThat(minutes(1)).isEqualTo(8);
+    }
+
+    private List<String> publishedRules() {
+      ConfigurationPublisher.publishRules(cluster.clients(), state(cluster.clients()));
+      return ConfigurationPublisher.rules(cluster.clients().memory());
+    }
+
+    @Test
+    void aServiceWithoutReplicasIsSwitchedOff() {
+      service(3, "cpu=70%", "scaleMin=0");
+      assertThat(minutes(20)).isEqualTo(1);
+
+      scale(0);
+      assertThat(minutes(2)).isZero();
+      assertThat(reason()).contains("switched off");
+    }
+  }
+
+  @Nested
+  class ByAQueue {
+    @Test
+    void goesToZeroAfterFiveMinutesAndBack() {
+      service(1, "queue=orders", "scaleMin=0");
+      cluster.loads.set("orders", 0);
+      assertThat(minutes(5)).isEqualTo(1);
+      assertThat(minutes(1)).isZero();
+
+      cluster.loads.set("orders", 58);
+      assertThat(minutes(1)).isEqualTo(12);
+      assertThat(reason()).isEqualTo("the queue orders has 58 messages, 5 for each task");
+    }
+
+    @Test
+    void idleUseDoesNotKeepTheLastReplica() {
+      service(2, "queue=orders", "cpu=70%", "scaleMin=0", "scaleDownAfter=2m");
+      cluster.loads.set("orders", 0);
+      load(0.01);
+      assertThat(minutes(3)).isZero();
+
+      cluster.loads.set("orders", 1);
+      assertThat(minutes(1)).isEqualTo(1);
+    }
+
+    @Test
+    void aWrongLabelBesideItHoldsTheReplicas() {
+      service(6, "queue=orders", "schedule=6 weekdays");
+      cluster.loads.set("orders", 0);
+
+      assertThat(minutes(20)).isEqualTo(6);
+    }
+
+    @Test
+    void aUserCanScaleAServiceWhoseQueueWasNeverRead() {
+      service(6, "queue=orders");
+      assertThat(minutes(20)).isEqualTo(6);
+
+      scale(2);
+      assertThat(minutes(2)).isEqualTo(2);
+    }
+
+    @Test
+    void goesDownByItsStep() {
+      service(9, "queue=orders", "scaleDownAfter=1m", "scaleDownBy=2");
+      cluster.loads.set("orders", 0);
+
+      assertThat(minutes(3)).isEqualTo(5);
+      assertThat(pass()).isEqualTo(5);
+    }
+
+    @Test
+    void keepsTheCoolDownOfServicesWithoutFillingTheJournal() {
+      ScalingPolicy.Windows coolDown =
+          new ScalingPolicy.Windows(Duration.ofMinutes(5), Duration.ZERO, Duration.ZERO);
+      defaults = new ScalingPolicy.ServiceDefaults(1, 5, 1, 1, defaults.labels(), coolDown);
+      service(1, "queue=orders");
+      cluster.loads.set("orders", 10);
+      minutes(1);
+      cluster.loads.set("orders", 40);
+
+      assertThat(minutes(4)).isEqualTo(2);
+      assertThat(reason()).startsWith("8 are needed, but it cools down until");
+      assertThat(minutes(1)).isEqualTo(8);
+      assertThat(journal()).hasSize(2);
+    }
+  }
+
+  @Test
+  void followsAScheduleToZeroAndBack() {
+    DayOfWeek day = cluster.clock.instant().atZone(ZoneOffset.UTC).getDayOfWeek().plus(2);
+    service(1, "schedule.1=6 " + day + " UTC", "scaleMin=0", "scaleDownAfter=1m");
+    assertThat(minutes(2)).isZero();
+    assertThat(reason())
+        .isEqualToIgnoringCase("its schedule asks for 6 from " + day + " 00:00 UTC");
+
+    cluster.clock.advance(Duration.ofDays(2));
+    assertThat(pass()).isEqualTo(6);
+  }
+
+  @Nested
+  class AfterADeploymentAtThePeak {
+    AfterADeploymentAtThePeak() {
+      service(2, "cpu=70%");
+      load(0.7);
+      assertThat(minutes(3)).isEqualTo(10);
+      cpus = _ -> 0.1;
+      scale(1);
+    }
+
+    @Test
+    void restoresTheReplicasInTheNextPass() {
+      assertThat(pass()).isEqualTo(10);
+    }
+
+    @Test
+    void waitsForTheEndOfALongUpdate() {
+      cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.PAUSED);
+      assertThat(minutes(25)).isEqualTo(1);
+      assertThat(reason()).startsWith("10 are needed, but an update");
+
+      cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.COMPLETED);
+      assertThat(minutes(1)).isEqualTo(10);
+    }
+  }
+
+  @Nested
+  class BesideRequests {
+    BesideRequests() {
+      service(1, "queue=orders");
+      cluster.loads.set("orders", 50);
+      minutes(1);
+      cluster.loads.set("orders", 20);
+      assertThat(minutes(1)).isEqualTo(10);
+    }
+
+    @Test
+    void aRequestForFewerReplicasLasts() {
+      request(-3);
+
+      assertThat(pass()).isEqualTo(7);
+      assertThat(minutes(2)).isEqualTo(7);
+    }
+
+    @Test
+    void aRequestLeavesTheReplicasThatTheLabelsNeed() {
+      assertThat(request(-9)).startsWith("Scaling app from 10 to 4 replicas");
+      assertThat(request(-1)).startsWith("app stays at 4 replicas, because its labels ask for");
+      assertThat(minutes(2)).isEqualTo(4);
+    }
+
+    @Test
+    void aLastingAlertKeepsTheServiceAtItsMaximum() {
+      for (int i = 0; i < 4; i++) {
+        request(2);
+        assertThat(minutes(4)).isEqualTo(12);
+      }
+      assertThat(minutes(2)).isEqualTo(4);
+    }
+
+    @Test
+    void aDeploymentAfterARequestIsUndoneToWhatWasRequested() {
+      request(-3);
+      minutes(1);
+      scale(1);
+
+      assertThat(pass()).isEqualTo(7);
+    }
+  }
+}
