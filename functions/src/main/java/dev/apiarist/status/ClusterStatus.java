@@ -24,6 +24,7 @@ import dev.apiarist.controller.capacity.MemoryUse;
 import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.controller.ingress.PublishedPorts;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
+import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.controller.takeover.Takeover;
 import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.pass.ClusterClients;
@@ -57,6 +58,7 @@ import java.util.stream.Collectors;
  * @param closedPorts why published ports are not open at the load balancer, by port such as {@code
  *     80/tcp}
  * @param volumes the block volumes of services, by {@link VolumeNote#subject}
+ * @param scaling why services that scale by their labels have their replicas
  * @param operations the progress of an {@code upgrade} and a {@code takeover} that are running
  * @param errors why AWS ({@code cloudError}) or the managers ({@code swarmError}) do not answer
  */
@@ -69,6 +71,7 @@ public record ClusterStatus(
     Map<String, String> closedPorts,
     Map<String, VolumeNote> volumes,
     List<Problem> problems,
+    Map<ServiceId, String> scaling,
     Map<String, String> operations,
     Map<String, String> errors) {
   private static final SwarmState NOTHING =
@@ -142,6 +145,7 @@ public record ClusterStatus(
     Map<String, String> closedPorts = Map.of();
     Map<String, VolumeNote> volumes = new TreeMap<>();
     List<Problem> problems = new ArrayList<>();
+    Map<ServiceId, String> scaling = Map.of();
     Map<String, String> operations = new TreeMap<>();
     Map<String, String> errors = new HashMap<>();
     // Auto Scaling takes longest to answer.
@@ -165,6 +169,7 @@ public record ClusterStatus(
         ClusterObserver.Observation observation =
             observer.observe(groups, state, facts.memory(), Optional.empty());
         memoryUsed = observation.memoryUsed();
+        scaling = ServiceAutoscaler.reasons(state.services(), facts.memory(), clients.now());
         closedPorts =
             observation
                 .memory()
@@ -203,6 +208,7 @@ public record ClusterStatus(
         closedPorts,
         volumes,
         problems,
+        scaling,
         operations,
         errors);
   }
@@ -250,6 +256,7 @@ public record ClusterStatus(
         Map.of(),
         Map.of(),
         problems,
+        Map.of(),
         Map.of(),
         Map.of());
   }

@@ -244,6 +244,8 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             "desired", service.replicas().isPresent() ? service.replicas().getAsInt() : null,
             "incomplete", incomplete,
             "finished", cluster.hasFinished(service));
+    Optional.ofNullable(cluster.scaling().get(service.id()))
+        .ifPresent(why -> shown.put("scaling", why));
     if (service.labels().containsKey(Service.PREVIOUS_IMAGE)) {
       service.previousImage().ifPresent(image -> shown.put("previousImage", image));
     }

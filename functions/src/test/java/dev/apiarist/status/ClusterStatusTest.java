@@ -2,6 +2,7 @@ package dev.apiarist.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.autoscaling.ReplicaWindow;
 import dev.apiarist.cluster.BackupStore.Backup;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
@@ -14,6 +15,8 @@ import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.capacity.MemoryUse;
+import dev.apiarist.json.Json;
+import dev.apiarist.request.ScalingRecord;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.status.ClusterStatus.Problem;
 import dev.apiarist.store.ControllerMemory;
@@ -21,6 +24,7 @@ import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +85,29 @@ class ClusterStatusTest {
     service();
 
     assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void saysWhyAServiceHasItsReplicasUntilTheyChange() {
+    Map<String, String> labels =
+        Map.of(
+            "apiarist.schedule", "2 daily UTC", "apiarist.scaleMin", "1", "apiarist.scaleMax", "5");
+    ServiceId shop = cluster.swarm.createService("shop", 2, labels, List.of());
+    Instant now = cluster.clock.instant();
+    cluster
+        .cluster()
+        .memory()
+        .put(
+            ScalingRecord.SCALING,
+            shop.value(),
+            new ScalingRecord(1, 2, "it is Monday", 2, now, new ReplicaWindow(now, 2, List.of())));
+
+    Object report = new StatusReport("", "", List.of()).write(status(), now);
+    assertThat(Json.at(Json.listAt(report, "services").getFirst(), "scaling"))
+        .isEqualTo("it is Monday");
+
+    cluster.swarm.scale(shop, 3);
+    assertThat(status().scaling()).isEmpty();
   }
 
   @Test

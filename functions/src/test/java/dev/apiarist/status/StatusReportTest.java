@@ -86,6 +86,7 @@ class StatusReportTest {
             Map.of(),
             List.of(problems),
             Map.of(),
+            Map.of(),
             Map.of());
     return new StatusReport("", "", List.of()).write(cluster, Instant.EPOCH);
   }
