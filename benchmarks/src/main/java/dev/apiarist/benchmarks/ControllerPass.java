@@ -127,6 +127,7 @@ public class ControllerPass {
     return new Reconciler(
         clients,
         LifecycleTestCluster.SHORT_DRAIN_TIMEOUT,
+        CapacitySettings.DEFAULT,
         Optional.empty(),
         new EmbeddedMetrics("Apiarist/demo", 0, line -> {}),
         new GroupAutoscaler(

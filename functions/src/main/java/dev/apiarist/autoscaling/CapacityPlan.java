@@ -1,5 +1,6 @@
 package dev.apiarist.autoscaling;
 
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.NodeTemplate;
@@ -118,6 +119,7 @@ public record CapacityPlan(
    *
    * @param unneededSince empty if this is the first plan that does not need it
    * @param leavesAt the earliest time at which the node is removed, if that is known
+   * @param waits why the {@link Gate} holds it back now
    */
   public record NodeRemoval(
       NodeId node,
@@ -126,7 +128,8 @@ public record CapacityPlan(
       List<TaskMove> moves,
       String why,
       Optional<Instant> unneededSince,
-      Optional<Instant> leavesAt) {
+      Optional<Instant> leavesAt,
+      Optional<String> waits) {
     /** Returns what the group's nodes cost On-Demand, if their price is known. */
     public Optional<Long> dollarsPerMonth() {
       return CapacityPlan.dollarsPerMonth(group, 1);
@@ -148,6 +151,7 @@ public record CapacityPlan(
    * @param count the number of new nodes; more than one only if the pool has fewer than it keeps
    * @param startsAt when the old nodes will have their {@link #MIN_AGE}; empty if they have it, or
    *     for advice
+   * @param waits why the {@link Gate} holds it back now
    */
   public record NodeReplacement(
       List<NodeId> nodes,
@@ -157,7 +161,8 @@ public record CapacityPlan(
       boolean adviceOnly,
       List<TaskMove> moves,
       String why,
-      Optional<Instant> startsAt) {
+      Optional<Instant> startsAt,
+      Optional<String> waits) {
     /** Younger nodes are not replaced. */
     public static final Duration MIN_AGE = Duration.ofHours(1);
   }

@@ -5,6 +5,7 @@ import dev.apiarist.autoscaling.CapacityPlan.Rejection;
 import dev.apiarist.autoscaling.CapacityPlan.Rejection.About;
 import dev.apiarist.autoscaling.CapacityPlan.TaskMove;
 import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -108,10 +110,17 @@ final class Consolidation {
   }
 
   List<NodeRemoval> removals() {
+    // Empty nodes can leave at any time, so they are not kept for the tasks of nodes that wait.
+    Set<String> closed =
+        context.pools().stream()
+            .map(PoolForecast::name)
+            .filter(pool -> context.gate.whyWait(pool).isPresent())
+            .collect(Collectors.toSet());
     // Auto Scaling launches instances in a zone that has fewer than the others:
     // https://docs.aws.amazon.com/autoscaling/ec2/userguide/auto-scaling-benefits.html
     Comparator<Candidate> order =
-        Comparator.comparing(this::wasUnneededBefore, Comparator.reverseOrder())
+        Comparator.comparing((Candidate it) -> it.tasks() > 0 && closed.contains(it.group().pool()))
+            .thenComparing(this::wasUnneededBefore, Comparator.reverseOrder())
             .thenComparingInt(it -> -nodesInZone("pool", it.group().pool(), it))
             .thenComparingInt(it -> -nodesInZone("size", it.group().name(), it));
     List<Candidate> candidates = new ArrayList<>();
@@ -382,7 +391,15 @@ final class Consolidation {
         unneededSince,
         unneededSince
             .filter(since -> !adviceOnly)
-            .map(since -> since.plus(candidate.group().policy().consolidateAfter())));
+            .map(since -> since.plus(candidate.group().policy().consolidateAfter()))
+            .flatMap(due -> whyWait(candidate, due).map(Gate.Wait::until).orElse(Optional.of(due))),
+        whyWait(candidate, context.now).filter(_ -> !adviceOnly).map(Gate.Wait::why));
+  }
+
+  private Optional<Gate.Wait> whyWait(Candidate candidate, Instant time) {
+    return candidate.moves().isEmpty()
+        ? Optional.empty()
+        : context.gate.at(time).whyWait(candidate.group().pool());
   }
 
   private String needed(TaskGroupResult lacking) {

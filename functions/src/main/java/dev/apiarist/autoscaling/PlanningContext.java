@@ -1,6 +1,7 @@
 package dev.apiarist.autoscaling;
 
 import dev.apiarist.cluster.ClusterSnapshot;
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
@@ -59,6 +60,7 @@ final class PlanningContext {
   final CapacitySettings capacity;
   final ScalingRestrictions restrictions;
   final SimulationRuns runs;
+  final Gate gate;
   final Instant now;
   final UnreservedTasks unreserved;
 
@@ -88,6 +90,7 @@ final class PlanningContext {
     this.capacity = snapshot.capacity();
     this.restrictions = snapshot.restrictions();
     this.runs = runs;
+    this.gate = Gate.of(snapshot);
     this.now = snapshot.takenAt();
     this.unreserved = UnreservedTasks.of(swarm);
     swarm.nodes().forEach(node -> nodes.put(node.id(), node));

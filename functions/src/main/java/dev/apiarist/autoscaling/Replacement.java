@@ -3,6 +3,7 @@ package dev.apiarist.autoscaling;
 import dev.apiarist.autoscaling.CapacityPlan.NodeReplacement;
 import dev.apiarist.autoscaling.CapacityPlan.TaskMove;
 import dev.apiarist.autoscaling.Consolidation.Candidate;
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -222,7 +223,22 @@ final class Replacement {
             .flatMap(it -> it.node().joinedAt().stream())
             .map(joined -> joined.plus(NodeReplacement.MIN_AGE).truncatedTo(ChronoUnit.SECONDS))
             .max(Comparator.naturalOrder())
-            .filter(at -> at.isAfter(context.now) && !option.isAdviceOnly()));
+            .filter(at -> at.isAfter(context.now) && !option.isAdviceOnly()),
+        whyWait(option).filter(_ -> !option.isAdviceOnly()).map(Gate.Wait::why));
+  }
+
+  /** The new node is bought only if the old ones can leave when it has made them unneeded. */
+  private Optional<Gate.Wait> whyWait(Option option) {
+    List<GroupForecast> old =
+        option.nodes().stream().filter(it -> it.tasks() > 0).map(Candidate::group).toList();
+    return old.stream()
+        .map(it -> it.policy().consolidateAfter())
+        .max(Comparator.naturalOrder())
+        .flatMap(
+            unneeded ->
+                context.gate.whyWait(
+                    old.stream().map(GroupForecast::pool).toList(),
+                    unneeded.plus(context.capacity.use().scaled(Gate.TIME_TO_JOIN))));
   }
 
   /** Rounded as users see them, so that their difference is the saving. */

@@ -1,62 +1,47 @@
 package dev.apiarist.cluster;
 
-import dev.apiarist.json.Json;
-import dev.apiarist.json.JsonException;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
 
 /**
- * An operator's request to stop no running task. It is a parameter, because it could not be learnt
- * again after a loss of the table.
+ * An operator's request to stop no running task.
  *
  * @param by who has paused
  * @param until empty if only {@code ./apiarist resume} ends it
  */
 public record Pause(String by, Optional<Instant> until) {
+  /** The name of the parameter that has it. */
   public static final String PARAMETER = "pause";
 
-  private static final Pause UNREADABLE = new Pause("an operator", Optional.empty());
-
-  /** Reads the stored pause, which may have ended. */
-  public static Optional<Pause> read(ParameterStore parameters) {
-    return of(parameters.get(List.of(PARAMETER)));
-  }
-
-  /** Returns the pause among some parameters. An unreadable value is a pause without an end. */
-  public static Optional<Pause> of(Map<String, String> parameters) {
-    try {
-      return Optional.ofNullable(parameters.get(PARAMETER))
-          .map(text -> fromTree(Json.parseObject(text)));
-    } catch (JsonException | DateTimeException unreadable) {
-      return Optional.of(UNREADABLE);
-    }
-  }
-
-  static Pause fromTree(Map<String, ? extends @Nullable Object> tree) {
+  /**
+   * Reads what {@link #fields} has written.
+   *
+   * @throws java.time.DateTimeException if the end is not a time
+   */
+  public static Pause of(Map<String, String> fields) {
     return new Pause(
-        Excerpt.printable(Excerpt.of(Json.textAt(tree, UNREADABLE.by, "by"), 200)),
-        Optional.ofNullable(tree.get("until")).map(it -> Instant.parse(it.toString())));
+        Excerpt.printable(Excerpt.of(fields.getOrDefault("by", "an operator"), 200)),
+        Optional.ofNullable(fields.get("until")).map(Instant::parse));
   }
 
-  public Map<String, @Nullable Object> tree() {
-    Map<String, @Nullable Object> tree = Json.object("by", by);
-    until.ifPresent(end -> tree.put("until", end.toString()));
-    return tree;
-  }
-
-  public void write(ParameterStore parameters) {
-    parameters.put(PARAMETER, Json.write(tree()));
+  public Map<String, String> fields() {
+    Map<String, String> fields = new TreeMap<>(Map.of("by", by));
+    until.ifPresent(end -> fields.put("until", end.toString()));
+    return fields;
   }
 
   public boolean isInForce(Instant now) {
     return until.map(now::isBefore).orElse(true);
+  }
+
+  /** Returns why a request that would stop tasks is refused. */
+  public static Optional<String> refusal(Optional<Pause> stored, Instant now) {
+    return stored.filter(it -> it.isInForce(now)).map(it -> "Apiarist is " + it.describe());
   }
 
   /** Such as {@code paused by alice until 2026-11-28 14:00 UTC}. */

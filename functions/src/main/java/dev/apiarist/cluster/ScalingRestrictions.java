@@ -52,7 +52,7 @@ public record ScalingRestrictions(
 
   private static Pause pause(Section section) {
     try {
-      return Pause.fromTree(section.texts());
+      return Pause.of(section.texts());
     } catch (DateTimeException malformed) {
       throw section.refusal("until", NO_TIME);
     }
@@ -80,7 +80,7 @@ public record ScalingRestrictions(
       policy.put("unneeded", unneededNodes.stream().map(NodeId::value).sorted().toList());
     }
     write(policy, "unneededSince", unneededSince);
-    pause.ifPresent(it -> policy.put("pause", it.tree()));
+    pause.ifPresent(it -> policy.put("pause", it.fields()));
   }
 
   private static void write(

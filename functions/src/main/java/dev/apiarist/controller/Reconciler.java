@@ -15,6 +15,7 @@ import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.Phase;
 import dev.apiarist.pass.Phase.Needs;
 import dev.apiarist.pass.Phase.Rhythm;
+import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
@@ -40,6 +41,7 @@ public final class Reconciler {
       Kind.present("SHORTENED", Duration.ofMinutes(10));
 
   private final ClusterClients clients;
+  private final CapacitySettings settings;
   private final JournalWriter journalWriter;
   private final List<Phase> phases;
   private final Map<InstanceId, Instance> known = new HashMap<>();
@@ -55,12 +57,14 @@ public final class Reconciler {
   public Reconciler(
       ClusterClients clients,
       NodeLifecyclePolicy policy,
+      CapacitySettings settings,
       Optional<TargetReconciler.Ingress> ingress,
       EmbeddedMetrics metrics,
       Phase.Action capacity,
       Phase.Action alarms,
       Supplier<RegistryLogin> registryLogin) {
     this.clients = clients;
+    this.settings = settings;
     this.journalWriter = clients.journalWriter(DecisionKind.CONTROLLER);
     this.phases =
         new Phases(clients).list(policy, ingress, metrics, capacity, alarms, registryLogin);
@@ -72,6 +76,7 @@ public final class Reconciler {
     ClusterState state;
     try {
       state = new ClusterState(clients, known, readsTasks);
+      state.settings(settings);
       if (!GroupCapacity.areCurrent(state.groups(), state.memory())) {
         return new Result(
             Map.of(ControllerMemory.CLUSTER, GroupCapacity.LAGGING), false, List.of());

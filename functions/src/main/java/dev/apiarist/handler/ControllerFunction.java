@@ -28,6 +28,7 @@ import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.request.ScaleResult;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.request.ServiceScaler;
+import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,6 +87,7 @@ public record ControllerFunction(
       Phase.Action alarms,
       Supplier<RegistryLogin> registryLogin) {
     NodeLifecyclePolicy policy = NodeLifecyclePolicy.read(settings);
+    CapacitySettings capacitySettings = EnvironmentVariables.capacity(settings);
     MinimumReplicas minimum = new MinimumReplicas(clients, services(settings));
     ServiceAutoscaler byLabels =
         new ServiceAutoscaler(
@@ -94,16 +96,15 @@ public record ControllerFunction(
                 services(settings), clients, new RequestJournal("", clients, System.out::println)));
     GroupAutoscaler autoscaler =
         new GroupAutoscaler(
-            clients,
-            new ClusterObserver(
-                clients, EnvironmentVariables.capacity(settings), policy.tagLabels()));
+            clients, new ClusterObserver(clients, capacitySettings, policy.tagLabels()));
     Phase.Action capacity =
         (state, guard) -> {
           byLabels.run(state, guard);
           minimum.raise(state, guard);
           autoscaler.run(state, guard);
         };
-    return new Reconciler(clients, policy, ingress, metrics, capacity, alarms, registryLogin);
+    return new Reconciler(
+        clients, policy, capacitySettings, ingress, metrics, capacity, alarms, registryLogin);
   }
 
   private static ScalingPolicy.ServiceDefaults services(Section settings) {

@@ -2,9 +2,11 @@ package dev.apiarist.http;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ManagerDirectory;
+import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ScaleResult;
 import dev.apiarist.request.ScaleResult.Kind;
@@ -34,14 +36,14 @@ record RescheduleEndpoint(ClusterClients clients, RequestJournal journal) {
   }
 
   private ScaleResult update(String name) {
-    SwarmClient manager;
+    SwarmView view;
     Service service;
     try {
       if (name.isEmpty()) {
         throw new DependencyException(ErrorCode.NOT_FOUND, "no service name");
       }
-      manager = clients.swarm();
-      service = manager.service(name);
+      view = new ManagerDirectory(clients).open();
+      service = view.api().service(name);
     } catch (DependencyException failed) {
       return ScaleResult.failed(
           failed.code(),
@@ -57,7 +59,7 @@ record RescheduleEndpoint(ClusterClients clients, RequestJournal journal) {
           Kind.UNSUPPORTED, "%s is not labeled with %s=true (%s)".formatted(name, LABEL, found));
     }
     try {
-      return updateOncePerSecond(manager, service)
+      return updateOncePerSecond(view, service)
           .map(why -> ScaleResult.of(Kind.REFUSED, name + " is not rescheduled: " + why))
           .orElseGet(() -> ScaleResult.of(Kind.CHANGED, "Rescheduled service: " + name));
     } catch (DependencyException failed) {
@@ -76,11 +78,11 @@ record RescheduleEndpoint(ClusterClients clients, RequestJournal journal) {
 
   /** Continues after a service that fails, but stops when no manager is reachable. */
   private ScaleResult updateAll(Set<Subject> optedIn) {
-    SwarmClient manager;
+    SwarmView view;
     List<Service> services;
     try {
-      manager = clients.swarm();
-      services = manager.services();
+      view = new ManagerDirectory(clients).open();
+      services = view.api().services();
     } catch (DependencyException failed) {
       return ScaleResult.failed("Unable to get service list to reschedule: ", failed);
     }
@@ -99,7 +101,7 @@ record RescheduleEndpoint(ClusterClients clients, RequestJournal journal) {
         continue;
       }
       try {
-        updateOncePerSecond(manager, service)
+        updateOncePerSecond(view, service)
             .ifPresentOrElse(why -> skipped.add(name + ": " + why), () -> done.add(name));
       } catch (DependencyException failed) {
         failures.add(name);
@@ -131,8 +133,12 @@ record RescheduleEndpoint(ClusterClients clients, RequestJournal journal) {
    *
    * @return why the service is skipped; empty if it is not
    */
-  private Optional<String> updateOncePerSecond(SwarmClient manager, Service service) {
+  private Optional<String> updateOncePerSecond(SwarmView view, Service service) {
     Instant now = clients.now();
+    Optional<String> paused = Pause.refusal(view.pause(), now);
+    if (paused.isPresent()) {
+      return paused;
+    }
     String key = "rescheduled#" + service.id();
     if (claimed(key, now)) {
       return Optional.empty();
@@ -143,7 +149,7 @@ record RescheduleEndpoint(ClusterClients clients, RequestJournal journal) {
     if (service.isUpdating()) {
       return service.updateStatus().unfinishedReason();
     }
-    manager.forceUpdate(service.id());
+    view.api().forceUpdate(service.id());
     Instant nextSecond = now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     try {
       clients.leases().claim(key, now, Duration.between(now, nextSecond));

@@ -238,13 +238,19 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
             Optional.empty());
     GroupPolicy policy =
         new GroupPolicy(
-            false, ScaleDown.ON, Duration.ZERO, count + members.size(), 0, Optional.empty());
+            false,
+            ScaleDown.ON,
+            Duration.ZERO,
+            count + members.size(),
+            0,
+            Optional.empty(),
+            List.of());
     return CapacityPlanner.planRequest(
         new ClusterSnapshot(
             now,
             swarm,
             List.of(simulated),
-            new CapacitySettings(policy, Map.of(), false, Duration.ZERO, UsePolicy.DEFAULT),
+            new CapacitySettings(policy, Map.of(), false, Duration.ZERO, UsePolicy.DEFAULT, false),
             ScalingRestrictions.NONE));
   }
 

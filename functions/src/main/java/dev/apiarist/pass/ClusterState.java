@@ -3,6 +3,7 @@ package dev.apiarist.pass;
 import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Instance;
 import dev.apiarist.cluster.InstanceDescriptions;
@@ -83,6 +84,7 @@ public final class ClusterState {
   private Usage usage = Usage.NONE;
   private UsePolicy usePolicy = UsePolicy.DEFAULT;
   private boolean managersChanged;
+  private CapacitySettings settings = CapacitySettings.DEFAULT;
   private boolean nodesTrusted;
 
   /**
@@ -328,6 +330,15 @@ public final class ClusterState {
 
   public void usePolicy(UsePolicy configured) {
     usePolicy = configured;
+  }
+
+  /** Returns whether changes may begin now. The pause is as old as the nodes of this pass. */
+  public Gate gate() {
+    return new Gate(view().pause(), settings, clients.now());
+  }
+
+  public void settings(CapacitySettings configured) {
+    settings = configured;
   }
 
   /** Without it, the next node of a group is estimated from its present nodes. */

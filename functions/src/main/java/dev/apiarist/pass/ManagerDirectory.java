@@ -16,6 +16,7 @@ import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
 import dev.apiarist.store.LeaseKeys;
+import dev.apiarist.store.PauseParameter;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,7 +54,10 @@ public record ManagerDirectory(ClusterClients clients) {
   public SwarmView open() {
     Map<String, String> read = clients.parameters().get(WITH_PAUSE);
     String stored = read.getOrDefault(PARAMETER, "");
-    return call(stored, api -> new SwarmView(api, api.nodes(), stored, Pause.of(read)), () -> true);
+    return call(
+        stored,
+        api -> new SwarmView(api, api.nodes(), stored, PauseParameter.find(read)),
+        () -> true);
   }
 
   /** Returns why the managers' answers must not be acted on now; empty when they can be trusted. */
@@ -104,7 +108,9 @@ public record ManagerDirectory(ClusterClients clients) {
       BiFunction<SwarmClient, Optional<Pause>, T> call, BooleanSupplier mayRepeat) {
     Map<String, String> read = clients.parameters().get(WITH_PAUSE);
     return call(
-        read.getOrDefault(PARAMETER, ""), api -> call.apply(api, Pause.of(read)), mayRepeat);
+        read.getOrDefault(PARAMETER, ""),
+        api -> call.apply(api, PauseParameter.find(read)),
+        mayRepeat);
   }
 
   private <T> T call(String stored, Function<SwarmClient, T> call, BooleanSupplier mayRepeat) {

@@ -3,6 +3,7 @@ package dev.apiarist.request;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Pool;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.removal.UnneededNodes;
@@ -14,6 +15,7 @@ import dev.apiarist.request.ScaleResult.Kind;
 import dev.apiarist.request.ScalingPolicy.Windows;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.LeaseKeys;
+import dev.apiarist.store.PauseParameter;
 import dev.apiarist.store.Subject;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,6 +170,11 @@ record NodeScaler(
     Optional<String> obstacle =
         GroupCapacity.suspension(
                 clients.groups(), pool.own(), isDown(request) ? "Terminate" : "Launch")
+            .or(
+                () ->
+                    isDown(request)
+                        ? Pause.refusal(PauseParameter.read(clients.parameters()), clients.now())
+                        : Optional.empty())
             .or(
                 () ->
                     history.findObstacle(

@@ -2,6 +2,7 @@ package dev.apiarist.request;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -105,6 +106,7 @@ public record ServiceScaler(
     private @Nullable ScaleResult result;
     private ScalingHistory.@Nullable Change change;
     private @Nullable ServiceId service;
+    private Optional<Pause> pause = Optional.empty();
 
     Attempt(
         ScaleRequest.Replicas request,
@@ -121,7 +123,12 @@ public record ServiceScaler(
       try {
         before =
             new ManagerDirectory(clients)
-                .call(it -> it.changeReplicas(request.service(), this), () -> service == null);
+                .callWithPause(
+                    (swarm, stored) -> {
+                      pause = stored;
+                      return swarm.changeReplicas(request.service(), this);
+                    },
+                    () -> service == null);
       } catch (DependencyException failed) {
         ScaleResult failure = failure(failed);
         if (byLabels.isPresent()) {
@@ -248,7 +255,10 @@ public record ServiceScaler(
             "Notification already handled: %s stays at %d replicas"
                 .formatted(now.name(), size.from()));
       }
-      Optional<String> obstacle = history.findObstacle(rules.windows(), Optional.empty());
+      Optional<String> obstacle =
+          Pause.refusal(pause, clients.now())
+              .filter(_ -> size.to() < size.from())
+              .or(() -> history.findObstacle(rules.windows(), Optional.empty()));
       if (obstacle.isPresent()) {
         return ScalingPolicy.refused(request.service(), size, obstacle.get());
       }

@@ -2,6 +2,8 @@ package dev.apiarist.service;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.Gate;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -26,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Moves tasks to nodes that have joined, for services that opted in.
@@ -43,6 +46,7 @@ public record ServiceRebalancer(ClusterClients clients) {
   private static final Duration REPEAT_AFTER = Duration.ofHours(2);
 
   private static final int MAX_MOVES = 50;
+  private static final Duration RENEW_AFTER = Duration.ofMinutes(5);
 
   /** A service was rebalanced onto a node that joined. */
   static final Kind<Boolean> REBALANCED = Kind.flag("REBALANCED", Duration.ofHours(2), "done");
@@ -53,6 +57,9 @@ public record ServiceRebalancer(ClusterClients clients) {
 
     /** Without a reason if tasks were moved to this node and the service is balanced now. */
     record Keep(String reason) implements Balance {}
+
+    /** The tasks move when the {@link Gate} opens. */
+    record Postponed(String reason) implements Balance {}
 
     /** The decision must wait, maybe because Apiarist is moving tasks to this node. */
     record Unsettled(String reason) implements Balance {}
@@ -95,10 +102,17 @@ public record ServiceRebalancer(ClusterClients clients) {
   public Optional<String> step(ClusterState state) {
     ControllerMemory memory = state.memory();
     for (String joined : memory.subjects(LaunchHandler.JOINED)) {
-      Optional<String> progress =
-          state.node(new NodeId(joined)).flatMap(newNode -> step(state, newNode));
+      Optional<Node> node = state.node(new NodeId(joined));
+      Optional<String> progress = node.flatMap(newNode -> step(state, newNode));
       if (progress.isPresent()) {
         return progress;
+      }
+      if (node.filter(newNode -> isPostponed(state, newNode)).isPresent()) {
+        // The time for the moves starts when they may begin.
+        if (memory.hasLasted(RENEW_AFTER, LaunchHandler.JOINED, joined)) {
+          memory.restart(LaunchHandler.JOINED, joined);
+        }
+        continue;
       }
       memory.forget(LaunchHandler.JOINED, joined);
       memory.retain(REBALANCED, key -> !key.startsWith(joined + "#"));
@@ -122,9 +136,36 @@ public record ServiceRebalancer(ClusterClients clients) {
         .forEach(service -> balances.put(service, decide(state, service, newNode)));
     Optional<String> progress = inTime ? next(state, newNode, balances) : Optional.empty();
     if (progress.isEmpty()) {
-      balances.forEach((service, balance) -> recordRefusal(newNode, service, balance));
+      // The others are decided again until the postponed ones have moved.
+      boolean waits = balances.values().stream().anyMatch(Balance.Postponed.class::isInstance);
+      balances.forEach(
+          (service, balance) -> {
+            if (!waits || balance instanceof Balance.Postponed) {
+              recordRefusal(newNode, service, balance);
+            }
+          });
     }
     return progress;
+  }
+
+  private boolean isPostponed(ClusterState state, Node newNode) {
+    return newNode.isSchedulable()
+        && state.services().stream()
+            .filter(service -> service.isOn("reschedule", false))
+            .anyMatch(service -> decide(state, service, newNode) instanceof Balance.Postponed);
+  }
+
+  /** Any task of the service may be stopped, so the groups of all its nodes must allow it. */
+  private static Optional<Gate.Wait> whyWait(ClusterState state, Service service) {
+    return state
+        .gate()
+        .whyWait(
+            state.tasksOf(service).stream()
+                .filter(Task::isRunning)
+                .flatMap(task -> task.node().flatMap(state::node).stream())
+                .map(node -> node.engineLabels().getOrDefault(LabelKeys.GROUP, ""))
+                .collect(Collectors.toSet()),
+            Duration.ZERO);
   }
 
   private Balance decide(ClusterState state, Service service, Node newNode) {
@@ -136,6 +177,11 @@ public record ServiceRebalancer(ClusterClients clients) {
           "rescheduling was tried before, and it still has %d tasks on the new node and %d on the busiest"
               .formatted(
                   again.taskDistribution().onNewNode(), again.taskDistribution().onBusiestNode()));
+    }
+    if (balance instanceof Balance.Move) {
+      return whyWait(state, service)
+          .<Balance>map(it -> new Balance.Postponed(it.why()))
+          .orElse(balance);
     }
     return balance instanceof Balance.Keep && move.isPresent() ? new Balance.Keep("") : balance;
   }
@@ -155,6 +201,9 @@ public record ServiceRebalancer(ClusterClients clients) {
         move(state, newNode, entry.getKey(), move);
         return Optional.of(entry.getKey().name() + " is being rescheduled");
       }
+    }
+    if (balances.values().stream().anyMatch(Balance.Postponed.class::isInstance)) {
+      return Optional.empty();
     }
     return balances.entrySet().stream()
         .filter(entry -> entry.getValue() instanceof Balance.Unsettled)
@@ -202,9 +251,19 @@ public record ServiceRebalancer(ClusterClients clients) {
   }
 
   private void recordRefusal(Node newNode, Service service, Balance balance) {
+    if (balance instanceof Balance.Postponed(String why)) {
+      journal()
+          .recordOnce(
+              Subject.of(service),
+              Outcome.WAITING,
+              "its move to new nodes " + why,
+              Map.of(),
+              Duration.ofDays(7));
+    }
     String reason =
         switch (balance) {
           case Balance.Keep(String why) -> why;
+          case Balance.Postponed _ -> "";
           case Balance.Unsettled(String why) -> why + " for too long";
           case Balance.Move move -> "there was no time left to move it";
         };

@@ -22,21 +22,25 @@ import org.jspecify.annotations.Nullable;
  * @param groups the settings of groups by short name
  * @param releaseStuckTasks whether stuck tasks are released
  * @param stuckAfter how long a task must be pending, although it fits, to count as stuck
+ * @param autoUpgrade whether out-of-date nodes are replaced without a command
  */
 public record CapacitySettings(
     GroupPolicy standard,
     Map<String, GroupPolicy> groups,
     boolean releaseStuckTasks,
     Duration stuckAfter,
-    UsePolicy use) {
+    UsePolicy use,
+    boolean autoUpgrade) {
   /** The default settings: adds nodes for pending tasks, and only reports unneeded nodes. */
   public static final CapacitySettings DEFAULT =
       new CapacitySettings(
-          new GroupPolicy(true, ScaleDown.ADVISE, Duration.ofMinutes(10), 10, 0, Optional.empty()),
+          new GroupPolicy(
+              true, ScaleDown.ADVISE, Duration.ofMinutes(10), 10, 0, Optional.empty(), List.of()),
           Map.of(),
           true,
           Duration.ofSeconds(10),
-          UsePolicy.DEFAULT);
+          UsePolicy.DEFAULT,
+          false);
 
   /** Reads the section {@code capacity} and those of the groups. */
   public static CapacitySettings read(Section root) {
@@ -65,15 +69,17 @@ public record CapacitySettings(
         Map.of(),
         section.isOn("releaseStuckTasks", DEFAULT.releaseStuckTasks, "heal"),
         section.duration("stuckAfter", DEFAULT.stuckAfter, ZERO, Duration.ofHours(1), "healAfter"),
-        UsePolicy.read(section));
+        UsePolicy.read(section),
+        section.isOn("autoUpgrade", DEFAULT.autoUpgrade));
   }
 
   private CapacitySettings with(Map<String, GroupPolicy> named) {
-    return new CapacitySettings(standard, named, releaseStuckTasks, stuckAfter, use);
+    return new CapacitySettings(standard, named, releaseStuckTasks, stuckAfter, use, autoUpgrade);
   }
 
   public CapacitySettings with(UsePolicy other) {
-    return new CapacitySettings(standard, groups, releaseStuckTasks, stuckAfter, other);
+    return new CapacitySettings(
+        standard, groups, releaseStuckTasks, stuckAfter, other, autoUpgrade);
   }
 
   public GroupPolicy of(String group) {
@@ -86,6 +92,7 @@ public record CapacitySettings(
     putChanged(tree, "releaseStuckTasks", releaseStuckTasks, true);
     putChanged(tree, "stuckAfter", stuckAfter, DEFAULT.stuckAfter);
     use.writeTo(tree);
+    putChanged(tree, "autoUpgrade", autoUpgrade, DEFAULT.autoUpgrade);
     Map<String, @Nullable Object> named = new LinkedHashMap<>();
     groups.keySet().stream()
         .sorted()
@@ -124,6 +131,7 @@ public record CapacitySettings(
    * @param maxUnavailable how many nodes can be terminating at the same time
    * @param priority decides between equally suitable groups; the highest gets the nodes
    * @param headroom spare capacity to keep free
+   * @param windows when Apiarist may begin to move its tasks; empty for any time
    */
   public record GroupPolicy(
       boolean scaleUp,
@@ -131,7 +139,8 @@ public record CapacitySettings(
       Duration consolidateAfter,
       int maxUnavailable,
       int priority,
-      Optional<Headroom> headroom) {
+      Optional<Headroom> headroom,
+      List<Schedule> windows) {
 
     /**
      * Reads the settings of a group, which inherits those of the cluster. Nodes of several sizes
@@ -148,7 +157,8 @@ public record CapacitySettings(
               cluster.consolidateAfter,
               cluster.maxUnavailable,
               0,
-              Optional.empty());
+              Optional.empty(),
+              cluster.windows);
       return group.section("capacity", section -> read(section, inherited, true, false));
     }
 
@@ -172,7 +182,13 @@ public record CapacitySettings(
               ? section
                   .optionalSection("headroom", room -> Headroom.read(room, saved))
                   .filter(room -> room.tasks > 0)
-              : inherited.headroom);
+              : inherited.headroom,
+          readWindows(section, inherited.windows));
+    }
+
+    private static List<Schedule> readWindows(Section section, List<Schedule> inherited) {
+      List<Schedule> own = section.values("windows", List.of(), Schedule::parse);
+      return section.has("windows") ? own : inherited;
     }
 
     private static ScaleDown readScaleDown(Section section, ScaleDown fallback) {
@@ -186,6 +202,9 @@ public record CapacitySettings(
       putChanged(tree, "consolidateAfter", consolidateAfter, inherited.consolidateAfter);
       putChanged(tree, "maxUnavailable", maxUnavailable, inherited.maxUnavailable);
       putChanged(tree, "priority", priority, inherited.priority);
+      if (!windows.equals(inherited.windows)) {
+        tree.put("windows", windows.stream().map(Schedule::toString).toList());
+      }
       if (!headroom.equals(inherited.headroom)) {
         tree.put("headroom", headroom.map(Headroom::write).orElse(null));
       }

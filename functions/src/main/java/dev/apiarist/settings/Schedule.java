@@ -159,7 +159,16 @@ public record Schedule(Set<DayOfWeek> days, Duration from, Duration to, ZoneId z
 
   /** Whether the time is in a period. A period includes its start, but not its end. */
   public boolean contains(Instant time) {
-    return daysAround(time).anyMatch(day -> !time.isBefore(start(day)) && time.isBefore(end(day)));
+    return endOfPeriod(time).isPresent();
+  }
+
+  /** Returns the end of the period that contains this time. */
+  public Optional<Instant> endOfPeriod(Instant time) {
+    return daysAround(time)
+        .filter(day -> !time.isBefore(start(day)))
+        .map(this::end)
+        .filter(time::isBefore)
+        .findFirst();
   }
 
   /** Returns the first start of a period after this time. */

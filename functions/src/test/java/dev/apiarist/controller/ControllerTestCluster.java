@@ -75,7 +75,14 @@ public abstract class ControllerTestCluster extends EnrollTestCluster {
             MAX_SERVICES,
             line -> (line.contains("ControllerPasses") ? passes : metrics).add(line));
     return new Reconciler(
-        clients, policy, ingress(), emf, autoscaler(clients), (_, _) -> {}, () -> REGISTRY_LOGIN);
+        clients,
+        policy,
+        snapshot().capacity(),
+        ingress(),
+        emf,
+        autoscaler(clients),
+        (_, _) -> {},
+        () -> REGISTRY_LOGIN);
   }
 
   /** Leaves the next pass to a new function instance. */

@@ -58,6 +58,7 @@ class ControllerFunctionTest {
               new Reconciler(
                   clients,
                   NodeLifecyclePolicy.read(Section.of("", Map.of())),
+                  CapacitySettings.DEFAULT,
                   Optional.empty(),
                   new EmbeddedMetrics("Apiarist/demo", 20, this::write),
                   new GroupAutoscaler(

@@ -248,6 +248,7 @@ class GroupScaleDownTest {
                       List.of(),
                       "idle",
                       Optional.empty(),
+                      Optional.empty(),
                       Optional.empty())),
               Set.of());
 

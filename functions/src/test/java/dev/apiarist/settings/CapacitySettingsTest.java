@@ -52,7 +52,8 @@ class CapacitySettingsTest {
                   Duration.ofHours(1),
                   2,
                   -1,
-                  Optional.of(new Headroom(2, 250_000_000, 1L << 30, List.of("a==b")))));
+                  Optional.of(new Headroom(2, 250_000_000, 1L << 30, List.of("a==b"))),
+                  List.of()));
       assertThat(settings.of("other").scaleDown()).isEqualTo(ScaleDown.ON);
     }
 

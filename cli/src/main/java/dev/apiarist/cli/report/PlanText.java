@@ -6,6 +6,7 @@ import dev.apiarist.autoscaling.UnreservedTasks;
 import dev.apiarist.cli.story.NodeNames;
 import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -59,6 +60,7 @@ public final class PlanText {
             plan.scaleUp().stream()
                 .collect(Collectors.toMap(it -> it.group().shortName(), it -> (long) it.to())));
     text.header(plan.pending().size());
+    Gate.of(snapshot).pause().ifPresent(it -> text.line("Apiarist is " + it.describe()));
     text.unreserved();
     text.groups();
     text.pendingTasks(plan.pending());
@@ -237,6 +239,7 @@ public final class PlanText {
                 unreserved.isAmong(removal.moves())
                     ? ", based on an estimate of their needs"
                     : ""));
+    removal.waits().ifPresent(why -> line("      " + why));
     moves(removal.moves());
   }
 
@@ -264,6 +267,7 @@ public final class PlanText {
                     .startsAt()
                     .map("; starts at %s, when the old nodes are an hour old"::formatted)
                     .orElse("")));
+    replacement.waits().ifPresent(why -> line("      " + why));
     moves(replacement.moves());
   }
 

@@ -117,7 +117,8 @@ class PlanCommandTest {
                 new CapacityPlan.TaskMove(
                     new ServiceId("db"), 1, List.of(new NodeId("web.2x16+1")))),
             "all tasks fit",
-            Optional.of(Instant.parse("2026-12-01T10:00:00Z")));
+            Optional.of(Instant.parse("2026-12-01T10:00:00Z")),
+            Optional.empty());
 
     String text = PlanText.of(cluster.snapshot(), plan(replacement));
 

@@ -31,6 +31,7 @@ import dev.apiarist.snapshot.SnapshotWriter;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.LeaseKeys;
+import dev.apiarist.store.PauseParameter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -172,7 +173,7 @@ public final class ClusterObserver {
         clients.groups().groups(),
         swarm.state(),
         clients.memory(),
-        Pause.read(clients.parameters()));
+        PauseParameter.read(clients.parameters()));
   }
 
   /** Reads everything except the groups, a pause and tasks that have ended. */
@@ -193,7 +194,7 @@ public final class ClusterObserver {
             clients.groups().groups(),
             swarm.history(writer::reset),
             clients.memory(),
-            Pause.read(clients.parameters()));
+            PauseParameter.read(clients.parameters()));
     return new Observation(
         observed.snapshot, observed.memory, writer.build(otherMembers(observed.snapshot)));
   }

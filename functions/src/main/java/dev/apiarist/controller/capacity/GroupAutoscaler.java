@@ -242,7 +242,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
       if (!since.plus(settings.of(group.pool()).consolidateAfter()).isAfter(now)) {
         if (removal.adviceOnly()) {
           advise(removal, since);
-        } else if (!awaitsUpgrade(group, observation.memory())) {
+        } else if (removal.waits().isEmpty() && !awaitsUpgrade(group, observation.memory())) {
           due.computeIfAbsent(group, it -> new ArrayList<>()).add(removal);
         }
       }
@@ -274,6 +274,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
       Group by = replacement.by();
       Duration wait = observation.snapshot().capacity().of(by.pool()).consolidateAfter();
       if (!memory.since(REPLACEABLE, by.pool(), now).plus(wait).isAfter(now)
+          && replacement.waits().isEmpty()
           && Upgrade.running(memory).isEmpty()) {
         guard.run(
             Subject.group(by.pool()),

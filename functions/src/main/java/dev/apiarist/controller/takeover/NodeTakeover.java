@@ -102,6 +102,9 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
     for (TakeoverPlan.Entry entry : plan.entries()) {
       // This pass may have changed the node. NodeRemover ends the removal of one that must stay.
       for (Node node : state.node(entry.node().id()).stream().toList()) {
+        if (entry.action() != Action.KEEP && !hasBegun(node, entry.action())) {
+          steps.add(() -> state.gate().whyPaused().map(it -> "the takeover " + it.why()));
+        }
         if (entry.action() == Action.REMOVE) {
           steps.add(() -> remove(state, node, request));
         } else if (Removal.of(node).isPresent()) {
@@ -117,6 +120,13 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
         what -> takeover.report(state.memory(), Status.RUNNING, what),
         () -> finish(state, takeover, plan));
     return progress;
+  }
+
+  /** Whether a node is on its way out of the swarm, or has no manager's role left to give up. */
+  private static boolean hasBegun(Node node, Action action) {
+    return Removal.of(node).isPresent()
+        || (node.role() == Node.Role.WORKER
+            && (action == Action.DEMOTE || node.manager().isPresent()));
   }
 
   private void finish(ClusterState state, Takeover takeover, TakeoverPlan plan) {

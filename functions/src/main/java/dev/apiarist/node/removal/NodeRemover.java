@@ -111,6 +111,10 @@ public record NodeRemover(
             () -> state.change(node, NodeChange.withoutLabel(LabelKeys.ROLLBACK)));
       }
     }
+    if (state.gate().pause().isPresent()) {
+      // No attempt follows during a pause, so its time must not count.
+      state.memory().retain(GIVEN_BACK, _ -> false);
+    }
     TaskReturn returning = new TaskReturn(clients, state, policy.watch());
     guard.run(Subject.other("rollbacks"), returning::run);
     List<Node> nodes = state.nodes().stream().filter(it -> Removal.of(it).isPresent()).toList();

@@ -4,6 +4,7 @@ import dev.apiarist.autoscaling.CapacityPlan;
 import dev.apiarist.autoscaling.CapacityPlan.NodeRemoval;
 import dev.apiarist.autoscaling.LeavingNodes;
 import dev.apiarist.autoscaling.RemovalCheck;
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -17,12 +18,18 @@ import dev.apiarist.node.ScaleDownJournal;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.GroupCapacity;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Subject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Chooses the workers that Apiarist removes by itself, and hands them to {@link NodeRemover}. */
 public record WorkerChooser(ClusterClients clients) {
@@ -71,6 +78,21 @@ public record WorkerChooser(ClusterClients clients) {
 
   /** Starts to remove instances beyond the desired capacity, if their tasks fit elsewhere. */
   void removeSurplus(ClusterState state, Group seen) {
+    Optional<Gate.Wait> wait = state.gate().whyWait(seen.pool());
+    Predicate<Group.Member> mayLeave = member -> wait.isEmpty() || isSpare(state, seen, member);
+    if (wait.isPresent()
+        && seen.members().stream()
+            .filter(Group.Member::countsInDesiredCapacity)
+            .noneMatch(mayLeave)) {
+      clients
+          .journalWriter(DecisionKind.SCALE_DOWN, Duration.ofDays(7))
+          .recordOnce(
+              Subject.of(seen),
+              Outcome.WAITING,
+              "it has more instances than desired, and " + wait.get().why(),
+              Map.of());
+      return;
+    }
     exclusively(
         state,
         seen,
@@ -78,8 +100,29 @@ public record WorkerChooser(ClusterClients clients) {
         locked -> {
           Group group = locked.group();
           int count = group.surplus() - group.leaving(state.nodes()).size();
-          return choose(state, locked, _ -> true, count, Cause.SURPLUS);
+          return choose(state, locked, mayLeave, count, Cause.SURPLUS);
         });
+  }
+
+  /**
+   * Whether an instance has no task to move. It must be in the fullest zone, or Auto Scaling would
+   * launch it again to balance the zones.
+   */
+  private static boolean isSpare(ClusterState state, Group group, Group.Member member) {
+    Map<String, Long> zones =
+        group.members().stream()
+            .filter(Group.Member::countsInDesiredCapacity)
+            .collect(Collectors.groupingBy(Group.Member::zone, Collectors.counting()));
+    Optional<NodeId> node = state.nodeOf(member.instance()).map(Node::id);
+    return (group.suspendedProcesses().contains(GroupReconciler.ZONE_BALANCING)
+            || zones.values().stream()
+                .allMatch(count -> count <= zones.getOrDefault(member.zone(), 0L)))
+        && (node.isEmpty()
+            || state.services().stream()
+                .filter(service -> !service.isGlobal())
+                .flatMap(service -> state.tasksOf(service).stream())
+                .noneMatch(
+                    task -> task.isActive() && !task.hasEnded() && task.node().equals(node)));
   }
 
   /**
