@@ -10,6 +10,7 @@ import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Instances;
+import dev.apiarist.cluster.LoadSources;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.NodeTemplate;
@@ -366,7 +367,7 @@ public class TestCluster {
         measuresUsage
             ? Optional.of(wrapper.wrap(UsageReports.class, usageReports))
             : Optional.empty(),
-        loads,
+        wrapper.wrap(LoadSources.class, loads),
         addresses -> wrapper.wrap(SwarmClient.class, swarm.connect(addresses)),
         wrapper.wrap(ParameterStore.class, parameters),
         backups,

@@ -89,9 +89,14 @@ record Audit(World world) implements Call.Interceptor {
   /** A request changes what the user wants by as much as it changes the replicas. */
   private @Nullable Object changeReplicas(Call call) {
     Object result = call.proceed();
-    if (result instanceof Service before && call.caller() == Call.Caller.WEBHOOK) {
+    if (result instanceof Service before) {
       Workload workload = world.workloads.of(before.id());
-      workload.wanted += workload.service().replicas().orElse(0) - before.replicas().orElse(0);
+      int from = before.replicas().orElse(0);
+      if (workload.demand.isPresent()) {
+        world.scaling.scaled(workload, workload.demand.get(), call.caller(), from);
+      } else if (call.caller() == Call.Caller.WEBHOOK) {
+        workload.wanted += workload.service().replicas().orElse(0) - from;
+      }
     }
     return result;
   }

@@ -203,7 +203,12 @@ final class CapacityChecks {
       long milliCpus =
           workload.service().currentRevision().template().reservation().nanoCpus() / 1_000_000;
       if (!workload.line.has("job")) {
-        lines.add(workload.line.with("replicas", workload.wanted).with("cpu", milliCpus));
+        lines.add(
+            workload
+                .line
+                .without("scaleBy")
+                .with("replicas", workload.wanted)
+                .with("cpu", milliCpus));
       }
     }
     return new Story(lines);

@@ -86,7 +86,9 @@ final class Events {
     world.disturbedAt = Math.max(world.disturbedAt, until);
     if (event.has("service")) {
       Workload workload = world.workloads.of(new ServiceId(event.text("service")));
-      if (!workload.isRemoved) {
+      if (event.kind().isAboutDemand()) {
+        workload.demand.ifPresent(demand -> demand.play(event));
+      } else if (!workload.isRemoved) {
         workload.disturbedAt = world.now;
         change(workload, event);
       }

@@ -39,6 +39,9 @@ enum Excuse {
   LONGEST_WAIT("rescheduling.md", "each last at most a third of `timeouts.drain`."),
   FUNCTIONS_FAIL("recovery.md", "| a terminating worker | It is terminated without a drain. |"),
   CUT_OFF("data.md", "**A node that is cut off** loses the volume by force"),
+  NOT_DURING_UPDATE(
+      "scaling-services.md", "**A service is not scaled** while its update is running or paused."),
+  MISSING_DATA("scaling-services.md", "**Missing data** never scales a service down."),
   AT_MAXIMUM("planning.md", "No group grows above its `max`."),
   FITS_NO_GROUP("planning.md", "If no group could run a task, no node is added."),
   STUCK(

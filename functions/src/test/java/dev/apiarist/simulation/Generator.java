@@ -13,7 +13,8 @@ final class Generator {
   /** All events but the takeover, which needs foreign nodes. Those that remove nodes count more. */
   private static final List<Kind> EVENTS =
       Stream.concat(
-              Arrays.stream(Kind.values()).filter(kind -> kind.isEvent() && kind != Kind.TAKEOVER),
+              Arrays.stream(Kind.values())
+                  .filter(kind -> kind.isEvent() && kind != Kind.TAKEOVER && !kind.isAboutDemand()),
               Stream.of(Kind.SCALE, Kind.SCALE, Kind.ONLY_HERE, Kind.UPGRADE))
           .toList();
 
@@ -39,7 +40,44 @@ final class Generator {
     if (hasForeignNodes || untidy.chance(30)) {
       untidy.untidyServices(generator.hasForeignManagers);
     }
-    return Story.parse(generator.text.toString() + untidy.text);
+    Generator scaled = new Generator(Long.rotateLeft(seed, 24) ^ 0x5ca1e);
+    if (scaled.chance(25)) {
+      scaled.groups.addAll(generator.groups);
+      scaled.scaledService(hours > 0 ? hours * 3600 : 1800);
+    }
+    return Story.parse(generator.text.toString() + untidy.text + scaled.text);
+  }
+
+  /** A service that scales by its labels, with changes of load and deployments at the peak. */
+  private void scaledService(int seconds) {
+    String source = pick("queue", "queue", "metric", "schedule");
+    int load = source.equals("schedule") ? between(3, 9) : between(0, 4);
+    line("service name=auto scaleBy=%s load=%d".formatted(source, load));
+    text.append(" min=").append(pick(0, 0, 1, 2)).append(" max=").append(pick(4, 8, 12));
+    maybe(85, "cpu=" + pick(250, 500, 1000) + " memory=" + pick(128, 512));
+    maybe(40, "group=" + anyGroup());
+    maybe(25, "reschedule");
+    maybe(25, "startFirst");
+    maybe(60, "start=" + pick(15, 45, 100));
+    if (source.equals("schedule")) {
+      int from = random.nextInt(seconds / 2);
+      text.append(" from=").append(from).append(" until=").append(from + between(300, 1500));
+    }
+    for (int at : random.ints(between(2, 4) * seconds / 1200, 0, seconds).sorted().toArray()) {
+      String event = " at=" + at + " service=auto";
+      String peak = "load" + event + " to=" + between(5, 12) + "\n";
+      String later = " at=" + (at + between(30, 400)) + " service=auto";
+      line(
+          switch (random.nextInt(8)) {
+            case 0 -> peak + "deploy" + later + " to=1" + pick("", "\nrelease" + later);
+            case 1 -> peak + "load" + later + " to=1\nrequest-service" + later + " by=-3";
+            case 2 -> "no-data" + event + " for=" + pick(100, 1500) + "\nload" + later + " to=0";
+            case 3 -> "request-service" + event + " by=" + pick(-2, -1, 1, 3);
+            case 4 -> "bad-release" + event + " for=300";
+            default -> "load" + event + " to=" + pick(0, 0, 1, 2, 3, 6, 12);
+          });
+      maybe(25, "when=" + pick("surge", "paused", "launching") + " after=" + between(0, 30));
+    }
   }
 
   /** Services as people have them: tied to machines, and without reservations. */

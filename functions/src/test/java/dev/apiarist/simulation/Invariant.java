@@ -41,6 +41,10 @@ enum Invariant {
   BOUGHT_TOO_MANY,
   /** Every task runs 50 minutes after the last fault, and at rest. */
   NOT_RUNNING,
+  /** No service is scaled down while its load is unknown, or within one window after that. */
+  DOWN_WITHOUT_DATA,
+  /** The controller does not reverse a request for replicas, unless the load needs that. */
+  REQUEST_UNDONE,
 
   // ---- At rest
 
@@ -50,6 +54,8 @@ enum Invariant {
   BUSY,
   /** Each service has the replicas that its user has set. */
   REPLICAS,
+  /** A service that scales by its labels has the replicas that its load needs. */
+  DEMAND,
   SURGE_LEFT,
   /** Every node has its usual availability, and no removal is left. */
   LEFT_PAUSED,

@@ -34,10 +34,15 @@ enum Kind {
    * {@code job} do that only once. With {@code rollback}, a failed update is rolled back. It may
    * write to a {@code bind} mount. A constraint may keep it {@code onManagers}, or {@code pin} it
    * to a {@code node} by its {@code host} name or a {@code label}.
+   *
+   * <p>Its labels may let it {@code scaleBy} its {@code cpu}, a {@code queue}, a {@code metric} or
+   * a {@code schedule}, between {@code min} and {@code max}. Its {@code load} is the number of
+   * tasks that it needs; with a schedule, {@code from} one second of the history {@code until}
+   * another.
    */
   SERVICE(
       "name replicas global job cpu memory group perNode port local block reschedule startFirst"
-          + " rollback monitor start stop crashes completes bind onManagers pin node"),
+          + " rollback monitor start stop crashes completes bind onManagers pin node scaleBy min max load from until"),
   /** What must be true {@code at} a time, or else at the end. See {@link Expectations}. */
   EXPECT(
       "at group nodes types service running fewest launches terminations increases managers elections"
@@ -63,6 +68,10 @@ enum Kind {
   REMOVE_SERVICE("service"),
   CRASH_TASK("service"),
   REQUEST_SERVICE("service by"),
+  /** A service with {@code scaleBy} needs so many tasks from now on. */
+  LOAD("service to"),
+  /** The queue, the metric or the use of a service's tasks cannot be read. */
+  NO_DATA("service for"),
 
   REQUEST_NODES("group by"),
   /** Somebody changes the desired capacity in AWS. */
@@ -130,6 +139,10 @@ enum Kind {
 
   boolean isEvent() {
     return compareTo(EXPECT) > 0;
+  }
+
+  boolean isAboutDemand() {
+    return this == LOAD || this == NO_DATA;
   }
 
   private Stream<String> keys() {

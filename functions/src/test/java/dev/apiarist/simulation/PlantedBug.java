@@ -6,6 +6,8 @@ import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.LoadReading;
+import dev.apiarist.cluster.LoadSources;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -20,12 +22,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +42,7 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
   private static final String HEADROOM =
       "group name=web min=1 headroom=1; service name=app cpu=1000";
   private static final String GROWTH = "group name=web; service name=app replicas=2 cpu=1500";
+  private static final String QUEUE = "group name=web min=1; service name=app scaleBy=queue load=4";
 
   static List<PlantedBug> all() {
     return List.of(
@@ -46,6 +51,21 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             "a hook is completed instead of prolonged",
             "cluster managers=1; group name=web; terminate-manager at=0",
             PlantedBug::completeEarly),
+        plant(
+            Invariant.DOWN_WITHOUT_DATA,
+            "a queue that cannot be read counts as empty",
+            QUEUE + "; no-data at=0 service=app for=900",
+            misreadLoads(it -> it instanceof LoadReading.Missing ? new LoadReading.Value(0) : it)),
+        plant(
+            Invariant.DEMAND,
+            "a queue's first value is kept",
+            QUEUE + "; load at=0 service=app to=6",
+            misreadLoads(_ -> new LoadReading.Value(19))),
+        plant(
+            Invariant.REQUEST_UNDONE,
+            "requests leave no note for the controller",
+            QUEUE + "; load at=0 service=app to=1; request-service at=100 service=app by=-2",
+            on("putNote", call -> call.caller() == Call.Caller.WEBHOOK ? null : call.proceed())),
         plant(
             Invariant.SECOND_SWARM,
             "every manager is taken for the first",
@@ -364,6 +384,19 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
 
   private static Call.Interceptor both(Call.Interceptor first, Call.Interceptor second) {
     return call -> first.intercept(call.through(second));
+  }
+
+  private static Call.Interceptor misreadLoads(UnaryOperator<LoadReading> change) {
+    return call -> {
+      Object result = call.proceed();
+      return call.port() == LoadSources.class && result instanceof Map<?, ?> readings
+          ? readings.keySet().stream()
+              .collect(
+                  Collectors.toMap(
+                      it -> it,
+                      it -> change.apply((LoadReading) Objects.requireNonNull(readings.get(it)))))
+          : result;
+    };
   }
 
   /** Changes all objects of a type in what the functions read. */

@@ -47,6 +47,7 @@ record RestChecks(World world) {
 
   private void checkService(Workload workload) {
     Service service = workload.service();
+    workload.demand.ifPresent(demand -> world.scaling.checkAtRest(workload, demand));
     if (service.hasSurge()) {
       report(
           Invariant.SURGE_LEFT,

@@ -12,6 +12,7 @@ import dev.apiarist.fake.ServiceSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +31,15 @@ final class Workload {
   final Line line;
   final Ties ties;
 
+  /** Empty unless it scales by its labels. */
+  final Optional<Demand> demand;
+
   /** How long a task runs before it fails, or before it ends with status 0. */
   final int crashesAfter;
 
   final int completesAfter;
 
-  /** The replicas that its user has set last. */
+  /** The replicas that its user or its labels have set last. */
   int wanted;
 
   /** When its user, a crash or the loss of a node last changed its tasks. */
@@ -76,6 +80,7 @@ final class Workload {
     crashesAfter = line.number("crashes", Integer.MAX_VALUE);
     completesAfter = line.number("job", line.number("completes", Integer.MAX_VALUE));
     ties = new Ties(world, this);
+    demand = line.has("scaleBy") ? Optional.of(new Demand(world, line)) : Optional.empty();
   }
 
   void create() {
@@ -116,7 +121,11 @@ final class Workload {
   }
 
   private Map<String, String> labelsInStackFile() {
-    return line.has("reschedule") ? Map.of("apiarist.reschedule", "true") : Map.of();
+    Map<String, String> labels = new HashMap<>(demand.map(Demand::labels).orElse(Map.of()));
+    if (line.has("reschedule")) {
+      labels.put("apiarist.reschedule", "true");
+    }
+    return labels;
   }
 
   private TaskTemplate template() {

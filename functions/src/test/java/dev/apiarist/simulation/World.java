@@ -53,6 +53,7 @@ final class World extends EnrollTestCluster {
   final Faults faults;
   final Functions functions;
   final ServiceChecks services;
+  final ScalingChecks scaling = new ScalingChecks(this);
   final RemovalChecks removals;
   final CapacityChecks capacity;
   final Events history;
