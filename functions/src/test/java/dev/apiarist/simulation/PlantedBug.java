@@ -64,7 +64,7 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
         plant(
             Invariant.REQUEST_UNDONE,
             "requests leave no note for the controller",
-            QUEUE + "; load at=0 service=app to=1; request-service at=100 service=app by=-2",
+            QUEUE + "; load at=0 service=app to=1; request-service at=200 service=app by=-2",
             on("putNote", call -> call.caller() == Call.Caller.WEBHOOK ? null : call.proceed())),
         plant(
             Invariant.SECOND_SWARM,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -23,6 +24,7 @@ import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.request.ServiceScaler;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.PauseParameter;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -320,6 +322,20 @@ class ServiceAutoscalerTest {
       assertThat(minutes(20)).isEqualTo(6);
 
       scale(2);
+      assertThat(minutes(2)).isEqualTo(2);
+    }
+
+    @Test
+    void goesUpButNotDownDuringAPause() {
+      service(2, "queue=orders");
+      Instant until = cluster.clock.instant().plus(Duration.ofMinutes(20));
+      PauseParameter.write(cluster.parameters, new Pause("alice", Optional.of(until)));
+      cluster.loads.set("orders", 30);
+      assertThat(minutes(1)).isEqualTo(6);
+
+      cluster.loads.set("orders", 10);
+      assertThat(minutes(18)).isEqualTo(6);
+      assertThat(reason()).startsWith("2 are needed, but Apiarist is paused by alice");
       assertThat(minutes(2)).isEqualTo(2);
     }
 
