@@ -2,6 +2,7 @@ package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.aws.AwsClients;
 import dev.apiarist.cli.deploy.SynthesisedCheckout;
@@ -13,9 +14,13 @@ import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LoadBalancer;
+import dev.apiarist.cluster.UsageReports;
+import dev.apiarist.local.aws.AwsCaller;
+import dev.apiarist.local.aws.TestEndpoint;
 import dev.apiarist.local.cloud.LocalCloud;
 import dev.apiarist.local.engine.EngineFixture;
 import dev.apiarist.local.engine.Polling;
+import dev.apiarist.local.iam.Credentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,6 +40,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * Makes the calls that functions make only with rare settings, failures or timing, each with the
@@ -157,6 +167,39 @@ class RareCallsTest {
   @ValueSource(strings = {"controller", "webhook"})
   void readsAPrice(String function) {
     assertThat(as(function).instances().onDemandPrice("t4g.medium")).isPresent();
+  }
+
+  @Test
+  void aNodeReportsOnlyItsOwnUseAndTheFunctionsReadIt() {
+    String role = "apiarist-small-worker-web";
+    String session = "arn:aws:sts::000000000000:assumed-role/" + role + "/";
+    Credentials node = cloud.services().identities().assume(role, worker.value());
+    try (DynamoDbClient dynamo =
+        TestEndpoint.client(
+            DynamoDbClient.builder(),
+            cloud.awsEndpoint(),
+            StaticCredentialsProvider.create(
+                AwsSessionCredentials.create(
+                    node.accessKey(), node.secretKey(), node.sessionToken())))) {
+      report(dynamo, session + worker);
+
+      assertThatThrownBy(() -> report(dynamo, session + "i-0123456789abcdef0"))
+          .hasMessageContaining("is not authorized to perform: dynamodb:PutItem");
+    }
+
+    for (String function : List.of("controller", "webhook")) {
+      String table = CloudWithFakeMachines.variable(cloud, function, "APIARIST_USAGE_TABLE");
+      await(() -> as(function).usageReports(table).read().keySet().equals(Set.of(worker)));
+    }
+  }
+
+  private static void report(DynamoDbClient dynamo, String sessionArn) {
+    Map<String, AttributeValue> item =
+        Map.of(
+            "pk", AttributeValue.fromS(new AwsCaller("", sessionArn, "").userId()),
+            "at", AttributeValue.fromN("0"),
+            "use", AttributeValue.fromS("1 1"));
+    dynamo.putItem(it -> it.tableName(UsageReports.table("small")).item(item));
   }
 
   @Test

@@ -1,12 +1,16 @@
 package dev.apiarist.e2e;
 
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.UsageReports;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs tests that break no manager and need only one worker, one after the other in one cloud. */
@@ -51,8 +55,26 @@ class SharedCloudTest {
   @Order(2)
   class DockerScaler extends DockerScalerCompatibilityTest {}
 
-  /** Last, because it leaves a second worker. */
+  /** By now the nodes have had the time for their first report. */
   @Nested
   @Order(3)
+  class Nodes {
+    @Test
+    void reportTheirUse() {
+      UsageReports reports = cloud.aws().usageReports(UsageReports.table("small"));
+
+      cloud.await(
+          "a report of each node",
+          () -> {
+            Set<InstanceId> reporting = reports.read().keySet();
+            return cloud.cluster().swarm().nodes().stream()
+                .allMatch(node -> node.instance().filter(reporting::contains).isPresent());
+          });
+    }
+  }
+
+  /** Last, because it leaves a second worker. */
+  @Nested
+  @Order(4)
   class PrivateImages extends PrivateImageTest {}
 }

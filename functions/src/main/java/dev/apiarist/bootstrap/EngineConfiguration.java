@@ -29,7 +29,8 @@ public record EngineConfiguration(
    * Returns the file's content:
    *
    * <ul>
-   *   <li>the engine labels, and one with the version of the node script
+   *   <li>the engine labels, with the version of the node script and whether the node reports its
+   *       use
    *   <li>log rotation: three files of 10 MB for each container
    *   <li>on managers, the Docker API at the private address, for clients with a certificate of the
    *       cluster's CA
@@ -69,6 +70,7 @@ public record EngineConfiguration(
     Map<String, Object> tree = new LinkedHashMap<>();
     Map<String, String> allLabels = new TreeMap<>(labels);
     allLabels.put(LabelKeys.NODE_SCRIPT, Integer.toString(OutOfDateNodes.SCRIPT_VERSION));
+    settings.usageInterval().ifPresent(_ -> allLabels.put(LabelKeys.USAGE, "true"));
     if (settings.engineMetrics()) {
       String metrics = address + ":" + METRICS_PORT;
       tree.put("metrics-addr", metrics);

@@ -3,6 +3,7 @@ package dev.apiarist.bootstrap;
 import dev.apiarist.cluster.TagLabelMapping;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.node.NodeLifecyclePolicy;
+import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  * @param registries private registries by host and port: {@link #INSECURE}, or the certificates of
  *     their authority
  * @param engineMetrics whether engines have metrics for Prometheus
+ * @param usageInterval how often nodes report their use; empty if they do not
  * @param dockerVersion see {@link #readDockerVersion}
  * @param joinTimeout the time from the launch event until the node must be Ready
  * @param existingSwarm the swarm that the cluster joins; empty if it creates its own
@@ -34,6 +36,7 @@ public record EnrollSettings(
     Optional<String> registryMirror,
     Map<String, String> registries,
     boolean engineMetrics,
+    Optional<Duration> usageInterval,
     String dockerVersion,
     Duration joinTimeout,
     Optional<ExistingSwarm> existingSwarm,
@@ -72,6 +75,7 @@ public record EnrollSettings(
         registryMirror,
         root.section("registries", EnrollSettings::readRegistries),
         readEngineMetrics(root.section("metrics")),
+        readUsageInterval(root),
         readDockerVersion(root.section("image")),
         policy.joinTimeout(),
         policy.existingSwarm(),
@@ -81,6 +85,19 @@ public record EnrollSettings(
   /** Reads a key of the section {@code metrics}. */
   public static boolean readEngineMetrics(Section metrics) {
     return metrics.isTrue("engine", false);
+  }
+
+  /** Reads a key of the section {@code metrics}. */
+  public static boolean readMeasuresUsage(Section metrics) {
+    return metrics.isTrue("usage", true);
+  }
+
+  /** Nodes report twice as often as the controller reads, so one lost report leaves no gap. */
+  private static Optional<Duration> readUsageInterval(Section root) {
+    Duration reading = root.section("capacity", CapacitySettings::readCluster).use().interval();
+    return readMeasuresUsage(root.section("metrics"))
+        ? Optional.of(Duration.ofSeconds(Math.max(1, reading.toSeconds() / 2)))
+        : Optional.empty();
   }
 
   /**

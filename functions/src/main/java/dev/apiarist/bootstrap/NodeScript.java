@@ -2,6 +2,7 @@ package dev.apiarist.bootstrap;
 
 import dev.apiarist.cluster.Instance;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.UsageReports;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -64,7 +65,17 @@ record NodeScript(
     words.put("PROGRAM_EVENTS", isManager ? render("apiarist-events.sh", words) : "");
     words.put("PROGRAM_BACKUP", isManager ? render("apiarist-backup.sh", words) : "");
     words.put("PROGRAM_VOLUMES", volumes ? render("apiarist-volumes.sh", words) : "");
+    words.put(
+        "PROGRAM_USAGE",
+        engine.settings().usageInterval().map(it -> usageProgram(it, words)).orElse(""));
     return render("node.sh", words);
+  }
+
+  private String usageProgram(Duration interval, Map<String, String> common) {
+    Map<String, String> words = new HashMap<>(common);
+    words.put("USAGE_TABLE", UsageReports.table(cluster));
+    words.put("USAGE_INTERVAL", Long.toString(interval.toSeconds()));
+    return render("apiarist-usage.sh", words);
   }
 
   private static String render(String file, Map<String, String> words) {

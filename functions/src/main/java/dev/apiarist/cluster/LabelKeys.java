@@ -20,6 +20,9 @@ public final class LabelKeys {
   /** Engine label: the address and port of the engine's metrics; missing if they are off. */
   public static final String METRICS = "apiarist.metrics";
 
+  /** Engine label: set if the node has the program that reports its use. */
+  public static final String USAGE = "apiarist.usage";
+
   /** Engine label: the version of the node script that has configured the node. */
   public static final String NODE_SCRIPT = "apiarist.node-script";
 

@@ -22,6 +22,11 @@ public interface UsageReports {
    */
   Map<InstanceId, Report> read();
 
+  /** Returns the name of a cluster's table. No other table has it, as no cluster name has a dot. */
+  static String table(String cluster) {
+    return "apiarist-" + cluster + ".usage";
+  }
+
   /** Returns the name that reports have for a {@link Task#container}. */
   static String shortId(String container) {
     return container.substring(0, Math.min(ID_LENGTH, container.length()));

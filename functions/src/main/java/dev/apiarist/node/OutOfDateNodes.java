@@ -7,19 +7,22 @@ import dev.apiarist.cluster.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Decides which instances an upgrade replaces: those with another launch template than their group,
- * and those whose node script is older than the functions need.
+ * those whose node script is older than the functions need, and those that should report their use
+ * but lack the program.
  *
  * <p>An instance runs the node script of the current functions at each boot, whatever its launch
  * template is. So the script's version comes from the node. An instance without a node is not out
  * of date because of its script.
  *
  * @param oldScripts the instances whose node script is too old
+ * @param unmeasured the instances that lack the program
  */
-public record OutOfDateNodes(Set<InstanceId> oldScripts) {
+public record OutOfDateNodes(Set<InstanceId> oldScripts, Set<InstanceId> unmeasured) {
   /**
    * The version of the node script. Raise it only for a change that running nodes need, because the
    * next upgrade replaces them all. Nodes without the label have version 1: their volume driver
@@ -28,14 +31,24 @@ public record OutOfDateNodes(Set<InstanceId> oldScripts) {
   public static final int SCRIPT_VERSION = 2;
 
   /** Compares launch templates only. */
-  public static final OutOfDateNodes BY_TEMPLATE = new OutOfDateNodes(Set.of());
+  public static final OutOfDateNodes BY_TEMPLATE = new OutOfDateNodes(Set.of(), Set.of());
 
-  public static OutOfDateNodes of(List<Node> nodes) {
+  public static OutOfDateNodes of(List<Node> nodes, boolean measuresUsage) {
     return new OutOfDateNodes(
-        nodes.stream()
-            .filter(node -> scriptVersion(node) < SCRIPT_VERSION)
-            .flatMap(node -> node.claimedInstance().filter(node::isBoundTo).stream())
-            .collect(Collectors.toUnmodifiableSet()));
+        withOldScripts(nodes),
+        instances(
+            nodes, node -> measuresUsage && !node.engineLabels().containsKey(LabelKeys.USAGE)));
+  }
+
+  public static Set<InstanceId> withOldScripts(List<Node> nodes) {
+    return instances(nodes, node -> scriptVersion(node) < SCRIPT_VERSION);
+  }
+
+  private static Set<InstanceId> instances(List<Node> nodes, Predicate<Node> filter) {
+    return nodes.stream()
+        .filter(filter)
+        .flatMap(node -> node.claimedInstance().filter(node::isBoundTo).stream())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static int scriptVersion(Node node) {
@@ -55,6 +68,8 @@ public record OutOfDateNodes(Set<InstanceId> oldScripts) {
     }
     if (oldScripts.contains(member.instance())) {
       reasons.add("the node script is too old for this version of Apiarist");
+    } else if (unmeasured.contains(member.instance())) {
+      reasons.add("the node lacks the program that reports its use");
     }
     return reasons;
   }

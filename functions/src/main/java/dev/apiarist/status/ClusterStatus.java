@@ -27,6 +27,7 @@ import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.controller.takeover.Takeover;
 import dev.apiarist.controller.volume.VolumeNote;
+import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.ManagerDirectory;
@@ -65,6 +66,7 @@ import java.util.stream.Collectors;
 public record ClusterStatus(
     List<Group> groups,
     SwarmState swarm,
+    OutOfDateNodes outOfDate,
     Map<NodeId, Long> memoryUsed,
     Map<InstanceId, InstanceCost> instances,
     Map<String, GroupCost> costs,
@@ -202,6 +204,7 @@ public record ClusterStatus(
     return new ClusterStatus(
         groups,
         state,
+        OutOfDateNodes.of(state.nodes(), clients.usage().isPresent()),
         memoryUsed,
         instances,
         costs,
@@ -250,6 +253,7 @@ public record ClusterStatus(
     return new ClusterStatus(
         List.of(),
         snapshot.swarm(),
+        OutOfDateNodes.BY_TEMPLATE,
         Map.of(),
         Map.of(),
         Map.of(),

@@ -162,7 +162,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
       shown.put("scaleDownSaves", Math.round(total.unneeded()));
     }
     List<Object> instances = new ArrayList<>();
-    OutOfDateNodes outOfDate = OutOfDateNodes.of(cluster.swarm().nodes());
+    OutOfDateNodes outOfDate = cluster.outOfDate();
     for (Group.Member member : pool.allInstances()) {
       String instance = member.instance().value();
       Map<String, @Nullable Object> known =

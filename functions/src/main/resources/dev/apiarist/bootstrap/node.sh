@@ -471,7 +471,7 @@ run=$root/run/$1
 mkdir -p \"\$run\"
 # shellcheck disable=SC2034 # not every program needs each setting
 enroll=${enroll@Q} region=${region@Q} imds=${imds@Q} root=${root@Q} log_group=${log_group@Q}
-${AWS_ENDPOINT_URL_CLOUDWATCH_LOGS:+$(declare -p AWS_ENDPOINT_URL_CLOUDWATCH_LOGS)}
+$(declare -p AWS_ENDPOINT_URL_{CLOUDWATCH_LOGS,DYNAMODB,STS} 2>/dev/null || :)
 ${2#*$'\n'}"
 }
 
@@ -492,6 +492,16 @@ WantedBy=multi-user.target
 "
   systemctl -q enable "$1.service"
   systemctl restart "$1.service"
+}
+
+# install_usage <text>: without a text, removes the program that an earlier boot has installed.
+install_usage() {
+  if [[ -n $1 ]]; then
+    install_service apiarist-usage 'reports the use of CPU and memory' "$1"
+  elif [[ -e $root/usr/local/sbin/apiarist-usage ]]; then
+    if has_systemd; then systemctl -q disable --now apiarist-usage.service; fi
+    rm -f "$root/usr/local/sbin/apiarist-usage"
+  fi
 }
 
 # install_volume_driver: systemd starts the program for each connection of the engine, also while the machine shuts down: then it
@@ -545,6 +555,7 @@ step_done packages
 write_file /etc/apiarist/node.env 644 "$node_env"
 write_file /etc/apiarist/environment 644 "$environment"
 install_service apiarist-logs 'sends the journal to CloudWatch Logs' @PROGRAM_LOGS@
+install_usage @PROGRAM_USAGE@
 [[ -z $container_log_group ]] || log_to_cloudwatch
 changed=''
 merge_settings

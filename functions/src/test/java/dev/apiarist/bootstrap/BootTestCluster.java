@@ -89,6 +89,7 @@ final class BootTestCluster extends EnrollTestCluster implements AutoCloseable {
             Optional.empty(),
             Map.of(),
             false,
+            Optional.of(Duration.ofSeconds(30)),
             "",
             joinTimeout,
             Optional.empty(),

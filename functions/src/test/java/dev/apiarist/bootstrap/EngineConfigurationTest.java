@@ -37,7 +37,9 @@ class EngineConfigurationTest {
                 new EngineConfiguration(Node.Role.WORKER, "10.0.0.1", Map.of(), settings).json()))
         .containsEntry("metrics-addr", "10.0.0.1:9323")
         .containsEntry(
-            "labels", List.of("apiarist.metrics=10.0.0.1:9323", "apiarist.node-script=2"));
+            "labels",
+            List.of(
+                "apiarist.metrics=10.0.0.1:9323", "apiarist.node-script=2", "apiarist.usage=true"));
   }
 
   @Test

@@ -44,6 +44,7 @@ final class Machine implements AutoCloseable {
   final Instance instance;
   final Path root;
   final FakeEngine engine;
+  final FakeUsageTable usage;
   private final BootTestCluster cluster;
   private final Node.Role role;
   private final Path path;
@@ -87,6 +88,8 @@ final class Machine implements AutoCloseable {
     metadata.createContext("/latest/", this::metadata);
     metadata.createContext("/ecr/", this::registryLogin);
     metadata.createContext("/logs/", this::writeLog);
+    usage = new FakeUsageTable(instance.id());
+    metadata.createContext("/usage/", usage);
     metadata.start();
   }
 
@@ -148,6 +151,8 @@ final class Machine implements AutoCloseable {
     environment.put("APIARIST_IMDS", aws);
     environment.put("AWS_ENDPOINT_URL_ECR", aws + "/ecr");
     environment.put("AWS_ENDPOINT_URL_CLOUDWATCH_LOGS", aws + "/logs");
+    environment.put("AWS_ENDPOINT_URL_STS", aws + "/usage");
+    environment.put("AWS_ENDPOINT_URL_DYNAMODB", aws + "/usage");
     if (shortTimeout) {
       environment.put("APIARIST_TIMEOUT", "2");
     }

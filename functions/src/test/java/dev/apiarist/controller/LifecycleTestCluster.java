@@ -108,6 +108,12 @@ public final class LifecycleTestCluster extends ControllerTestCluster {
     restartController();
   }
 
+  /** Deploys the controller with or without the table of the nodes' reports. */
+  public void measureUsage(boolean enabled) {
+    measuresUsage = enabled;
+    restartController();
+  }
+
   /** Lets services use block volumes. */
   public void useVolumes() {
     hasVolumes = true;

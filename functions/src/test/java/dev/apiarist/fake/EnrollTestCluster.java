@@ -52,6 +52,7 @@ public class EnrollTestCluster extends TestCluster {
         Optional.empty(),
         Map.of(),
         false,
+        Optional.of(Duration.ofSeconds(30)),
         "",
         Duration.ofMinutes(10),
         existingSwarm,

@@ -384,15 +384,26 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     Map<String, String> labels = new LinkedHashMap<>(engineLabels);
     labels.put(LabelKeys.INSTANCE, instance.value());
     labels.putIfAbsent(LabelKeys.NODE_SCRIPT, Integer.toString(OutOfDateNodes.SCRIPT_VERSION));
+    labels.putIfAbsent(LabelKeys.USAGE, "true");
     String hostname = "ip-" + address.replace('.', '-');
     return join(hostname, address, role, Node.Availability.PAUSE, labels);
   }
 
   /** Makes the node of an instance one whose node script had no version. */
   public void useFirstNodeScript(InstanceId instance) {
+    removeEngineLabel(instance, LabelKeys.NODE_SCRIPT);
+    removeUsageProgram(instance);
+  }
+
+  /** Makes the node of an instance one that booted without the program that reports its use. */
+  public void removeUsageProgram(InstanceId instance) {
+    removeEngineLabel(instance, LabelKeys.USAGE);
+  }
+
+  private void removeEngineLabel(InstanceId instance, String key) {
     FakeNode node = existing(nodesOf(instance).getFirst().id());
     node.engineLabels = new LinkedHashMap<>(node.engineLabels);
-    node.engineLabels.remove(LabelKeys.NODE_SCRIPT);
+    node.engineLabels.remove(key);
   }
 
   /** Sets the engine version of nodes that join from now on. */

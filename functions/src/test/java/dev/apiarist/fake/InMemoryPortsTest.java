@@ -1,9 +1,12 @@
 package dev.apiarist.fake;
 
+import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.InstanceShapesContract;
 import dev.apiarist.cluster.Instances;
 import dev.apiarist.cluster.ParameterStore;
 import dev.apiarist.cluster.ParameterStoreContract;
+import dev.apiarist.cluster.UsageReports;
+import dev.apiarist.cluster.UsageReportsContract;
 import dev.apiarist.controller.ControllerQueueContract;
 import dev.apiarist.pass.ControllerTrigger;
 import dev.apiarist.store.ControllerLease;
@@ -34,6 +37,21 @@ class InMemoryPortsTest {
     @Override
     protected LeaseStore empty() {
       return new InMemoryLeaseStore();
+    }
+  }
+
+  @Nested
+  class InMemoryUsageReportsTest extends UsageReportsContract {
+    private final InMemoryUsageReports reports = new InMemoryUsageReports();
+
+    @Override
+    protected UsageReports empty() {
+      return reports;
+    }
+
+    @Override
+    protected void send(InstanceId instance, UsageReports.Report report) {
+      reports.put(instance, report);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.json.Json;
+import dev.apiarist.node.OutOfDateNodes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,7 @@ class StatusReportTest {
         new ClusterStatus(
             List.of(),
             bench.swarm.state(),
+            OutOfDateNodes.BY_TEMPLATE,
             Map.of(),
             Map.of(),
             Map.of(),

@@ -252,15 +252,26 @@ class DockerMachinesTest {
   }
 
   @Test
-  void letsAnEngineReportTheSizeOfItsMachine() throws IOException {
+  void letsAnEngineReportTheSizeOfItsMachineAndLimitsItsContainers() throws IOException {
     try (UserDataServer metadata = new UserDataServer(network.gateway(), START_THE_ENGINE)) {
       Optional<Machines.Size> size = Optional.of(new Machines.Size(1, 1000L << 30, ""));
       boot(
           new MachineSpec(
-              "i-000000e1", "", "ami-trixie", Map.of(), metadata.uri(), metadata.uri(), size));
+              "i-000000e1",
+              "",
+              "ami-trixie",
+              Map.of(DockerMachines.CPU_SHARE_TAG, "5%"),
+              metadata.uri(),
+              metadata.uri(),
+              size));
 
       assertThat(on("i-000000e1", "docker info --format '{{.NCPU}} {{.MemTotal}}'"))
           .isEqualTo("1 " + (950L << 30));
+      assertThat(
+              on(
+                  "i-000000e1",
+                  "cd /sys/fs/cgroup; cat docker/cpu.max || cat cpu/docker/cpu.cfs_quota_us"))
+          .matches("5000( 100000)?");
     }
   }
 

@@ -71,8 +71,7 @@ public record NodeUpgrader(ClusterClients clients) {
       this.state = state;
       this.capacity = new UpgradeCapacity(clients, state);
       this.upgrade = Upgrade.running(state.memory());
-      this.outOfDate =
-          includesNodeScripts() ? OutOfDateNodes.of(state.nodes()) : OutOfDateNodes.BY_TEMPLATE;
+      this.outOfDate = includesNodeScripts() ? withNodeScripts() : OutOfDateNodes.BY_TEMPLATE;
       this.staying = new StayingNodes(state, outOfDate, clients.now());
     }
 
@@ -139,11 +138,15 @@ public record NodeUpgrader(ClusterClients clients) {
       return upgrade.filter(it -> it.request().nodeScripts()).isPresent();
     }
 
+    private OutOfDateNodes withNodeScripts() {
+      return OutOfDateNodes.of(state.nodes(), clients.usage().isPresent());
+    }
+
     private String result(Upgrade done) {
       if (!done.skipped().isEmpty()) {
         return Upgrade.INCOMPLETE + " " + String.join("; ", done.whySkipped());
       }
-      return includesNodeScripts() || OutOfDateNodes.of(state.nodes()).oldScripts().isEmpty()
+      return includesNodeScripts() || withNodeScripts().equals(OutOfDateNodes.BY_TEMPLATE)
           ? "all nodes are up to date"
           : "all nodes have their group's launch template, but some have an older node script:"
               + " ./apiarist upgrade replaces them";

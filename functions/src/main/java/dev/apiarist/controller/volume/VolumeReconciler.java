@@ -247,7 +247,7 @@ public record VolumeReconciler(ClusterClients clients, BlockVolumes ec2) {
         ec2.markUsed(id);
         if (volume
             .instance()
-            .filter(OutOfDateNodes.of(state.nodes()).oldScripts()::contains)
+            .filter(OutOfDateNodes.withOldScripts(state.nodes())::contains)
             .isPresent()) {
           String reason =
               """

@@ -278,6 +278,39 @@ class NodeUpgraderTest {
   }
 
   @Nested
+  class ANodeThatCannotReportItsUse {
+    private final List<InstanceId> workers = cluster.workers(2);
+
+    ANodeThatCannotReportItsUse() {
+      cluster.swarm.removeUsageProgram(workers.getFirst());
+      start(false);
+    }
+
+    @Test
+    void isReplaced() {
+      cluster.measureUsage(true);
+
+      cluster.run(Duration.ofMinutes(10));
+
+      assertThat(upgrade().progress()).isEqualTo("all nodes are up to date");
+      assertThat(members(cluster.web))
+          .hasSize(2)
+          .contains(workers.getLast())
+          .doesNotContain(workers.getFirst());
+    }
+
+    @Test
+    void staysIfMeasuringIsOff() {
+      cluster.measureUsage(false);
+
+      cluster.run(Duration.ofMinutes(10));
+
+      assertThat(upgrade().progress()).isEqualTo("all nodes are up to date");
+      assertThat(members(cluster.web)).isEqualTo(workers);
+    }
+  }
+
+  @Nested
   class TheNumberOfManagers {
     @Test
     void growsFromOneToFiveAndShrinksAgainWithTheLeaderLast() {

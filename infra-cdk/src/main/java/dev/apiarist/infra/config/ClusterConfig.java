@@ -171,6 +171,7 @@ public record ClusterConfig(
 
   private static boolean readMetrics(Section section) {
     int _ = EmbeddedMetrics.readMaxServices(section);
+    boolean _ = EnrollSettings.readMeasuresUsage(section);
     return EnrollSettings.readEngineMetrics(section);
   }
 

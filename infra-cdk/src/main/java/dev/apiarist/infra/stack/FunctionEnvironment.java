@@ -60,7 +60,7 @@ record FunctionEnvironment(
           case ALARMS -> SCALING;
           case ENROLL ->
               "registryMirror registries metrics.engine image.docker timeouts labels environment"
-                  + " swarm storage.volumes";
+                  + " swarm storage.volumes metrics.usage capacity.useInterval";
           case CONTROLLER ->
               SCALING
                   + CAPACITY
@@ -84,6 +84,9 @@ record FunctionEnvironment(
     }
     if (kind == FunctionKind.CONTROLLER) {
       variables.put("APIARIST_ALARM_ACTIONS", Json.write(alarmActions));
+    }
+    if (UsageTable.isReadBy(kind, config)) {
+      variables.put("APIARIST_USAGE_TABLE", resourceNames.usageTable());
     }
     loadBalancer.ifPresent(balancer -> add(kind, variables, balancer));
     requireSize(kind, variables, settings);

@@ -38,6 +38,12 @@ record FunctionPermissions(
           .toList();
 
   List<PolicyStatement> of(FunctionKind kind) {
+    return UsageTable.isReadBy(kind, config)
+        ? with(forWork(kind), UsageTable.read(policyStatements))
+        : forWork(kind);
+  }
+
+  private List<PolicyStatement> forWork(FunctionKind kind) {
     return switch (kind) {
       case WEBHOOK ->
           with(

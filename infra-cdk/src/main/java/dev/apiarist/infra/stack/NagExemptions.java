@@ -58,6 +58,15 @@ final class NagExemptions {
                 + " calls to the function's code."));
   }
 
+  static void usageTable(IConstruct table) {
+    suppress(
+        table,
+        NagPackSuppression.builder()
+            .id("AwsSolutions-DDB3")
+            .reason("The nodes replace all items twice a minute, so there is nothing to recover.")
+            .build());
+  }
+
   /** For the role of a function that opens ports at the load balancer. */
   static void openPorts(IConstruct role) {
     suppress(

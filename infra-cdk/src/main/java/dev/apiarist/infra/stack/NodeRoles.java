@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import software.amazon.awscdk.Stack;
 import software.amazon.awscdk.services.iam.CfnInstanceProfile;
 import software.amazon.awscdk.services.iam.ManagedPolicy;
@@ -20,14 +19,16 @@ import software.constructs.Construct;
 
 /**
  * The IAM roles of nodes, one for each group. They allow calls to {@code enroll}, Session Manager,
- * pulling images from the account's ECR, writing logs, and the group's configured policies. AWS's
- * policy AmazonSSMManagedInstanceCore is not attached, because it allows reading every parameter in
- * the account, including the CA's key and the webhook token (docs/adr/0040-node-roles.md).
+ * pulling images from the account's ECR, writing logs, reporting the node's use, and the group's
+ * configured policies. AWS's policy AmazonSSMManagedInstanceCore is not attached, because it allows
+ * reading every parameter in the account, including the CA's key and the webhook token
+ * (docs/adr/0040-node-roles.md).
  */
 final class NodeRoles extends Construct {
   private final Map<String, CfnInstanceProfile> profiles = new HashMap<>();
   private final List<String> arns = new ArrayList<>();
   private final PolicyStatement writeLogs;
+  private final boolean measuresUsage;
 
   /**
    * @param logs the log groups that nodes may write to
@@ -37,8 +38,10 @@ final class NodeRoles extends Construct {
       ResourceNames resourceNames,
       IFunction enroll,
       List<LogGroup> logs,
-      List<GroupConfig> groups) {
+      List<GroupConfig> groups,
+      boolean measuresUsage) {
     super(scope, "NodeRoles");
+    this.measuresUsage = measuresUsage;
     PolicyStatements policyStatements = new PolicyStatements(Stack.of(this), resourceNames);
     writeLogs = PolicyStatements.writeLogs(logs.stream().map(LogGroup::getLogGroupArn).toList());
     for (GroupConfig group : groups) {
@@ -68,16 +71,18 @@ final class NodeRoles extends Construct {
       PolicyStatements policyStatements,
       IFunction enroll) {
     List<PolicyStatement> statements =
-        Stream.concat(
-                Stream.of(
-                    enrollUrl(enroll),
-                    enrollThroughUrl(enroll),
-                    sessionManager(),
-                    PolicyStatements.registryLogin(),
-                    policyStatements.pullImages(),
-                    writeLogs),
-                noParameters(policyStatements).stream())
-            .toList();
+        new ArrayList<>(
+            List.of(
+                enrollUrl(enroll),
+                enrollThroughUrl(enroll),
+                sessionManager(),
+                PolicyStatements.registryLogin(),
+                policyStatements.pullImages(),
+                writeLogs));
+    if (measuresUsage) {
+      statements.add(UsageTable.writeOwnItem(policyStatements));
+    }
+    statements.addAll(noParameters(policyStatements));
     Role role =
         Role.Builder.create(this, group.roleNameSuffix())
             .roleName(resourceNames.nodeRole(group))

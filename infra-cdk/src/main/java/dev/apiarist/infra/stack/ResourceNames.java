@@ -1,5 +1,6 @@
 package dev.apiarist.infra.stack;
 
+import dev.apiarist.cluster.UsageReports;
 import dev.apiarist.infra.config.Architecture;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
@@ -29,6 +30,10 @@ public record ResourceNames(Name cluster) {
 
   public String table() {
     return prefixed("");
+  }
+
+  String usageTable() {
+    return UsageReports.table(cluster.value());
   }
 
   String function(FunctionKind kind) {

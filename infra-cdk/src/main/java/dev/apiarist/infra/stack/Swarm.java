@@ -87,6 +87,11 @@ public final class Swarm extends Construct {
             loadBalancer);
     Functions functions =
         new Functions(this, config, resourceNames, network, securityGroups, code, environment);
+    DependencyGroup usageTable = new DependencyGroup();
+    if (UsageTable.isEnabled(config)) {
+      usageTable.add(UsageTable.create(this, resourceNames));
+      functions.getNode().addDependency(usageTable);
+    }
     new JournalAlarms(this, resourceNames, functions);
     new ScalingAlarms(this, resourceNames, config.groups(), functions.of(FunctionKind.ALARMS));
     ControllerTriggers controllerTriggers =
@@ -146,6 +151,7 @@ public final class Swarm extends Construct {
                 files,
                 securityGroups,
                 stateTable,
+                usageTable,
                 events,
                 functions,
                 FunctionCheckResource.create(
@@ -217,7 +223,13 @@ public final class Swarm extends Construct {
             logGroups.group(this, "ContainerLogs", resourceNames.containerLogs()));
     return new LaunchTemplates(
         resourceNames,
-        new NodeRoles(this, resourceNames, functions.of(FunctionKind.ENROLL), logs, groups),
+        new NodeRoles(
+            this,
+            resourceNames,
+            functions.of(FunctionKind.ENROLL),
+            logs,
+            groups,
+            UsageTable.isEnabled(config)),
         securityGroups,
         config.image(),
         LoaderScript.userData(

@@ -175,8 +175,7 @@ class ControllerTriggersTest {
     @Test
     void isCreatedAfterTheResourcesOfTheController() {
       assertThat(rule.dependsOn())
-          .contains(
-              stack.only("AWS::DynamoDB::Table").id(), stack.only("Custom::ApiaristCluster").id());
+          .contains(stack.stateTable().id(), stack.only("Custom::ApiaristCluster").id());
     }
   }
 

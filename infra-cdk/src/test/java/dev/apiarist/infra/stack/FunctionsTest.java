@@ -172,8 +172,7 @@ class FunctionsTest {
               stack.function("apiarist-demo-controller").id(),
               stack.function("apiarist-demo-enroll").id());
       assertThat(check.dependsOn())
-          .contains(
-              stack.only("AWS::DynamoDB::Table").id(), stack.only("Custom::ApiaristCluster").id())
+          .contains(stack.stateTable().id(), stack.only("Custom::ApiaristCluster").id())
           .anyMatch(id -> String.valueOf(id).contains("privateSubnet3DefaultRoute"));
     }
 
@@ -266,6 +265,7 @@ class FunctionsTest {
               "APIARIST_SETTINGS",
               "APIARIST_INGRESS_ADDRESS",
               "APIARIST_INGRESS_PORTS",
+              "APIARIST_USAGE_TABLE",
               "APIARIST_WEBHOOK_TOKEN_SHA256",
               "APIARIST_ALERT_TOKEN_SHA256")
           .containsEntry(
@@ -322,7 +322,8 @@ class FunctionsTest {
                   "availability":"active"},"metrics":{"services":"50"}}\
                   """);
       assertThat(environment(stack.function("apiarist-demo-controller")))
-          .hasSize(10)
+          .hasSize(11)
+          .containsEntry("APIARIST_USAGE_TABLE", "apiarist-demo.usage")
           .containsEntry("APIARIST_DEFAULT_WORKER_GROUP", "web");
     }
 

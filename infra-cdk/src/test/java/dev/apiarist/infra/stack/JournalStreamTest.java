@@ -24,7 +24,7 @@ class JournalStreamTest {
 
     @Test
     void containsNewItemsOfTheTable() {
-      Resource table = stack.only("AWS::DynamoDB::Table");
+      Resource table = stack.stateTable();
       assertThat(table.at("StreamSpecification", "StreamViewType")).isEqualTo("NEW_IMAGE");
       assertThat(mapping.json("EventSourceArn"))
           .isEqualTo("{\"Fn::GetAtt\":[\"" + table.id() + "\",\"StreamArn\"]}");
@@ -105,7 +105,7 @@ class JournalStreamTest {
   @Test
   void doesNotExistWithoutNotifications() {
     StackView quiet = Stacks.example();
-    assertThat(quiet.only("AWS::DynamoDB::Table").at("StreamSpecification")).isNull();
+    assertThat(quiet.stateTable().at("StreamSpecification")).isNull();
     assertThat(quiet.all("AWS::Lambda::EventSourceMapping"))
         .allSatisfy(
             mapping ->

@@ -16,7 +16,7 @@ class NodePermissionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"manager", "worker-web"})
-  void mayOnlyEnrollOpenASessionPullImagesAndWriteLogs(String role) {
+  void mayOnlyEnrollOpenASessionPullImagesWriteLogsAndReportItsUse(String role) {
     assertThat(stack.statementsOfRole("apiarist-demo-" + role))
         .filteredOn(Statement::allows)
         .flatMap(Statement::actions)
@@ -29,6 +29,7 @@ class NodePermissionsTest {
             "ecr:GetDownloadUrlForLayer",
             "logs:CreateLogStream",
             "logs:PutLogEvents",
+            "dynamodb:PutItem",
             "ssm:UpdateInstanceInformation",
             "ssmmessages:CreateControlChannel",
             "ssmmessages:CreateDataChannel",

@@ -158,7 +158,7 @@ class StackTest {
 
   @Nested
   class TheTable {
-    private final Resource table = stack.only("AWS::DynamoDB::Table");
+    private final Resource table = stack.stateTable();
 
     /** An update that leaves the property out fails: https://github.com/aws/aws-cdk/issues/8286. */
     @Test

@@ -61,6 +61,11 @@ public final class StackView {
     return all(type).getFirst();
   }
 
+  /** The table for leases and the journal. Its logical ID never changes. */
+  public Resource stateTable() {
+    return referenced(Map.of("Ref", "StateTable962DE04C"));
+  }
+
   /** The only resource of a type with this value for a property. */
   public Resource named(String type, String property, String value) {
     List<Resource> found =

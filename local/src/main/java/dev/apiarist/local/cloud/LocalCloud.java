@@ -139,6 +139,8 @@ public final class LocalCloud implements AutoCloseable {
     nodeEndpoint.add(pessimistic(logs, clock));
     DynamoDb dynamoDb = DynamoDb.start();
     closing.push(dynamoDb);
+    nodeEndpoint.add(pessimistic(dynamoDb, clock));
+    nodeEndpoint.add(pessimistic(new Sts(), clock));
     S3 s3 = new S3(identities, clock);
     nodeEndpoint.addHandler(s3::page);
     LocalEventBus events = new LocalEventBus(ACCOUNT, REGION, clock, eventFaults);

@@ -42,7 +42,7 @@ record ComputeTypes(
                 Base64.getDecoder().decode(data.requiredText("UserData")), StandardCharsets.UTF_8)
             .replaceFirst(
                 "\n",
-                "\nexport AWS_ENDPOINT_URL_CLOUDWATCH_LOGS=%s\n"
+                "\nexport AWS_ENDPOINT_URL_CLOUDWATCH_LOGS=%s AWS_ENDPOINT_URL_DYNAMODB=%<s AWS_ENDPOINT_URL_STS=%<s\n"
                     .formatted(services.place().nodeEndpoint()));
     TemplateVersion added =
         services

@@ -19,6 +19,12 @@ public final class DockerMachines implements Machines {
   /** The container label with the instance ID. */
   static final String INSTANCE_LABEL = Installation.LABEL + ".instance";
 
+  /**
+   * The tag with the share of its CPUs that a machine's containers really get, such as {@code 5%}.
+   * Its reports count that share as all of them, so a small load is enough to overload the node.
+   */
+  public static final String CPU_SHARE_TAG = "local-cpu-share";
+
   private static final String ADDRESS = "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}";
 
   /**
@@ -168,9 +174,19 @@ public final class DockerMachines implements Machines {
               options.addAll(List.of("--env", "APIARIST_CPUS=" + size.cpus()));
               options.addAll(List.of("--env", "APIARIST_MEMORY_KIB=" + (size.memoryBytes() >> 10)));
             });
+    options.addAll(List.of("--env", "APIARIST_CPU_PERCENT=" + cpuPercent(spec)));
     capabilities.forEach(capability -> options.addAll(List.of("--cap-add", capability)));
     options.addAll(UNCONFINED);
     return options;
+  }
+
+  private static String cpuPercent(MachineSpec spec) {
+    String share = spec.tags().getOrDefault(CPU_SHARE_TAG, "100%");
+    if (!share.matches("([1-9][0-9]?|100)%")) {
+      throw new IllegalArgumentException(
+          "the tag %s is %s, but must be within 1%% to 100%%".formatted(CPU_SHARE_TAG, share));
+    }
+    return share.replace("%", "");
   }
 
   private String engineOptions() {

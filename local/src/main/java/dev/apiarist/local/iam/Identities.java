@@ -7,6 +7,7 @@ import dev.apiarist.local.aws.CallLog;
 import dev.apiarist.local.aws.HttpCall;
 import dev.apiarist.local.aws.SigV4;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -85,9 +86,11 @@ public final class Identities implements Authenticator {
   public void authorize(
       AwsCaller caller, String action, String resource, Map<String, List<String>> conditionKeys) {
     Session session = sessions.get(caller.accessKey());
+    Map<String, List<String>> keys = new HashMap<>(conditionKeys);
+    keys.put(RolePolicies.USER_ID, List.of(caller.userId()));
     if (session != null
         && !action.equals(Sts.GET_CALLER_IDENTITY)
-        && !policies.allows(session.role(), action, resource, conditionKeys)) {
+        && !policies.allows(session.role(), action, resource, keys)) {
       throw new AwsException(
           403,
           "AccessDeniedException",

@@ -11,18 +11,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identity-based policies of roles. Effect, Action, Resource and the condition {@code
- * ForAllValues:StringLike} are evaluated. An Allow statement ignores all other conditions. A Deny
- * statement with a condition is ignored. Managed policies are not supported.
+ * The identity-based policies of roles. Effect, Action, Resource and the conditions {@code
+ * ForAllValues:StringLike} and {@code ForAllValues:StringEquals} are evaluated, the latter with the
+ * variable {@value #USER_ID}. An Allow statement ignores all other conditions. A Deny statement
+ * with a condition is ignored. Managed policies are not supported.
  */
 public final class RolePolicies {
+  static final String USER_ID = "aws:userid";
+
   private final Map<String, List<Statement>> statements = new ConcurrentHashMap<>();
 
   private record Statement(
       boolean allow,
       List<Pattern> actions,
       List<Pattern> resources,
-      Map<String, List<Pattern>> allLike) {}
+      Map<String, List<Pattern>> allLike,
+      Map<String, List<String>> allEqual) {}
 
   /** Attaches a policy document to a role. */
   public void attach(String roleName, Map<String, @Nullable Object> document) {
@@ -31,6 +35,9 @@ public final class RolePolicies {
       Map<String, List<Pattern>> allLike = new HashMap<>();
       Json.objectAt(statement, "Condition", "ForAllValues:StringLike")
           .forEach((key, values) -> allLike.put(key, patterns(values, 0)));
+      Map<String, List<String>> allEqual = new HashMap<>();
+      Json.objectAt(statement, "Condition", "ForAllValues:StringEquals")
+          .forEach((key, values) -> allEqual.put(key, texts(values)));
       if (allow || Json.at(statement, "Condition") == null) {
         statements
             .computeIfAbsent(roleName, name -> new CopyOnWriteArrayList<>())
@@ -39,7 +46,8 @@ public final class RolePolicies {
                     allow,
                     patterns(Json.at(statement, "Action"), Pattern.CASE_INSENSITIVE),
                     patterns(Json.at(statement, "Resource"), 0),
-                    allLike));
+                    allLike,
+                    allEqual));
       }
     }
   }
@@ -60,6 +68,7 @@ public final class RolePolicies {
                 each ->
                     matches(each.resources(), resource) || (each.allow() && resource.equals("*")))
             .filter(each -> meetsConditions(each, conditionKeys))
+            .filter(each -> hasOnlyListedValues(each, conditionKeys))
             .toList();
     return !matching.isEmpty() && matching.stream().allMatch(Statement::allow);
   }
@@ -73,15 +82,32 @@ public final class RolePolicies {
                     .allMatch(value -> matches(like.getValue(), value)));
   }
 
+  private static boolean hasOnlyListedValues(
+      Statement statement, Map<String, List<String>> conditionKeys) {
+    String user = String.join("", conditionKeys.getOrDefault(USER_ID, List.of()));
+    return statement.allEqual().entrySet().stream()
+        .allMatch(
+            listed ->
+                listed.getValue().stream()
+                    .map(value -> value.replace("${" + USER_ID + "}", user))
+                    .toList()
+                    .containsAll(conditionKeys.getOrDefault(listed.getKey(), List.of())));
+  }
+
+  private static List<String> texts(@Nullable Object oneOrMany) {
+    return oneOrMany instanceof List<?> list
+        ? list.stream().map(String::valueOf).toList()
+        : List.of(String.valueOf(oneOrMany));
+  }
+
   private static boolean matches(List<Pattern> patterns, String text) {
     return patterns.stream().anyMatch(pattern -> pattern.matcher(text).matches());
   }
 
   private static List<Pattern> patterns(@Nullable Object oneOrMany, int flags) {
     List<Pattern> patterns = new ArrayList<>();
-    for (Object each :
-        oneOrMany instanceof List<?> list ? list : List.of(String.valueOf(oneOrMany))) {
-      String glob = Pattern.quote(String.valueOf(each)).replace("*", "\\E.*\\Q");
+    for (String each : texts(oneOrMany)) {
+      String glob = Pattern.quote(each).replace("*", "\\E.*\\Q");
       patterns.add(Pattern.compile(glob, flags));
     }
     return patterns;

@@ -23,6 +23,7 @@ public final class Sts implements AwsService {
         request
             .result("https://sts.amazonaws.com/doc/2011-06-15/")
             .text("Arn", request.caller().arn())
+            .text("UserId", request.caller().userId())
             .text("Account", request.caller().account())
             .end());
   }

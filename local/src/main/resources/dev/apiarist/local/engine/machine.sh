@@ -5,6 +5,7 @@
 #              AWS_ENDPOINT_URL_ECR     URL of Amazon ECR and its registry
 #              APIARIST_ENGINE_OPTIONS  options of this engine that belong to the machine, not to the cluster
 #              APIARIST_CPUS, APIARIST_MEMORY_KIB  the size of its instance type. Without them it has the size of the host
+#              APIARIST_CPU_PERCENT     the share of these CPUs that its containers get. apiarist-usage reads it too
 set -uo pipefail
 
 log() { printf 'machine: %s\n' "$*"; }
@@ -34,6 +35,18 @@ instance_size() {
     awk -v kib="$APIARIST_MEMORY_KIB" '/^MemTotal:/ { share = 0.95 * kib / $2 }
       $3 == "kB" { $2 = sprintf("%.0f", $2 * share) } { print }' /proc/meminfo >/run/meminfo &&
     mount --bind /run/meminfo /proc/meminfo
+}
+
+# Limits the parent cgroup of all containers: "docker" on workers, "apps.slice" on managers. The engine itself has no limit.
+limit_containers() {
+  local parent quota=$(($(nproc) * APIARIST_CPU_PERCENT * 1000)) # microseconds in each period of 100,000
+  for parent in docker apps.slice; do
+    if [[ -f /sys/fs/cgroup/cgroup.controllers ]]; then
+      mkdir -p "/sys/fs/cgroup/$parent" && echo "$quota" >"/sys/fs/cgroup/$parent/cpu.max" || return
+    else
+      mkdir -p "/sys/fs/cgroup/cpu/$parent" && echo "$quota" >"/sys/fs/cgroup/cpu/$parent/cpu.cfs_quota_us" || return
+    fi
+  done
 }
 
 identity() {
@@ -121,8 +134,9 @@ user_data() {
   return "$status"
 }
 
-# Keeps the managers' services of the bootstrap running. On EC2, systemd does that.
+# Keeps the services of the bootstrap running. On EC2, systemd does that.
 services() {
+  if [[ -x /usr/local/sbin/apiarist-usage ]]; then /usr/local/sbin/apiarist-usage & fi
   if [[ -x /usr/local/sbin/apiarist-backup ]]; then /usr/local/sbin/apiarist-backup & fi
   while [[ -x /usr/local/sbin/apiarist-events ]]; do
     /usr/local/sbin/apiarist-events
@@ -146,6 +160,7 @@ drop_link_local || { log "no firewall: link-local addresses would be reached" &&
 trap power_off TERM INT
 writable_cgroups
 if [[ -n "${APIARIST_CPUS:-}" ]]; then instance_size || log "it keeps the size of the host"; fi
+if [[ -n "${APIARIST_CPU_PERCENT:-}" ]]; then limit_containers || log "its containers have no CPU limit"; fi
 identity
 engine_options
 volume_socket

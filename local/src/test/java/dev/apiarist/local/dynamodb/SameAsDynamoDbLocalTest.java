@@ -260,6 +260,25 @@ class SameAsDynamoDbLocalTest {
   }
 
   @Test
+  void replacesAndScansAnItemOfATableWithoutASortKey() {
+    outcome("DeleteTable", "");
+    assertThat(
+            outcome(
+                "CreateTable",
+                """
+                'BillingMode': 'PAY_PER_REQUEST',
+                'AttributeDefinitions': [{'AttributeName': 'pk', 'AttributeType': 'S'}],
+                'KeySchema': [{'AttributeName': 'pk', 'KeyType': 'HASH'}]
+                """))
+        .isEqualTo(OK);
+    put("'pk': {'S': 'a'}, 'at': {'N': '1'}");
+    put("'pk': {'S': 'a'}, 'at': {'N': '2'}");
+
+    assertThat(outcome("Scan", "")).isEqualTo(OK);
+    assertThat(outcome("Scan", "'ExclusiveStartKey': {'pk': {'S': 'a'}}")).isEqualTo(OK);
+  }
+
+  @Test
   void enablesTheTimeToLiveOnce() {
     String enable = "'TimeToLiveSpecification': {'Enabled': true, 'AttributeName': 'expiresAt'}";
 

@@ -102,6 +102,13 @@ abstract class AwsPortsContract {
   }
 
   @Nested
+  class UsageInATable extends UsageTableContract {
+    UsageInATable() {
+      super(aws(), dynamo());
+    }
+  }
+
+  @Nested
   class LocksInATable extends LocksContract {
     @Override
     protected Locks untaken() {

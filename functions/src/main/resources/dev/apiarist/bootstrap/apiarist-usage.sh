@@ -1,0 +1,143 @@
+#!/bin/bash
+# Reports what the node and its containers use. It reads the kernel's files and never asks the engine, so it also works while
+# the engine hangs. DynamoUsageReports describes a report.
+: "${root?}"
+. ./lib.sh
+
+export LC_ALL=C
+table=@USAGE_TABLE@
+interval=@USAGE_INTERVAL@ # seconds
+cgroups=$root/sys/fs/cgroup
+# Only in the local cloud, where /proc describes the host: the share of its CPUs that the node really has.
+percent=${APIARIST_CPU_PERCENT:-}
+
+declare -A before=() # the last reading of each counter
+kills=()             # "<container> <uptime>", the newest last
+last_kill=-1         # its time in the kernel's log
+offset=0             # the seconds that AWS's clock is ahead of the node's
+
+# read_container <folder>: sets $cpu to the microseconds that it has used, $memory to the bytes that the kernel cannot reclaim,
+# and $cache to those of recently used files. Fails if the container has ended.
+# https://docs.kernel.org/admin-guide/cgroup-v2.html#memory-interface-files
+read_container() {
+  local lines
+  if [[ -e $1/memory.current ]]; then
+    read -r _ cpu <"$1/cpu.stat" && read -r memory <"$1/memory.current" || return
+  else
+    read -r cpu <"$cgroups/cpuacct/${1#"$cgroups/memory/"}/cpuacct.usage" && read -r memory <"$1/memory.usage_in_bytes" || return
+    cpu=$((cpu / 1000))
+  fi
+  read -r -d '' lines <"$1/memory.stat"
+  # With cgroup v1 the last pair is the total with child groups.
+  [[ $lines =~ .*[^a-z]inactive_file\ ([0-9]+).[a-z_]*active_file\ ([0-9]+) ]] || return
+  cache=${BASH_REMATCH[2]} memory=$((memory - BASH_REMATCH[1] - cache))
+  ((memory > 0)) || memory=0
+} 2>/dev/null
+
+# note_kills <uptime>: adds the new kills for lack of memory to $kills. They come from the kernel's log, because a container's
+# cgroup disappears with its main process.
+note_kills() {
+  local line pattern='^\[ *([0-9]+)\.([0-9]{6})\].* oom-kill:.*task_memcg=[^,]*([0-9a-f]{12})[0-9a-f]{52}(\.scope)?[,/]'
+  while read -r line; do
+    if [[ $line =~ $pattern ]] && ((10#${BASH_REMATCH[1]}${BASH_REMATCH[2]} > last_kill)); then
+      last_kill=$((10#${BASH_REMATCH[1]}${BASH_REMATCH[2]}))
+      [[ ${kills[*]} == *"${BASH_REMATCH[3]}"* ]] || kills+=("${BASH_REMATCH[3]} $1")
+    fi
+  done < <(dmesg | grep oom-kill:)
+  ((${#kills[@]} <= 10)) || kills=("${kills[@]: -10}")
+}
+
+# list_kills <uptime>: adds the kills of the last ten minutes to $report.
+list_kills() {
+  local lines count=0
+  read -r -d '' lines <"$root/proc/vmstat"
+  [[ ! $lines =~ oom_kill\ ([0-9]+) ]] || count=${BASH_REMATCH[1]}
+  ((count == ${before[kills]:-0})) || note_kills "$1"
+  counters[kills]=$count
+  [[ -n ${before[time]:-} ]] || kills=() # they may be months old
+  while ((${#kills[@]})) && (($1 - ${kills[0]#* } > 60000)); do kills=("${kills[@]:1}"); done
+  for lines in "${kills[@]}"; do report+=";${lines% *} killed"; done
+}
+
+# measure: sets $report to the use since the last call. Times are hundredths of a second.
+measure() {
+  local now elapsed folder id cpu memory cache top=$cgroups all_cpu=0 all_memory=0
+  local total available user nice system irq softirq steal
+  local -A counters=()
+  read -r now _ <"$root/proc/uptime"
+  now=$((10#${now/./})) report=''
+  elapsed=$((now > ${before[time]:-0} ? now - ${before[time]:-0} : 1))
+  [[ -e $cgroups/cgroup.controllers ]] || top+=/memory
+  # The names of the systemd driver and of the cgroupfs driver.
+  for folder in "$top"/{*,*/*}/{docker-*.scope,????????????????????????????????????????????????????????????????}; do
+    read_container "$folder" || continue
+    id=${folder##*[/-]} id=${id:0:12}
+    counters[$id]=$cpu
+    ((cpu >= ${before[$id]:-cpu + 1})) || continue # it is new, or was restarted
+    cpu=$(((cpu - ${before[$id]}) * 10 / elapsed / ${percent:-100}))
+    report+=";$id $cpu $((memory >> 20)) $((cache >> 20))"
+    all_cpu=$((all_cpu + cpu)) all_memory=$((all_memory + memory))
+  done
+  # Stolen time counts as used: a burstable instance without credits has no more to give.
+  read -r _ user nice system _ _ irq softirq steal _ <"$root/proc/stat"
+  counters[time]=$now counters[node]=$((user + nice + system + irq + softirq + steal))
+  if [[ -z $percent ]]; then
+    { read -r _ total _ && read -r _ && read -r _ available _; } <"$root/proc/meminfo"
+    all_cpu=$((1000 * (counters[node] - ${before[node]:-0}) / elapsed)) all_memory=$(((total - available) << 10))
+  fi
+  report="$((all_cpu > 0 ? all_cpu : 0)) $((all_memory >> 20))$report"
+  list_kills "$now"
+  before=()
+  for id in "${!counters[@]}"; do before[$id]=${counters[$id]}; done
+}
+
+# post <service> <url> <curl's options>: sets $answer, and corrects $offset. Fails unless AWS accepts the request.
+post() {
+  local time
+  answer=$(printf '%s\n' "$config" | curl -sSi -m 10 -K - --aws-sigv4 "aws:amz:$region:$1" -w '\n%{http_code}' "${@:3}" "$2/" 2>&1)
+  if [[ $answer =~ $'\n'[Dd]ate:\ ([^$'\r']*) ]] && time=$(date -d "${BASH_REMATCH[1]}" +%s); then
+    offset=$((time - EPOCHSECONDS))
+    ((${offset#-} > 10)) || offset=0 # the time that a response may take
+  fi
+  [[ $answer == *$'\n200' ]]
+}
+
+# send: replaces this instance's item. Its key is the value of aws:userid, and its role may write no other.
+# The variables AWS_ENDPOINT_URL_* select a different cloud, such as an emulator.
+send() {
+  local now
+  # New credentials appear at least five minutes before the old ones expire.
+  if ((SECONDS >= ${renewal:-0})); then
+    answer='the metadata service gave no credentials'
+    config=$(credentials) || return
+    renewal=$((SECONDS + 240))
+  fi
+  if [[ -z ${key:-} ]]; then
+    post sts "${AWS_ENDPOINT_URL_STS:-https://$token_service}" --data 'Action=GetCallerIdentity&Version=2011-06-15' &&
+      [[ $answer =~ \<UserId\>([A-Za-z0-9:-]+)\< ]] || return
+    key=${BASH_REMATCH[1]}
+  fi
+  now=$((EPOCHSECONDS + offset))
+  printf '{"TableName":"%s","Item":{"pk":{"S":"%s"},"at":{"N":"%s"},"expiresAt":{"N":"%s"},"use":{"S":"%s"}}}' \
+    "$table" "$key" "$now" $((now + 3600)) "$report" >"$run/request"
+  post dynamodb "${AWS_ENDPOINT_URL_DYNAMODB:-https://dynamodb.${token_service#sts.}}" --data-binary "@$run/request" \
+    -H 'content-type: application/x-amz-json-1.0' -H 'x-amz-target: DynamoDB_20120810.PutItem'
+}
+
+# report_usage: drops a report that it cannot send, and logs only the first of several failures.
+report_usage() {
+  local failing=''
+  measure
+  while sleep "$interval"; do
+    measure
+    if send; then
+      [[ -z $failing ]] || log 'reporting again'
+      failing=''
+    else
+      [[ -n $failing ]] || log "could not report: $(printf '%s' "${answer##*$'\r\n\r\n'}" | printable)"
+      failing=yes renewal=0 key='' # the instance may have another role
+    fi
+  done
+}
+
+report_usage
