@@ -17,7 +17,9 @@ import dev.apiarist.cli.local.ServeCommand;
 import dev.apiarist.cli.local.UpCommand;
 import dev.apiarist.cli.maintain.BackupCommand;
 import dev.apiarist.cli.maintain.NewSwarmCommand;
+import dev.apiarist.cli.maintain.PauseCommand;
 import dev.apiarist.cli.maintain.RestoreCommand;
+import dev.apiarist.cli.maintain.ResumeCommand;
 import dev.apiarist.cli.maintain.UpgradeCommand;
 import dev.apiarist.cli.report.ConsoleCommand;
 import dev.apiarist.cli.report.DoctorCommand;
@@ -115,6 +117,8 @@ public final class Main {
             cdk("diff", "Show what `deploy` would change.", "docs/deploy.md"),
             cdk("deploy", "Create or update the cluster in your AWS account.", "docs/deploy.md"),
             new UpgradeCommand(),
+            new PauseCommand(),
+            new ResumeCommand(),
             new ImageCommand(),
             cdk(
                 "destroy",

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs every command that works on a cluster, and looks at whom it calls. */
 class ClusterChoiceTest {
   private static final List<String> ALL = commands(ClusterOptions.class);
-  private static final List<String> EXPLICIT = List.of("backup", "restore", "upgrade", "new-swarm");
+  private static final List<String> EXPLICIT =
+      List.of("backup", "restore", "upgrade", "new-swarm", "pause", "resume");
   private static final List<String> READING =
       List.of("status", "doctor", "console", "plan", "snapshot");
   private static final String LOCAL = "apiarist: using the cluster demo in the local cloud\n";

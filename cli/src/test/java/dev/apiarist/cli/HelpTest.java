@@ -63,7 +63,7 @@ class HelpTest {
     assertThat(Main.commands(new Checkout(folder)).getUsageMessage())
         .contains("\n  plan ")
         .doesNotContain("Develop", "prepare", "package");
-    assertThat(complete("./apiarist p")).isEqualTo("plan");
+    assertThat(complete("./apiarist p")).isEqualTo("plan pause");
   }
 
   private String complete(String line) throws IOException {

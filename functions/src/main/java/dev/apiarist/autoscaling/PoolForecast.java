@@ -1,5 +1,8 @@
 package dev.apiarist.autoscaling;
 
+import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
+import dev.apiarist.cluster.CostCeiling;
+import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Pool;
 import java.util.List;
@@ -31,12 +34,49 @@ record PoolForecast(Pool facts, List<GroupForecast> groups, int size) {
     return groups.stream().flatMap(group -> group.nodes().stream()).toList();
   }
 
-  /**
-   * Returns how many more nodes it may get of a size; negative above its maximum. Each size has the
-   * {@linkplain Pool#max maximum}, or 0 while it is deleted.
-   */
+  /** Returns how many more nodes it may get of a size; negative above its maximum. */
   int room(GroupForecast group) {
+    return room(group, _ -> 0);
+  }
+
+  /** Returns how many more nodes it may get of a size, after some were added to each. */
+  int room(GroupForecast group, ToIntFunction<GroupForecast> added) {
+    return Math.min(roomBelowMaximum(group) - sum(added), roomBelowCeiling(group, added));
+  }
+
+  /** Each size has the {@linkplain Pool#max maximum}, or 0 while it is deleted. */
+  int roomBelowMaximum(GroupForecast group) {
     return group.facts().max() - size;
+  }
+
+  int roomBelowCeiling(GroupForecast group, ToIntFunction<GroupForecast> added) {
+    return ceiling().room(group.facts(), nodesWith(added));
+  }
+
+  /** Says why it has no {@link #room}. */
+  Obstacle whyNoRoom(GroupForecast group, ToIntFunction<GroupForecast> added) {
+    return roomBelowMaximum(group) <= sum(added)
+        ? new Obstacle(
+            "it is at its maximum of " + group.facts().max(),
+            "raise groups.%s.max".formatted(name()))
+        : new Obstacle(
+            ceiling().whyNoRoom(group.facts(), nodesWith(added)),
+            "raise or remove groups.%s.maxDollarsPerMonth".formatted(name()));
+  }
+
+  private CostCeiling ceiling() {
+    return new CostCeiling(facts, it -> forecast(it).price());
+  }
+
+  private ToIntFunction<Group> nodesWith(ToIntFunction<GroupForecast> added) {
+    return it -> forecast(it).size() + added.applyAsInt(forecast(it));
+  }
+
+  private GroupForecast forecast(Group group) {
+    return groups.stream()
+        .filter(it -> it.name().equals(group.shortName()))
+        .findFirst()
+        .orElseThrow();
   }
 
   int sum(ToIntFunction<GroupForecast> number) {

@@ -130,7 +130,8 @@ final class Replacement {
         if (by.price().isPresent()
             && saving > before * LEAST_SAVING
             && pool.size() + added >= fewest
-            && added <= pool.room(by)
+            && added <= pool.roomBelowMaximum(by)
+            && count <= pool.roomBelowCeiling(by, size -> -countOf(size, nodes))
             && by.policy().scaleUp()
             && !context.restrictions.isScaleUpBlocked(by.name(), context.now)
             && isRemovable(nodes)
@@ -140,6 +141,10 @@ final class Replacement {
       }
     }
     return options;
+  }
+
+  private static int countOf(GroupForecast size, List<Candidate> nodes) {
+    return (int) nodes.stream().filter(it -> it.group().name().equals(size.name())).count();
   }
 
   private static boolean advises(GroupForecast group) {

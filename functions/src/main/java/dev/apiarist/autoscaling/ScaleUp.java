@@ -95,8 +95,7 @@ final class ScaleUp {
 
   /** Returns how many nodes a group can still get. */
   int room(GroupForecast group) {
-    PoolForecast pool = context.pool(group);
-    return Math.max(0, pool.room(group) - pool.sum(candidate::added));
+    return Math.max(0, context.pool(group).room(group, candidate::added));
   }
 
   private static int nodes(PoolForecast pool, ScaleUpCandidate with) {
@@ -117,10 +116,7 @@ final class ScaleUp {
     }
     return room(group) > 0
         ? Optional.empty()
-        : Optional.of(
-            new Obstacle(
-                "it is at its maximum of " + group.facts().max(),
-                "raise groups.%s.max".formatted(group.pool())));
+        : Optional.of(context.pool(group).whyNoRoom(group, candidate::added));
   }
 
   private Optional<TaskBatch> nextBatch() {

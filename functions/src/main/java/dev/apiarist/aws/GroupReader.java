@@ -1,5 +1,6 @@
 package dev.apiarist.aws;
 
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
@@ -72,11 +73,13 @@ final class GroupReader {
         : overrides;
   }
 
-  /** {@code all} includes tags that are not propagated to instances. */
+  /** {@code all} includes all tags that are not propagated to instances, not only the ceiling. */
   static Map<String, String> tags(AutoScalingGroup group, boolean all) {
     Map<String, String> tags = new LinkedHashMap<>();
     for (TagDescription tag : group.tags()) {
-      if (all || Boolean.TRUE.equals(tag.propagateAtLaunch())) {
+      if (all
+          || CostCeiling.TAG.equals(tag.key())
+          || Boolean.TRUE.equals(tag.propagateAtLaunch())) {
         tags.put(tag.key(), Objects.requireNonNullElse(tag.value(), ""));
       }
     }

@@ -51,6 +51,7 @@ import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -193,6 +194,7 @@ public record Phases(ClusterClients clients) {
             policy.existingSwarm().isPresent()
                 ? state -> {}
                 : new JoinTokenRotator(clients)::rotateWhenDue),
+        phase("report the end of a pause", MINUTE, NODES, this::reportEndOfPause),
         phase("check rollouts", MINUTE, TASKS, new RolloutMonitor(clients)::check),
         phase(
             "check incomplete services",
@@ -262,6 +264,24 @@ public record Phases(ClusterClients clients) {
           });
       state.memory().put(ConfigurationPublisher.REFUSED_LABELS, what, refused);
     };
+  }
+
+  /** The commands record the rest. A pause whose time is over stays stored. */
+  private void reportEndOfPause(ClusterState state) {
+    Instant now = clients.now();
+    state
+        .view()
+        .pause()
+        .filter(it -> !it.isInForce(now) && it.isInForce(now.minus(Duration.ofHours(1))))
+        .ifPresent(
+            it ->
+                clients
+                    .journalWriter(DecisionKind.PAUSE)
+                    .recordOnce(
+                        Subject.CLUSTER,
+                        Outcome.DONE,
+                        "the pause has ended: Apiarist was " + it.describe(),
+                        it.fields()));
   }
 
   /** Checks whether the node states that the managers report can be trusted. */

@@ -85,7 +85,7 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
    * AWS or Docker does not respond, this is a problem, and the rest is still shown.
    */
   HttpResponse status() {
-    ClusterStatus cluster = ClusterStatus.read(clients, clients::swarm, observer);
+    ClusterStatus cluster = ClusterStatus.read(clients, observer);
     return HttpResponse.json(
         Json.write(
             new StatusReport(settings.cluster(), settings.ingressAddress(), settings.ingressPorts())

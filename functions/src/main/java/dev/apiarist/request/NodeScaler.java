@@ -1,6 +1,8 @@
 package dev.apiarist.request;
 
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Pause;
@@ -10,9 +12,11 @@ import dev.apiarist.node.removal.UnneededNodes;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.GroupCapacity.LockedPool;
+import dev.apiarist.pass.StoredPrice;
 import dev.apiarist.request.ScaleRequest.Nodes;
 import dev.apiarist.request.ScaleResult.Kind;
 import dev.apiarist.request.ScalingPolicy.Windows;
+import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.LeaseKeys;
 import dev.apiarist.store.PauseParameter;
@@ -166,7 +170,19 @@ record NodeScaler(
           Kind.UNCHANGED,
           "Notification already handled: the number of worker nodes stays at " + pool.desired());
     }
-    int to = decided.size().get().to();
+    ControllerMemory memory = clients.memory();
+    CostCeiling ceiling = new CostCeiling(pool, size -> StoredPrice.of(size, memory));
+    int wanted = decided.size().get().to();
+    int to =
+        wanted <= pool.desired()
+            ? wanted
+            : pool.desired()
+                + Math.min(wanted - pool.desired(), ceiling.room(pool.own(), Group::desired));
+    List<String> notes =
+        to < wanted ? List.of(ceiling.whyNoRoom(pool.own(), Group::desired)) : List.of();
+    if (to == from) {
+      return refused(pool, wanted, notes.getFirst());
+    }
     Optional<String> obstacle =
         GroupCapacity.suspension(
                 clients.groups(), pool.own(), isDown(request) ? "Terminate" : "Launch")
@@ -197,7 +213,9 @@ record NodeScaler(
     } else {
       history.dropUnfinished();
     }
-    return result;
+    return result.changed() && !notes.isEmpty()
+        ? ScalingPolicy.nodesChanged(from, to, notes)
+        : result;
   }
 
   private ScaleResult apply(LockedPool locked, int from, int to, boolean tasksMustFit) {

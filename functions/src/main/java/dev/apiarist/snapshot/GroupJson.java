@@ -1,5 +1,6 @@
 package dev.apiarist.snapshot;
 
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
@@ -10,6 +11,7 @@ import dev.apiarist.cluster.Platform;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.json.Json;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +52,7 @@ public final class GroupJson {
       tree.put("pool", group.pool());
       tree.put("instanceTypes", group.instanceTypes());
     }
+    CostCeiling.dollars(List.of(group)).ifPresent(it -> tree.put(CostCeiling.KEY, it));
     if (group.isForeign()) {
       tree.put("like", group.tags().get(Group.LIKE_TAG));
     }
@@ -88,6 +91,11 @@ public final class GroupJson {
     if (min > max) {
       throw new IllegalArgumentException("min is " + min + ", but max is only " + max);
     }
+    Map<String, String> tags =
+        new HashMap<>(pool.isEmpty() ? readLike(tree, name, max) : Map.of(Group.POOL_TAG, pool));
+    if (Json.at(tree, CostCeiling.KEY) != null) {
+      tags.put(CostCeiling.TAG, String.valueOf(readCount(tree, CostCeiling.KEY)));
+    }
     return new Group(
         new GroupName(name),
         name,
@@ -95,7 +103,7 @@ public final class GroupJson {
         min,
         max,
         readCount(tree, "desired"),
-        pool.isEmpty() ? readLike(tree, name, max) : Map.of(Group.POOL_TAG, pool),
+        tags,
         Json.listAt(tree, "instances").stream().map(GroupJson::readMember).toList(),
         List.of(),
         Set.of(),

@@ -69,7 +69,7 @@ final class SnapshotFormat {
                   "Availability": ""},
                 "Info": {"VolumeID": "", "AccessibleTopology": [{"Segments": {"*": ""}}]}}}],
               "groups": [{"name": "", "pool": "", "like": "", "instanceTypes": [""], "role": "",
-                "min": 0, "max": 0, "desired": 0, "instances": [
+                "min": 0, "max": 0, "maxDollarsPerMonth": 0.1, "desired": 0, "instances": [
                   {"instanceId": "", "nodeId": "", "lifecycleState": "", "healthy": true}],
                 "template": {%s, "engineLabels": {"*": ""}, "nodeLabels": {"*": ""},
                   "platform": %s, "plugins": %s, "dollarsPerHour": 0.1}}],

@@ -11,6 +11,7 @@ import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
@@ -31,6 +32,7 @@ import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.ManagerDirectory;
+import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.Upgrade;
@@ -61,6 +63,7 @@ import java.util.stream.Collectors;
  * @param volumes the block volumes of services, by {@link VolumeNote#subject}
  * @param scaling why services that scale by their labels have their replicas
  * @param operations the progress of an {@code upgrade} and a {@code takeover} that are running
+ * @param pause the operator's pause, if it is in force
  * @param errors why AWS ({@code cloudError}) or the managers ({@code swarmError}) do not answer
  */
 public record ClusterStatus(
@@ -75,6 +78,7 @@ public record ClusterStatus(
     List<Problem> problems,
     Map<ServiceId, String> scaling,
     Map<String, String> operations,
+    Optional<Pause> pause,
     Map<String, String> errors) {
   private static final SwarmState NOTHING =
       new SwarmState(List.of(), List.of(), List.of(), List.of(), List.of());
@@ -137,8 +141,8 @@ public record ClusterStatus(
   }
 
   /** Reads the state of a cluster without changing anything. */
-  public static ClusterStatus read(
-      ClusterClients clients, Supplier<SwarmClient> managers, ClusterObserver observer) {
+  public static ClusterStatus read(ClusterClients clients, ClusterObserver observer) {
+    Optional<Pause> pause = Optional.empty();
     List<Group> groups = List.of();
     SwarmState state = NOTHING;
     Map<NodeId, Long> memoryUsed = Map.of();
@@ -151,7 +155,7 @@ public record ClusterStatus(
     Map<String, String> operations = new TreeMap<>();
     Map<String, String> errors = new HashMap<>();
     // Auto Scaling takes longest to answer.
-    CompletableFuture<SwarmClient> connection = start(managers);
+    CompletableFuture<SwarmView> connection = start(new ManagerDirectory(clients)::open);
     CompletableFuture<StoredFacts> stored = start(() -> StoredFacts.read(clients));
     try {
       groups = clients.groups().groups();
@@ -160,7 +164,9 @@ public record ClusterStatus(
       problems.add(unreadable(failed));
     }
     try {
-      SwarmClient swarm = await(connection);
+      SwarmView view = await(connection);
+      pause = view.pause().filter(it -> it.isInForce(clients.now()));
+      SwarmClient swarm = view.api();
       state = swarm.state();
       if (!groups.isEmpty()) {
         StoredFacts facts = await(stored);
@@ -169,7 +175,7 @@ public record ClusterStatus(
             .filter(it -> it.status() == Upgrade.Status.RUNNING)
             .ifPresent(it -> operations.put("takeover", it.progress()));
         ClusterObserver.Observation observation =
-            observer.observe(groups, state, facts.memory(), Optional.empty());
+            observer.observe(groups, state, facts.memory(), pause);
         memoryUsed = observation.memoryUsed();
         scaling = ServiceAutoscaler.reasons(state.services(), facts.memory(), clients.now());
         closedPorts =
@@ -213,6 +219,7 @@ public record ClusterStatus(
         problems,
         scaling,
         operations,
+        pause,
         errors);
   }
 
@@ -262,6 +269,7 @@ public record ClusterStatus(
         problems,
         Map.of(),
         Map.of(),
+        Optional.empty(),
         Map.of());
   }
 

@@ -2,10 +2,12 @@ package dev.apiarist.status;
 
 import static java.util.Comparator.comparingInt;
 
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Pool;
 import dev.apiarist.cluster.PortRange;
 import dev.apiarist.cluster.Removal;
@@ -31,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
     report.put("version", Version.current());
     report.putAll(cluster.errors());
     report.put("operations", cluster.operations());
+    cluster.pause().ifPresent(it -> report.put("pause", pause(it)));
     report.put("problems", cluster.problems().stream().map(StatusReport::problem).toList());
     report.put(
         "groups", Pool.of(cluster.groups()).stream().map(it -> group(it, cluster, hooks)).toList());
@@ -76,6 +80,12 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             .map(volume -> volume(volume.getKey(), volume.getValue(), cluster.swarm().nodes()))
             .toList());
     return report;
+  }
+
+  private static Map<String, String> pause(Pause pause) {
+    Map<String, String> shown = new TreeMap<>(pause.fields());
+    shown.put("text", "Apiarist is " + pause.describe());
+    return shown;
   }
 
   /** Its state is {@code attached}, {@code detached}, {@code waiting} or {@code refused}. */
@@ -156,6 +166,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             "min", pool.min(),
             "desired", pool.desired(),
             "max", pool.max());
+    CostCeiling.dollars(pool.sizes()).ifPresent(it -> shown.put(CostCeiling.KEY, it));
     @Nullable GroupCost total = cluster.costs().get(pool.name());
     if (total != null) {
       shown.put("dollarsPerMonth", Math.round(total.total()));

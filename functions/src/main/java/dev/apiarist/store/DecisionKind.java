@@ -18,6 +18,7 @@ public enum DecisionKind {
   JOIN_TOKEN,
   LEAVE,
   METRICS,
+  PAUSE,
   PROMOTE,
   REBALANCE,
   REMOVAL,

@@ -47,7 +47,7 @@ class ClusterStatusTest {
     ClusterObserver observer =
         new ClusterObserver(
             cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels());
-    return ClusterStatus.read(cluster.cluster(), cluster.cluster()::swarm, observer);
+    return ClusterStatus.read(cluster.cluster(), observer);
   }
 
   private List<Problem> problems() {

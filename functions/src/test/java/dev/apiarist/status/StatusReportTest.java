@@ -9,6 +9,7 @@ import dev.apiarist.node.OutOfDateNodes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +90,7 @@ class StatusReportTest {
             List.of(problems),
             Map.of(),
             Map.of(),
+            Optional.empty(),
             Map.of());
     return new StatusReport("", "", List.of()).write(cluster, Instant.EPOCH);
   }

@@ -5,6 +5,7 @@ import dev.apiarist.autoscaling.ResourceText;
 import dev.apiarist.autoscaling.UnreservedTasks;
 import dev.apiarist.cli.story.NodeNames;
 import dev.apiarist.cluster.ClusterSnapshot;
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Group;
@@ -144,8 +145,14 @@ public final class PlanText {
     if (pool.own().isForeign()) {
       return pool.own().title();
     }
-    return "group %s: desired %d, min %d, max %d%s"
-        .formatted(pool.name(), pool.desired(), pool.min(), pool.max(), growth(pool));
+    return "group %s: desired %d, min %d, max %d%s%s"
+        .formatted(
+            pool.name(),
+            pool.desired(),
+            pool.min(),
+            pool.max(),
+            CostCeiling.dollars(pool.sizes()).map(", at most $%d a month"::formatted).orElse(""),
+            growth(pool));
   }
 
   private String growth(Pool pool) {

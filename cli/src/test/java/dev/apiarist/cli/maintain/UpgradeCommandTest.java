@@ -188,7 +188,7 @@ class UpgradeCommandTest {
     ClusterObserver observer =
         new ClusterObserver(clients, CapacitySettings.DEFAULT, cluster.policy.tagLabels());
     return new StatusReport("demo", "", List.of())
-        .write(ClusterStatus.read(clients, clients::swarm, observer), clients.now());
+        .write(ClusterStatus.read(clients, observer), clients.now());
   }
 
   private String run(String... options) {

@@ -5,10 +5,12 @@ import dev.apiarist.autoscaling.CapacityPlan.Rejection.About;
 import dev.apiarist.autoscaling.CapacityPlan.Schedulability;
 import dev.apiarist.autoscaling.ConfirmedPlan;
 import dev.apiarist.autoscaling.ResourceText;
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.cluster.Pool;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -163,7 +166,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
         .change(
             increase.group(),
             locked -> {
-              if (exceedsMaximum(increase, replacement.isPresent() ? Group.REPLACEMENTS : 0)) {
+              if (exceedsLimits(increase, observation, replacement.isPresent())) {
                 return;
               }
               String name = locked.group().shortName();
@@ -206,12 +209,26 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
   }
 
   /** A request may have added nodes of another size since the plan. AWS limits only each size. */
-  private boolean exceedsMaximum(CapacityPlan.CapacityIncrease increase, int replacements) {
+  private boolean exceedsLimits(
+      CapacityPlan.CapacityIncrease increase, Observation observation, boolean isReplacement) {
+    int more = increase.to() - increase.from();
+    Function<Group, Optional<Double>> price =
+        size ->
+            observation.snapshot().groups().stream()
+                .filter(it -> it.name().equals(size.name()))
+                .findFirst()
+                .flatMap(Group::template)
+                .flatMap(NodeTemplate::dollarsPerHour);
     return increase.group().hasSizes()
         && Pool.named(increase.group().pool(), clients.groups().groups()).stream()
             .anyMatch(
                 pool ->
-                    pool.desired() + increase.to() - increase.from() > pool.max() + replacements);
+                    isReplacement
+                        ? pool.desired() + more > pool.max() + Group.REPLACEMENTS
+                        : pool.desired() + more > pool.max()
+                            || more
+                                > new CostCeiling(pool, price)
+                                    .room(increase.group(), Group::desired));
   }
 
   private static String growth(CapacityPlan.CapacityIncrease increase) {

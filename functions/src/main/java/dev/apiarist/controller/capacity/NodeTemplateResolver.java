@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Platform;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.TagLabelMapping;
 import dev.apiarist.json.Json;
+import dev.apiarist.pass.StoredPrice;
 import dev.apiarist.snapshot.GroupJson;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -156,7 +157,7 @@ public record NodeTemplateResolver(
 
   /** Returns the first known price. The first type is the one that Auto Scaling tries first. */
   private static Optional<Double> price(Stream<String> types, ControllerMemory memory) {
-    return types.flatMap(type -> PriceCache.stored(type, memory).stream()).findFirst();
+    return types.flatMap(type -> StoredPrice.of(type, memory).stream()).findFirst();
   }
 
   private Optional<NodeTemplate> shape(String type, Group group, ControllerMemory memory) {

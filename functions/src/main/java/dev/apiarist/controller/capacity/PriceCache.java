@@ -5,9 +5,9 @@ import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Instance;
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.StoredPrice;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the On-Demand prices of the groups' instance types in the table, so that no plan waits for
@@ -30,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * cut off. An old price stays until a new one is known.
  */
 public record PriceCache(ClusterClients clients) {
-  /** By instance type. */
-  public static final Kind<Price> PRICE =
-      new Kind<>("PRICE", "capacity", Duration.ofDays(365), Price::read, Price::write);
 
   /** When the Price List API last failed. Removed when it answers. */
   private static final Kind<Instant> FAILED =
@@ -45,27 +41,6 @@ public record PriceCache(ClusterClients clients) {
 
   /** No call starts after this time. The next minute continues. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
-
-  /**
-   * @param dollars for an hour; 0 if AWS lists no price
-   * @param at when AWS listed it; the epoch if that is unknown
-   */
-  record Price(double dollars, Instant at) {
-    private static Price read(Map<String, @Nullable Object> tree) {
-      return new Price(
-          tree.get("dollars") instanceof Number price ? price.doubleValue() : 0.0,
-          Instant.parse(Json.textAt(tree, Instant.EPOCH.toString(), "at")));
-    }
-
-    private Map<String, @Nullable Object> write() {
-      return Json.object("dollars", dollars, "at", at.toString());
-    }
-  }
-
-  /** Returns the stored price of an instance type in dollars an hour, however old it is. */
-  static Optional<Double> stored(String type, ControllerMemory memory) {
-    return memory.get(PRICE, type).map(Price::dollars).filter(dollars -> dollars > 0);
-  }
 
   /** Reads the prices that are missing or old. Stops at the first failure. */
   public void refresh(ClusterState state) {
@@ -91,7 +66,10 @@ public record PriceCache(ClusterClients clients) {
         }
         return;
       }
-      memory.put(PRICE, type, new Price(listed.or(() -> stored(type, memory)).orElse(0.0), start));
+      memory.put(
+          StoredPrice.KIND,
+          type,
+          new StoredPrice(listed.or(() -> StoredPrice.of(type, memory)).orElse(0.0), start));
       memory.forget(FAILED, ControllerMemory.CLUSTER);
     }
   }
@@ -107,7 +85,9 @@ public record PriceCache(ClusterClients clients) {
     return positions.entrySet().stream()
         .sorted(Comparator.comparingInt(Map.Entry::getValue))
         .map(Map.Entry::getKey)
-        .filter(type -> memory.get(PRICE, type).filter(it -> it.at().isAfter(oldest)).isEmpty())
+        .filter(
+            type ->
+                memory.get(StoredPrice.KIND, type).filter(it -> it.at().isAfter(oldest)).isEmpty())
         .toList();
   }
 
@@ -131,7 +111,8 @@ public record PriceCache(ClusterClients clients) {
     Map<InstanceId, Double> prices = new HashMap<>();
     List<Instance> unknown = new ArrayList<>();
     for (Instance instance : instances) {
-      Optional<Double> stored = stored(instance.type(), memory).filter(it -> !instance.spot());
+      Optional<Double> stored =
+          StoredPrice.of(instance.type(), memory).filter(it -> !instance.spot());
       if (stored.isPresent()) {
         prices.put(instance.id(), stored.get());
       } else if (instance.spot() || !memory.has(FAILED, ControllerMemory.CLUSTER)) {

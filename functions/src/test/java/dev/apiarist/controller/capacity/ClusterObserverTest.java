@@ -9,6 +9,7 @@ import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.fake.FakeInstances;
 import dev.apiarist.fake.TestCluster;
+import dev.apiarist.pass.StoredPrice;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -56,8 +57,8 @@ class ClusterObserverTest {
   @Test
   void noticesANewPrice() {
     NodeTemplate before = next();
-    PriceCache.Price price = new PriceCache.Price(7, cluster.clock.instant());
-    cluster.clients().memory().put(PriceCache.PRICE, FakeInstances.TYPE, price);
+    StoredPrice price = new StoredPrice(7, cluster.clock.instant());
+    cluster.clients().memory().put(StoredPrice.KIND, FakeInstances.TYPE, price);
 
     assertThat(next()).isEqualTo(before.withPrice(Optional.of(7.0)));
   }

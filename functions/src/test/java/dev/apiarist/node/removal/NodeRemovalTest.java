@@ -94,7 +94,7 @@ class NodeRemovalTest {
       ClusterObserver observer =
           new ClusterObserver(
               cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels());
-      return ClusterStatus.read(cluster.cluster(), cluster.cluster()::swarm, observer);
+      return ClusterStatus.read(cluster.cluster(), observer);
     }
 
     Object shown(String key) {

@@ -1,11 +1,13 @@
 package dev.apiarist.infra.stack;
 
 import dev.apiarist.cluster.BackupStore;
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.infra.config.InstanceType;
 import dev.apiarist.infra.config.NodeSize;
+import dev.apiarist.settings.Section;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +60,7 @@ final class NodeGroups extends Construct {
   private final LaunchTemplates templates;
   private final List<ISubnet> subnets;
   private final IBucket backups;
+  private final Section settings;
   private final IDependable[] prerequisites;
 
   /**
@@ -72,8 +75,10 @@ final class NodeGroups extends Construct {
       List<ISubnet> subnets,
       IBucket backups,
       List<IDependable> prerequisites,
-      List<GroupConfig> groups) {
+      List<GroupConfig> groups,
+      Section settings) {
     super(scope, "Nodes");
+    this.settings = settings;
     this.resourceNames = resourceNames;
     this.templates = templates;
     this.subnets = subnets;
@@ -267,6 +272,9 @@ final class NodeGroups extends Construct {
       // The Auto Scaling API returns a group's type only if it overrides the template's.
       all.add(tag("apiarist:instance-type", group.instanceType().value(), false));
     }
+    // Not propagated, because the instances would keep an earlier value.
+    CostCeiling.read(settings.section("groups").section(group.name().value()))
+        .ifPresent(dollars -> all.add(tag(CostCeiling.TAG, dollars.toString(), false)));
     return all;
   }
 

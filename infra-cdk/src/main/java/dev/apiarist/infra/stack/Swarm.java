@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Version;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.infra.config.MachineImage.Pipeline;
+import dev.apiarist.settings.Section;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -163,7 +164,8 @@ public final class Swarm extends Construct {
                     functions),
                 controllerTriggers,
                 alarms),
-            groups);
+            groups,
+            Section.lenient("", config.settings()));
     new ControllerAlarms(this, resourceNames, functions.of(FunctionKind.CONTROLLER), nodes);
     config.notifications().email().ifPresent(to -> new AlarmMail(this, resourceNames, to));
     webhookUrl = withoutSlash(functions.webhookUrl().getUrl());

@@ -1,0 +1,78 @@
+package dev.apiarist.cli.maintain;
+
+import dev.apiarist.cli.access.Cluster;
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ParameterStore;
+import dev.apiarist.cluster.Pause;
+import dev.apiarist.pass.ManagerDirectory;
+import dev.apiarist.store.Decision;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Journal;
+import dev.apiarist.store.PauseParameter;
+import dev.apiarist.store.Subject;
+import java.io.PrintStream;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Begins and ends a pause, with the operator's own AWS credentials. No token can do that. */
+record PauseSwitch(
+    ParameterStore parameters, Journal journal, InstantSource clock, PrintStream out) {
+  static PauseSwitch of(Cluster cluster) {
+    return new PauseSwitch(
+        cluster.parameters(),
+        cluster.aws().journal(cluster.names().table()),
+        InstantSource.system(),
+        System.out);
+  }
+
+  void pause(Pause pause) {
+    Optional<Pause> earlier = current();
+    PauseParameter.write(parameters, pause);
+    earlier.ifPresent(
+        it -> out.println("This replaces a pause: Apiarist was " + it.describe() + "."));
+    out.println(
+        "Apiarist is " + pause.describe() + ". Changes that have begun finish or roll back.");
+    record("Apiarist is " + pause.describe(), pause.by());
+  }
+
+  void resume(String by) {
+    Optional<Pause> earlier = current();
+    if (earlier.isEmpty()) {
+      out.println("Apiarist is not paused.");
+      return;
+    }
+    parameters.delete(List.of(Pause.PARAMETER));
+    out.println("Resumed. Apiarist was " + earlier.get().describe() + ".");
+    record("%s has ended the pause by %s".formatted(by, earlier.get().by()), by);
+  }
+
+  /** A misspelt name must not look like a paused cluster. */
+  private Optional<Pause> current() {
+    Map<String, String> stored =
+        parameters.get(List.of(Pause.PARAMETER, ManagerDirectory.PARAMETER));
+    if (stored.isEmpty()) {
+      throw new CommandException(
+          "there is no running cluster of this name in this account and region");
+    }
+    return PauseParameter.find(stored).filter(it -> it.isInForce(clock.instant()));
+  }
+
+  /** A pause must work without the table. */
+  private void record(String what, String by) {
+    try {
+      journal.record(
+          new Decision(
+              clock.instant(),
+              DecisionKind.PAUSE,
+              Subject.CLUSTER,
+              Decision.Outcome.DONE,
+              what,
+              Map.of("by", by)));
+    } catch (DependencyException failed) {
+      out.println("The journal has no entry about it: " + failed.reason());
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package dev.apiarist.cli.maintain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.apiarist.cluster.Pause;
+import dev.apiarist.fake.TestCluster;
+import dev.apiarist.store.Decision;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.PauseParameter;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+class PauseCommandTest {
+  private final TestCluster cluster = new TestCluster();
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final PauseSwitch pauses =
+      new PauseSwitch(
+          cluster.parameters,
+          cluster.journal,
+          cluster.clock,
+          new PrintStream(out, true, StandardCharsets.UTF_8));
+
+  PauseCommandTest() {
+    cluster.parameters.put("managers", "[]");
+  }
+
+  private void pause(String... arguments) {
+    pauses.pause(
+        CommandLine.populateCommand(new PauseCommand(), arguments).pause(cluster.clock.instant()));
+  }
+
+  @Test
+  void pausesUntilResumedAndRecordsBoth() {
+    pause("--by", "alice", "--for", "2h");
+    pause("--by", "bob");
+    assertThat(PauseParameter.read(cluster.parameters)).map(Pause::by).contains("bob");
+
+    pauses.resume("carol");
+    pauses.resume("carol");
+
+    assertThat(PauseParameter.read(cluster.parameters)).isEmpty();
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .contains("This replaces a pause: Apiarist was paused by alice")
+        .endsWith("Apiarist is not paused.\n");
+    assertThat(cluster.journal.decisions(DecisionKind.PAUSE))
+        .extracting(Decision::reason)
+        .containsExactly(
+            "Apiarist is paused by alice until 2026-11-21 10:00 UTC",
+            "Apiarist is paused by bob until ./apiarist resume",
+            "carol has ended the pause by bob");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0s", "soon", "", "400d"})
+  void refusesAWrongTime(String time) {
+    assertThatThrownBy(() -> pause("--for", time)).hasMessageContaining("such as 30m or 2h");
+    assertThat(PauseParameter.read(cluster.parameters)).isEmpty();
+  }
+
+  @Test
+  void refusesAClusterThatDoesNotExist() {
+    cluster.parameters.delete(List.of("managers"));
+
+    assertThatThrownBy(this::pause).hasMessageContaining("there is no running cluster");
+    assertThat(PauseParameter.read(cluster.parameters)).isEmpty();
+  }
+}

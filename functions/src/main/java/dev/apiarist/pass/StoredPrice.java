@@ -1,0 +1,43 @@
+package dev.apiarist.pass;
+
+import dev.apiarist.cluster.Group;
+import dev.apiarist.json.Json;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.ControllerMemory.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The On-Demand price of an instance type, as the controller has stored it.
+ *
+ * @param dollars for an hour; 0 if AWS lists no price
+ * @param at when AWS listed it; the epoch if that is unknown
+ */
+public record StoredPrice(double dollars, Instant at) {
+  /** By instance type. */
+  public static final Kind<StoredPrice> KIND =
+      new Kind<>("PRICE", "capacity", Duration.ofDays(365), StoredPrice::read, StoredPrice::write);
+
+  /** Returns the price of an instance type in dollars an hour, however old it is. */
+  public static Optional<Double> of(String type, ControllerMemory memory) {
+    return memory.get(KIND, type).map(StoredPrice::dollars).filter(dollars -> dollars > 0);
+  }
+
+  /** Returns the first known price of a group's types. Auto Scaling tries them in this order. */
+  public static Optional<Double> of(Group group, ControllerMemory memory) {
+    return group.instanceTypes().stream().flatMap(type -> of(type, memory).stream()).findFirst();
+  }
+
+  private static StoredPrice read(Map<String, @Nullable Object> tree) {
+    return new StoredPrice(
+        tree.get("dollars") instanceof Number price ? price.doubleValue() : 0.0,
+        Instant.parse(Json.textAt(tree, Instant.EPOCH.toString(), "at")));
+  }
+
+  private Map<String, @Nullable Object> write() {
+    return Json.object("dollars", dollars, "at", at.toString());
+  }
+}
