@@ -11,6 +11,7 @@ import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
+import dev.apiarist.controller.upgrade.AutoUpgrade;
 import dev.apiarist.node.LifecycleActions;
 import dev.apiarist.node.NodeGarbageCollector;
 import dev.apiarist.node.removal.GroupReconciler;
@@ -96,6 +97,12 @@ final class ProblemDetector {
     checkMemory();
     for (Group group : observation.snapshot().groups()) {
       checkProcesses(group);
+      if (AutoUpgrade.hasGivenUp(observation.memory(), group)) {
+        add(
+            group.pool(),
+            Subject.of(group).withSize("its automatic upgrade has failed three times"),
+            "./apiarist upgrade tries again, and says why it fails");
+      }
       group.members().forEach(member -> checkInstance(group, member));
     }
     checkNodesWithoutInstance();

@@ -1,5 +1,6 @@
 package dev.apiarist.store;
 
+import dev.apiarist.cluster.Group;
 import dev.apiarist.json.Json;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
@@ -7,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,13 +54,25 @@ public record Upgrade(
    *     does not, because it cannot bring an earlier script back
    * @param previous the template versions to go back to, by the name of the group in {@code
    *     apiarist.yaml}
+   * @param isAutomatic whether the controller has made the request, which then keeps to the windows
    */
   public record Request(
       String id,
       int maxUnavailable,
       boolean force,
       boolean nodeScripts,
-      Map<String, String> previous) {
+      Map<String, String> previous,
+      boolean isAutomatic) {
+    /** Creates an operator's request. */
+    public Request(
+        String id,
+        int maxUnavailable,
+        boolean force,
+        boolean nodeScripts,
+        Map<String, String> previous) {
+      this(id, maxUnavailable, force, nodeScripts, previous, false);
+    }
+
     public void write(ControllerMemory memory) {
       memory.put(
           UPGRADE,
@@ -73,8 +87,21 @@ public record Upgrade(
               "nodeScripts",
               nodeScripts,
               "previous",
-              previous));
+              previous,
+              "automatic",
+              isAutomatic));
     }
+  }
+
+  /** Returns the template versions of out-of-date nodes by group. All its sizes have the same. */
+  public static Map<String, String> oldTemplates(List<Group> groups) {
+    Map<String, String> versions = new TreeMap<>();
+    for (Group group : groups) {
+      for (Group.Member member : group.members()) {
+        member.oldTemplate().ifPresent(version -> versions.put(group.pool(), version));
+      }
+    }
+    return versions;
   }
 
   /** Reads the latest upgrade; empty if there was none within a year. */
@@ -88,7 +115,8 @@ public record Upgrade(
                     (int) Json.longAt(it, 0, "maxUnavailable"),
                     Boolean.TRUE.equals(it.get("force")),
                     Boolean.TRUE.equals(it.get("nodeScripts")),
-                    Json.texts(Json.objectAt(it, "previous"))))
+                    Json.texts(Json.objectAt(it, "previous")),
+                    Boolean.TRUE.equals(it.get("automatic"))))
         .map(
             request -> {
               Map<String, @Nullable Object> stored = progress(memory, UPGRADE, request.id());

@@ -86,7 +86,7 @@ public abstract class ControllerTestCluster extends EnrollTestCluster {
   }
 
   /** Leaves the next pass to a new function instance. */
-  void restartController() {
+  public void restartController() {
     reconciler = null;
   }
 

@@ -64,6 +64,11 @@ class SavedFactsTest {
           Map.entry("UPGRADE_SEEN", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
           Map.entry("GIVEN_BACK", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
           Map.entry("HOOK_ENDED", "{}"),
+          Map.entry("OUT_OF_DATE", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
+          Map.entry("UPGRADE_ATTEMPT", "{}"),
+          Map.entry(
+              "UPGRADE_FAILURES",
+              "{\"count\":1,\"at\":\"2026-12-24T09:00:00Z\",\"outOfDate\":2,\"request\":\"1\"}"),
           Map.entry("DELAYED_DATA", "{\"label\":\"service-db:1\"}"),
           Map.entry("DESIRED", "{\"desired\":\"3\"}"));
 

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,6 +44,7 @@ import picocli.CommandLine.Option;
           + " upgrade then continues with the other nodes, and exits with status 1.",
       "If you interrupt the command, the controller continues. Run the command again"
           + " to see the progress.",
+      "The command ignores windows, and waits during a pause.",
       "See docs/upgrade.md."
     })
 public final class UpgradeCommand implements Callable<Integer> {
@@ -102,8 +102,9 @@ public final class UpgradeCommand implements Callable<Integer> {
     if (back) {
       selectPreviousTemplates(groups, memory);
     }
-    if (back || Upgrade.running(memory).isEmpty()) {
-      Map<String, String> previous = oldTemplates(groups.groups());
+    // An automatic upgrade would end with its window.
+    if (back || Upgrade.running(memory).filter(it -> !it.request().isAutomatic()).isEmpty()) {
+      Map<String, String> previous = Upgrade.oldTemplates(groups.groups());
       if (!back && previous.isEmpty()) {
         awaitLaunches(groups, pause, out);
       }
@@ -206,16 +207,5 @@ public final class UpgradeCommand implements Callable<Integer> {
         groups.setTemplateVersion(group.name(), version);
       }
     }
-  }
-
-  /** Returns the template versions of out-of-date nodes by group. All its sizes have the same. */
-  private static Map<String, String> oldTemplates(List<Group> groups) {
-    Map<String, String> versions = new TreeMap<>();
-    for (Group group : groups) {
-      for (Group.Member member : group.members()) {
-        member.oldTemplate().ifPresent(version -> versions.put(group.pool(), version));
-      }
-    }
-    return versions;
   }
 }

@@ -4,6 +4,7 @@ import static dev.apiarist.pass.GroupCapacity.LONGEST_LAG;
 import static java.util.stream.Collectors.toSet;
 
 import dev.apiarist.cluster.EngineCompatibility;
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
@@ -33,8 +34,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Replaces out-of-date nodes when an operator has requested it, and removes managers that exceed
- * the configured number.
+ * Replaces out-of-date nodes when an operator or {@link AutoUpgrade} has requested it, and removes
+ * managers that exceed the configured number.
  *
  * <ul>
  *   <li>Managers come first, one at a time and the leader last. Then each group of workers replaces
@@ -50,7 +51,9 @@ public record NodeUpgrader(ClusterClients clients) {
 
   /** Returns what is in progress. */
   public Optional<String> step(ClusterState state) {
-    return new Step(state).run();
+    AutoUpgrade auto = new AutoUpgrade(clients, state);
+    auto.requestIfDue();
+    return new Step(state, auto).run();
   }
 
   /** Tells the operator why an upgrade that has begun makes no step. */
@@ -65,10 +68,12 @@ public record NodeUpgrader(ClusterClients clients) {
     private final UpgradeCapacity capacity;
     private final OutOfDateNodes outOfDate;
     private final StayingNodes staying;
+    private final AutoUpgrade auto;
     private Optional<Upgrade> upgrade;
 
-    Step(ClusterState state) {
+    Step(ClusterState state, AutoUpgrade auto) {
       this.state = state;
+      this.auto = auto;
       this.capacity = new UpgradeCapacity(clients, state);
       this.upgrade = Upgrade.running(state.memory());
       this.outOfDate = includesNodeScripts() ? withNodeScripts() : OutOfDateNodes.BY_TEMPLATE;
@@ -83,12 +88,14 @@ public record NodeUpgrader(ClusterClients clients) {
           .isPresent()) {
         return Optional.of("waiting for Auto Scaling to show the launch templates");
       }
-      if (newRequest.isPresent() && forgetRollbacks()) {
+      if (newRequest.isPresent() && !isAutomatic() && forgetRollbacks()) {
         return Optional.of("trying the nodes again that came back");
       }
       // The operator may have removed the cause, for example with a higher quota.
-      newRequest.ifPresent(
-          _ -> state.memory().retain(CapacityShortageDetector.Shortage.KIND, _ -> false));
+      newRequest
+          .filter(_ -> !isAutomatic())
+          .ifPresent(
+              _ -> state.memory().retain(CapacityShortageDetector.Shortage.KIND, _ -> false));
       upgrade
           .filter(it -> !it.request().force())
           .flatMap(it -> EngineCompatibility.conflict(ownNodes(), state.swarm()::networks))
@@ -123,8 +130,7 @@ public record NodeUpgrader(ClusterClients clients) {
         return Optional.of(text);
       }
       upgrade.ifPresent(
-          it ->
-              end(it, staying.hasFailed() ? Status.STOPPED : Status.DONE, result(it), skipped(it)));
+          it -> end(it, hasFailed(it) ? Status.STOPPED : Status.DONE, result(it), skipped(it)));
       return Optional.empty();
     }
 
@@ -132,6 +138,15 @@ public record NodeUpgrader(ClusterClients clients) {
       Set<InstanceId> old = staying.outOfDate().map(Group.Member::instance).collect(toSet());
       return NodeRemover.forgetRollbacks(
           state, it -> it.instance().filter(old::contains).isPresent());
+    }
+
+    /** An automatic upgrade does not fail because of groups that it has not tried. */
+    private boolean hasFailed(Upgrade ended) {
+      return (!isAutomatic() || !ended.skipped().isEmpty()) && staying.hasFailed();
+    }
+
+    private boolean isAutomatic() {
+      return upgrade.filter(it -> it.request().isAutomatic()).isPresent();
     }
 
     private boolean includesNodeScripts() {
@@ -145,6 +160,9 @@ public record NodeUpgrader(ClusterClients clients) {
     private String result(Upgrade done) {
       if (!done.skipped().isEmpty()) {
         return Upgrade.INCOMPLETE + " " + String.join("; ", done.whySkipped());
+      }
+      if (isAutomatic() && staying.outOfDate().anyMatch(Group.Member::countsInDesiredCapacity)) {
+        return "the remaining out-of-date nodes are replaced later";
       }
       return includesNodeScripts() || withNodeScripts().equals(OutOfDateNodes.BY_TEMPLATE)
           ? "all nodes are up to date"
@@ -197,11 +215,13 @@ public record NodeUpgrader(ClusterClients clients) {
     }
 
     private Optional<String> step(Group group) {
-      boolean upgrading =
+      boolean isIncluded =
           upgrade.isPresent() && !upgrade.get().skipped().containsKey(group.shortName());
       int capacityBefore = capacity.before(group);
+      boolean upgrading =
+          isIncluded && (!isAutomatic() || auto.takesPart(group, group.desired() > capacityBefore));
       String leaving = leaving(group);
-      if (!leaving.isEmpty() && (upgrading || group.role() == Node.Role.MANAGER)) {
+      if (!leaving.isEmpty() && (isIncluded || group.role() == Node.Role.MANAGER)) {
         return Optional.of(leaving);
       }
       if (!upgrading && group.desired() > capacityBefore) {
@@ -240,6 +260,15 @@ public record NodeUpgrader(ClusterClients clients) {
       if (group.instancesInDesiredCapacity() < group.desired()
           || group.members().stream().anyMatch(it -> it.isLaunching() || it.isTerminating())) {
         return Optional.of(remaining + "waiting for nodes to join or leave");
+      }
+      // A manager whose replacement has joined leaves, because an even number must not last.
+      Optional<Gate.Wait> paused =
+          state
+              .gate()
+              .whyPaused()
+              .filter(_ -> old > 0 && (additional <= 0 || group.role() == Node.Role.WORKER));
+      if (paused.isPresent()) {
+        return Optional.of(remaining + "the upgrade " + paused.get().why());
       }
       return Optional.of(
           remaining

@@ -74,6 +74,36 @@ class NodeUpgraderTest {
     }
 
     @Test
+    void isRetriedByItselfOnlyTwiceUntilTheNextDeployment() {
+      cluster.swarm.change(service, it -> it.labels(Map.of(LabelKeys.PROTECT, "true")));
+      cluster.policy("{\"autoUpgrade\": \"on\"}");
+      cluster.restartController();
+      cluster.run(Duration.ofMinutes(40));
+      assertThat(members(cluster.managers)).doesNotContainAnyElementsOf(oldManagers);
+      assertThat(automaticUpgrades()).isEqualTo(1);
+
+      for (int day = 0; day < 4; day++) {
+        cluster.clock.advance(Duration.ofDays(1));
+        cluster.run(Duration.ofMinutes(1));
+      }
+      assertThat(automaticUpgrades()).isEqualTo(3);
+      assertThat(AutoUpgrade.hasGivenUp(memory(), cluster.asg.view(cluster.web))).isTrue();
+      assertThat(upgrade().request().previous()).containsOnlyKeys("managers", "web");
+
+      cluster.asg.resize(cluster.web, 0, 8);
+      cluster.workers(1);
+      cluster.asg.setTemplateVersion(cluster.web, "3");
+      cluster.step();
+      assertThat(automaticUpgrades()).isEqualTo(4);
+    }
+
+    private long automaticUpgrades() {
+      return cluster.journal.decisions().stream()
+          .filter(it -> it.reason().startsWith("an upgrade starts"))
+          .count();
+    }
+
+    @Test
     void keepsNodesThatAreAddedMeanwhile() {
       cluster.asg.resize(cluster.web, 0, 8);
       start(false);

@@ -1,0 +1,226 @@
+package dev.apiarist.controller.upgrade;
+
+import dev.apiarist.cluster.Gate;
+import dev.apiarist.cluster.Group;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.json.Json;
+import dev.apiarist.node.OutOfDateNodes;
+import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.ControllerMemory.Kind;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.JournalWriter;
+import dev.apiarist.store.Subject;
+import dev.apiarist.store.Upgrade;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests upgrades for {@code capacity.autoUpgrade}, and decides which groups take part in them.
+ * Such an upgrade ends when no group may go on. The next window starts another.
+ */
+public final class AutoUpgrade {
+  private static final int MAX_FAILURES = 3;
+
+  /** Less than a day, so that a daily window is not missed. */
+  private static final Duration BACKOFF = Duration.ofHours(12);
+
+  /** A deployment may still be running, or be rolled back. */
+  private static final Duration AFTER_DEPLOYMENT = Duration.ofMinutes(15);
+
+  private static final Duration YEAR = Duration.ofDays(365);
+
+  /** Since when the cluster has had out-of-date nodes. */
+  static final Kind<Instant> OUT_OF_DATE = Kind.since("OUT_OF_DATE", YEAR);
+
+  /** An upgrade has been running, and its result is not counted yet. */
+  static final Kind<Boolean> ATTEMPT = Kind.present("UPGRADE_ATTEMPT", YEAR);
+
+  /** By the short name of the group. */
+  static final Kind<Failures> FAILURES =
+      Kind.of("UPGRADE_FAILURES", YEAR, Failures::read, Failures::write);
+
+  /**
+   * The upgrades in a row that have left out-of-date nodes in a group.
+   *
+   * @param outOfDate how many the last one has left. Only another deployment makes them more
+   */
+  record Failures(long count, Instant at, long outOfDate, String request) {
+    private static Failures read(Map<String, @Nullable Object> tree) {
+      return new Failures(
+          Json.longAt(tree, 0, "count"),
+          Instant.parse(Json.textAt(tree, "", "at")),
+          Json.longAt(tree, 0, "outOfDate"),
+          Json.textAt(tree, "", "request"));
+    }
+
+    private Map<String, @Nullable Object> write() {
+      return Json.object(
+          "count", count, "at", at.toString(), "outOfDate", outOfDate, "request", request);
+    }
+  }
+
+  private final ClusterClients clients;
+  private final ClusterState state;
+  private final ControllerMemory memory;
+  private final Gate gate;
+  private final OutOfDateNodes outOfDate;
+
+  AutoUpgrade(ClusterClients clients, ClusterState state) {
+    this.clients = clients;
+    this.state = state;
+    this.memory = state.memory();
+    this.gate = state.gate();
+    this.outOfDate = OutOfDateNodes.of(state.nodes(), clients.usage().isPresent());
+  }
+
+  /** Whether only the operator starts another upgrade of a group. */
+  public static boolean hasGivenUp(ControllerMemory memory, Group group) {
+    return memory
+        .get(FAILURES, group.shortName())
+        .filter(it -> it.count >= MAX_FAILURES)
+        .isPresent();
+  }
+
+  void requestIfDue() {
+    boolean isOn = gate.settings().autoUpgrade();
+    if (isOn && Upgrade.running(memory).isPresent()) {
+      memory.put(ATTEMPT, ControllerMemory.CLUSTER, true);
+      return;
+    }
+    List<Group> old = state.groups().stream().filter(it -> isOn && countOld(it) > 0).toList();
+    if (memory.has(ATTEMPT, ControllerMemory.CLUSTER)) {
+      Upgrade.read(memory).ifPresent(ended -> old.forEach(group -> countFailure(group, ended)));
+      memory.forget(ATTEMPT, ControllerMemory.CLUSTER);
+    }
+    memory.retain(
+        FAILURES,
+        name -> old.stream().anyMatch(it -> it.shortName().equals(name) && !isDeployedAgain(it)));
+    if (old.isEmpty()) {
+      memory.forget(OUT_OF_DATE, ControllerMemory.CLUSTER);
+      return;
+    }
+    Instant since = memory.since(OUT_OF_DATE, ControllerMemory.CLUSTER, clients.now());
+    if (since.plus(gate.settings().use().scaled(AFTER_DEPLOYMENT)).isAfter(clients.now())) {
+      return;
+    }
+    if (old.stream().anyMatch(group -> takesPart(group, false))) {
+      request(since);
+    } else {
+      old.stream().filter(this::mayTry).forEach(this::recordWait);
+    }
+  }
+
+  /**
+   * Whether an automatic upgrade replaces nodes of a group now. A manager's replacement always
+   * finishes, because an even number of managers must not last.
+   *
+   * @param hasNewNodes whether the replacements of the next nodes have been requested
+   */
+  boolean takesPart(Group group, boolean hasNewNodes) {
+    if (hasNewNodes && group.role() == Node.Role.MANAGER) {
+      return true;
+    }
+    if (hasNewNodes) {
+      return gate.settings().autoUpgrade() && gate.whyWait(group.pool()).isEmpty();
+    }
+    return gate.settings().autoUpgrade()
+        && mayTry(group)
+        && whyWait(group).isEmpty()
+        && !awaitsManagers(group);
+  }
+
+  private boolean awaitsManagers(Group group) {
+    return group.role() == Node.Role.WORKER
+        && state.groups().stream()
+            .filter(it -> it.role() == Node.Role.MANAGER && countOld(it) > 0)
+            .anyMatch(it -> mayTry(it) && whyWait(it).isPresent());
+  }
+
+  private Optional<Gate.Wait> whyWait(Group group) {
+    return gate.whyWait(List.of(group.pool()), gate.settings().use().scaled(Gate.TIME_TO_JOIN));
+  }
+
+  private boolean mayTry(Group group) {
+    return memory
+        .get(FAILURES, group.shortName())
+        .map(it -> it.count < MAX_FAILURES && !it.at.plus(BACKOFF).isAfter(clients.now()))
+        .orElse(true);
+  }
+
+  /** Instances on standby and groups that are being deleted are left alone. */
+  private long countOld(Group group) {
+    return group.max() == 0
+        ? 0
+        : group.members().stream()
+            .filter(it -> it.countsInDesiredCapacity() && outOfDate.contains(it))
+            .count();
+  }
+
+  private boolean isDeployedAgain(Group group) {
+    return memory
+        .get(FAILURES, group.shortName())
+        .filter(it -> it.outOfDate < countOld(group))
+        .isPresent();
+  }
+
+  /** An upgrade that has stopped halfway counts for all groups: they usually share the cause. */
+  private void countFailure(Group group, Upgrade ended) {
+    boolean hasFailed =
+        ended.skipped().containsKey(group.shortName())
+            || (ended.status() == Upgrade.Status.STOPPED
+                && !ended.progress().startsWith(Upgrade.INCOMPLETE));
+    Optional<Failures> earlier = memory.get(FAILURES, group.shortName());
+    String request = ended.request().id();
+    if (hasFailed && earlier.filter(it -> it.request.equals(request)).isEmpty()) {
+      long count = earlier.map(Failures::count).orElse(0L) + 1;
+      if (count == MAX_FAILURES) {
+        String why =
+            "its upgrade has failed %d times, and is not tried again until you run ./apiarist upgrade"
+                .formatted(count);
+        journal().record(Subject.of(group), Outcome.FAILED, why, Map.of());
+      }
+      memory.put(
+          FAILURES,
+          group.shortName(),
+          new Failures(count, clients.now(), countOld(group), request));
+    }
+  }
+
+  /** {@code upgrade --back} also undoes what earlier windows have done since the deployment. */
+  private void request(Instant since) {
+    Map<String, String> previous = new TreeMap<>(Upgrade.oldTemplates(state.groups()));
+    Upgrade.read(memory)
+        .map(Upgrade::request)
+        .filter(it -> it.isAutomatic() && Instant.parse(it.id()).isAfter(since))
+        .ifPresent(it -> it.previous().forEach(previous::putIfAbsent));
+    journal()
+        .record(
+            Subject.CLUSTER,
+            Outcome.DONE,
+            "an upgrade starts: capacity.autoUpgrade is on",
+            Map.of());
+    memory.put(ATTEMPT, ControllerMemory.CLUSTER, true);
+    new Upgrade.Request(clients.now().toString(), 0, false, true, previous, true).write(memory);
+  }
+
+  private void recordWait(Group group) {
+    whyWait(group)
+        .ifPresent(
+            it ->
+                journal()
+                    .recordOnce(
+                        Subject.of(group), Outcome.WAITING, "its upgrade " + it.why(), Map.of()));
+  }
+
+  private JournalWriter journal() {
+    return clients.journalWriter(DecisionKind.UPGRADE, Duration.ofDays(7));
+  }
+}
