@@ -27,7 +27,9 @@ class MonitoringTest {
 
   @Test
   void aServiceUnderLoadGetsTheReplicasThatItsNewLabelsAskFor() throws IOException {
-    try (SmallCloud cloud = SmallCloud.start(home, SmallCloud.CONFIGURATION)) {
+    // Without the nodes' own reports, Prometheus scales by use.
+    String configuration = SmallCloud.CONFIGURATION + "metrics: {usage: false}\n";
+    try (SmallCloud cloud = SmallCloud.start(home, configuration)) {
       cloud.await("all nodes", () -> cloud.cluster().swarm().nodes().size() == 2);
       cloud.deploy("pending", 1, "--constraint node.hostname==x");
       cloud.deploy("shop", 1, "--reserve-cpu 0.01");

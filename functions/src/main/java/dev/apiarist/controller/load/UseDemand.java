@@ -1,8 +1,8 @@
 package dev.apiarist.controller.load;
 
 import dev.apiarist.autoscaling.ReplicaDemand;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Usage;
@@ -32,15 +32,17 @@ public record UseDemand(ClusterClients clients, ClusterState state) {
     return clients.usage().isEmpty()
         || state.tasksOf(service).stream()
             .filter(Task::isRunning)
-            .flatMap(task -> task.node().stream())
+            .flatMap(task -> task.node().flatMap(state::node).stream())
             .anyMatch(this::neverReports);
   }
 
-  private boolean neverReports(NodeId node) {
-    Instant joined = state.node(node).flatMap(Node::joinedAt).orElse(Instant.EPOCH);
-    return state.usage().missing().containsKey(node)
-        && !state.usage().hasReported(node)
-        && joined.plus(FIRST_REPORT).isBefore(clients.now());
+  /** The answer stays the same while the reports cannot be read, and while a new node starts. */
+  private boolean neverReports(Node node) {
+    boolean isLate =
+        state.usage().missing().containsKey(node.id())
+            && node.joinedAt().orElse(Instant.EPOCH).plus(FIRST_REPORT).isBefore(clients.now());
+    return !state.usage().hasReported(node.id())
+        && (isLate || !node.engineLabels().containsKey(LabelKeys.USAGE));
   }
 
   ReplicaDemand of(Service service, UseTarget target) {

@@ -267,6 +267,16 @@ class ServiceAutoscalerTest {
       assertThat(minutes(1)).isEqualTo(8);
     }
 
+    @Test
+    void leavesAnOldNodeToPrometheusEvenIfNoReportCanBeRead() {
+      service(2, "cpu=70%");
+      ConfigurationPublisher.rules(cluster.clients().memory());
+      assertThat(publishedRules()).isEmpty();
+
+      cluster.swarm.removeUsageProgram(workers.getFirst());
+      assertThat(publishedRules()).hasSize(1);
+    }
+
     private List<String> publishedRules() {
       ConfigurationPublisher.publishRules(cluster.clients(), state(cluster.clients()));
       return ConfigurationPublisher.rules(cluster.clients().memory());
