@@ -74,7 +74,9 @@ public final class CloudStarter {
     MachineNetwork network = MachineNetwork.open(docker, checkout.installation());
     ImageRegistry registry = ImageRegistry.start(docker, network, ImageRegistry.DEFAULT_PORT);
     if (chosen.isPresent()) {
-      new DemoImages(docker, registry.address()).publishWhoami("1");
+      DemoImages images = new DemoImages(docker, registry.address());
+      images.publishWhoami("1");
+      images.publishWorker();
     }
     Optional<UntidySwarm> existing =
         chosen.isEmpty() ? Optional.of(startExistingSwarm(network, registry)) : Optional.empty();

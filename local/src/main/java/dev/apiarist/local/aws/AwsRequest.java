@@ -62,7 +62,11 @@ public record AwsRequest(String service, String operation, HttpCall http, AwsCal
    * @throws AwsException 400 with the name of an unknown field
    */
   public Map<String, String> form(Set<String> known) {
-    Map<String, String> fields = form();
+    return known(form(), known);
+  }
+
+  /** Returns the fields if all are known, as for {@link #form(Set)}. */
+  public Map<String, String> known(Map<String, String> fields, Set<String> known) {
     for (String field : fields.keySet()) {
       if (!known.contains(field.replaceAll("\\.(member|entry)\\.\\d+", ""))) {
         throw AwsException.unsupported("parameter " + field + " of " + name());

@@ -47,6 +47,7 @@ final class ShortPages {
           Map.entry("DescribeInstanceRefreshes", Paging.standard("InstanceRefreshes")),
           Map.entry("DescribeWarmPool", Paging.standard("Instances")),
           Map.entry("DescribeAlarms", Paging.standard("MetricAlarms")),
+          Map.entry("GetMetricData", Paging.standard("MetricDataResults")),
           Map.entry("DescribeTargetGroups", Paging.marker("TargetGroups")),
           Map.entry("DescribeListeners", Paging.marker("Listeners")),
           Map.entry("DescribeListenerCertificates", Paging.marker("Certificates")));

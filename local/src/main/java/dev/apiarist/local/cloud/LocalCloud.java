@@ -176,7 +176,7 @@ public final class LocalCloud implements AutoCloseable {
             identities,
             rolePolicies,
             resourcePolicies,
-            new Sqs(ACCOUNT),
+            new Sqs(ACCOUNT, REGION, clock),
             new Ssm(place.arn("ssm", "parameter"), identities, clock),
             dynamoDb,
             s3,

@@ -13,6 +13,7 @@ import dev.apiarist.local.lambda.LambdaFunction;
 import dev.apiarist.local.sns.Sns;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CloudWatch over AWS Query: PutMetricAlarm, SetAlarmState and DescribeAlarms. There are no
+ * CloudWatch over AWS Query: PutMetricData, GetMetricData, PutMetricAlarm, SetAlarmState and
+ * DescribeAlarms. Writes also work over AWS JSON, which the AWS CLI uses. Alarms ignore the
  * metrics, so only SetAlarmState changes the state of an alarm. It runs the alarm's actions as
  * CloudWatch does, but fails when a topic or function does not permit an action.
  */
@@ -64,6 +66,7 @@ public final class CloudWatch implements AwsService {
   private final Lambda lambda;
   private final ResourcePolicies policies;
   private final InstantSource clock;
+  private final Metrics metrics;
   private final Map<String, Alarm> alarms = new ConcurrentSkipListMap<>();
 
   /** Creates CloudWatch without alarms. */
@@ -80,6 +83,7 @@ public final class CloudWatch implements AwsService {
     this.lambda = lambda;
     this.policies = policies;
     this.clock = clock;
+    this.metrics = new Metrics(clock);
   }
 
   /**
@@ -110,18 +114,57 @@ public final class CloudWatch implements AwsService {
       case "PutMetricAlarm" -> putMetricAlarm(request);
       case "SetAlarmState" -> setAlarmState(request);
       case "DescribeAlarms" -> describe(request);
+      case "PutMetricData" -> {
+        metrics.put(fields(request, Metrics.PUT_PARAMETERS));
+        yield done(request);
+      }
+      case "GetMetricData" ->
+          AwsResponse.xml(
+              metrics.get(request.form(Metrics.GET_PARAMETERS), request.result(NAMESPACE)).end());
       default -> throw request.unsupported();
     };
   }
 
+  private static boolean isJson(AwsRequest request) {
+    return request.http().header("x-amz-target").isPresent();
+  }
+
+  /** Returns the parameters with their names in the Query protocol. */
+  private static Map<String, String> fields(AwsRequest request, Set<String> known) {
+    if (!isJson(request)) {
+      return request.form(known);
+    }
+    Map<String, String> fields = new HashMap<>();
+    request.json().forEach((name, value) -> flatten(name, value, fields));
+    return request.known(fields, known);
+  }
+
+  private static void flatten(String name, @Nullable Object tree, Map<String, String> fields) {
+    if (tree instanceof Map<?, ?> map) {
+      map.forEach((key, value) -> flatten(name + "." + key, value, fields));
+    } else if (tree instanceof List<?> list) {
+      for (int index = 0; index < list.size(); index++) {
+        flatten(name + ".member." + (index + 1), list.get(index), fields);
+      }
+    } else if (tree != null) {
+      fields.put(name, tree.toString());
+    }
+  }
+
+  private static AwsResponse done(AwsRequest request) {
+    return isJson(request)
+        ? AwsResponse.json(Map.of())
+        : AwsResponse.xml(new XmlWriter(request.operation() + "Response", NAMESPACE).end());
+  }
+
   private AwsResponse putMetricAlarm(AwsRequest request) {
-    Map<String, String> form = request.form(ALARM_PARAMETERS);
+    Map<String, String> form = fields(request, ALARM_PARAMETERS);
     put(
         form.getOrDefault("AlarmName", ""),
         form.getOrDefault("AlarmDescription", ""),
         form.getOrDefault("ActionsEnabled", "true"),
         list -> AwsRequest.list(form, list));
-    return AwsResponse.xml(new XmlWriter("PutMetricAlarmResponse", NAMESPACE).end());
+    return done(request);
   }
 
   private String put(
@@ -144,7 +187,7 @@ public final class CloudWatch implements AwsService {
   }
 
   private AwsResponse setAlarmState(AwsRequest request) {
-    Map<String, String> form = request.form(Set.of("AlarmName", "StateValue", "StateReason"));
+    Map<String, String> form = fields(request, Set.of("AlarmName", "StateValue", "StateReason"));
     String state = form.getOrDefault("StateValue", "");
     if (!STATES.contains(state)) {
       throw new AwsException(400, "InvalidFormat", "StateValue must be one of " + STATES);
@@ -158,7 +201,7 @@ public final class CloudWatch implements AwsService {
       alarms.put(now.name(), now);
       now.currentActions().forEach(action -> runAction(action, now, before));
     }
-    return AwsResponse.xml(new XmlWriter("SetAlarmStateResponse", NAMESPACE).end());
+    return done(request);
   }
 
   private void runAction(String action, Alarm now, Alarm before) {

@@ -25,6 +25,14 @@ public record DemoImages(Docker docker, ImageRegistry.Address registry) {
     return publish("queue:" + version, "/bin/queue", List.of("queue-image.sh"));
   }
 
+  /**
+   * Publishes a worker for SQS. Its arguments are the URL of a queue and the seconds that a message
+   * takes.
+   */
+  public String publishWorker() {
+    return publish("worker:1", "/bin/worker", List.of("worker-image.sh"));
+  }
+
   /** Publishes HAProxy for {@code stacks/ingress/ingress.yml}. */
   public String publishRouter() {
     return publishProgram(

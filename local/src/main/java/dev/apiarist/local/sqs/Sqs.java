@@ -8,26 +8,32 @@ import dev.apiarist.local.aws.AwsService;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SQS over AWS JSON 1.0: SendMessage, ReceiveMessage and DeleteMessage. A queue's URL is {@code
- * <endpoint>/<account>/<name>}.
+ * SQS over AWS JSON 1.0: standard queues, their attributes, and single messages. A queue's URL is
+ * {@code <endpoint>/<account>/<name>}.
  */
 public final class Sqs implements AwsService {
   /** The largest message, in bytes of UTF-8. */
   private static final int MAX_MESSAGE_BYTES = 1024 * 1024;
 
   private final String account;
+  private final String region;
+  private final InstantSource clock;
   private final Map<String, Queue> queues = new ConcurrentSkipListMap<>();
 
   /** Creates SQS for an account. */
-  public Sqs(String account) {
+  public Sqs(String account, String region, InstantSource clock) {
+    this.region = region;
+    this.clock = clock;
     this.account = account;
   }
 
@@ -56,6 +62,10 @@ public final class Sqs implements AwsService {
   @Override
   public AwsResponse handle(AwsRequest request) {
     return switch (request.operation()) {
+      case "CreateQueue" -> create(request);
+      case "GetQueueUrl" ->
+          url(request, queue(required(request.json(Set.of("QueueName")), "QueueName")));
+      case "GetQueueAttributes" -> attributes(request);
       case "SendMessage" -> send(request);
       case "ReceiveMessage" -> receive(request);
       case "DeleteMessage" -> {
@@ -65,6 +75,60 @@ public final class Sqs implements AwsService {
       }
       default -> throw request.unsupported();
     };
+  }
+
+  /** As in SQS, a request that matches an existing queue returns that queue. */
+  private AwsResponse create(AwsRequest request) {
+    var body = request.json(Set.of("QueueName", "Attributes"));
+    String name = required(body, "QueueName");
+    Map<String, String> given = Json.texts(Json.objectAt(body, "Attributes"));
+    AwsRequest.requireKnown(request.name(), given.keySet(), Set.of("VisibilityTimeout"));
+    if (!name.matches("[\\w-]{1,80}")) {
+      throw invalid(
+          "Can only include alphanumeric characters, hyphens, or underscores. 1 to 80 in length");
+    }
+    String seconds = given.getOrDefault("VisibilityTimeout", "30");
+    if (!seconds.matches("\\d{1,5}") || Integer.parseInt(seconds) > 43_200) {
+      throw error("InvalidAttributeValue", "Invalid value for the parameter VisibilityTimeout.");
+    }
+    QueueSettings settings =
+        new QueueSettings(
+            Duration.ofSeconds(Integer.parseInt(seconds)), QueueSettings.DEFAULTS.retention());
+    String arn = "arn:aws:sqs:%s:%s:%s".formatted(region, account, name);
+    Queue queue = queues.computeIfAbsent(name, _ -> new Queue(name, arn, settings, clock));
+    if (!given.isEmpty() && !queue.settings().visibility().equals(settings.visibility())) {
+      throw error(
+          "QueueNameExists",
+          "A queue already exists with the same name and a different value for attribute"
+              + " VisibilityTimeout");
+    }
+    return url(request, queue);
+  }
+
+  private AwsResponse url(AwsRequest request, Queue queue) {
+    URI endpoint = URI.create("http://" + request.http().header("host").orElseThrow());
+    return AwsResponse.json(Map.of("QueueUrl", url(endpoint, queue.name())));
+  }
+
+  /** Without names, SQS returns no attributes. */
+  private AwsResponse attributes(AwsRequest request) {
+    var body = request.json(Set.of("QueueUrl", "AttributeNames"));
+    Queue queue = queue(body);
+    Queue.Depth depth = queue.depth();
+    Map<String, String> attributes =
+        new TreeMap<>(
+            Map.of(
+                "QueueArn", queue.arn(),
+                "VisibilityTimeout", String.valueOf(queue.settings().visibility().toSeconds()),
+                "ApproximateNumberOfMessages", String.valueOf(depth.visible()),
+                "ApproximateNumberOfMessagesNotVisible", String.valueOf(depth.inFlight()),
+                "ApproximateNumberOfMessagesDelayed", "0"));
+    Set<String> names = Set.copyOf(Json.textsAt(body, "AttributeNames"));
+    if (!names.contains("All")) {
+      AwsRequest.requireKnown(request.name(), names, attributes.keySet());
+      attributes.keySet().retainAll(names);
+    }
+    return AwsResponse.json(attributes.isEmpty() ? Map.of() : Map.of("Attributes", attributes));
   }
 
   private AwsResponse send(AwsRequest request) {
@@ -112,7 +176,10 @@ public final class Sqs implements AwsService {
 
   private Queue queue(Map<String, @Nullable Object> body) {
     String url = required(body, "QueueUrl");
-    String name = url.substring(url.lastIndexOf('/') + 1);
+    return queue(url.substring(url.lastIndexOf('/') + 1));
+  }
+
+  private Queue queue(String name) {
     Queue queue = queues.get(name);
     if (queue == null) {
       throw new AwsException(
@@ -148,6 +215,10 @@ public final class Sqs implements AwsService {
   }
 
   private static AwsException invalid(String message) {
-    return new AwsException(400, "com.amazonaws.sqs#InvalidParameterValue", message);
+    return error("InvalidParameterValue", message);
+  }
+
+  private static AwsException error(String code, String message) {
+    return new AwsException(400, "com.amazonaws.sqs#" + code, message);
   }
 }

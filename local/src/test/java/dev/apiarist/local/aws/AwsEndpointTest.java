@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.InstantSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,8 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 class AwsEndpointTest {
-  private final TestEndpoint endpoint = new TestEndpoint(new Sqs("000000000000"));
+  private final TestEndpoint endpoint =
+      new TestEndpoint(new Sqs("000000000000", "us-east-1", InstantSource.system()));
 
   @AfterEach
   void close() {

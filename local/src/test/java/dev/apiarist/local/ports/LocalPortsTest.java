@@ -21,6 +21,7 @@ import dev.apiarist.local.sqs.QueueSettings;
 import dev.apiarist.local.sqs.Sqs;
 import dev.apiarist.local.ssm.Ssm;
 import java.net.URI;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,7 +42,7 @@ class LocalPortsTest extends AwsPortsContract {
   private final AtomicInteger tables = new AtomicInteger();
   private final MutableClock clock = new MutableClock();
   private final DynamoDb database = DynamoDb.start();
-  private final Sqs queues = new Sqs(ACCOUNT);
+  private final Sqs queues = new Sqs(ACCOUNT, "us-east-1", InstantSource.system());
   private final Identities identities = new Identities(ACCOUNT, new RolePolicies());
   private final Ssm parameters =
       new Ssm("arn:aws:ssm:us-east-1:" + ACCOUNT + ":parameter", identities, clock);

@@ -3,10 +3,15 @@ package dev.apiarist.local.sqs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.apiarist.cluster.LoadPermissions;
+import dev.apiarist.cluster.LoadReading;
+import dev.apiarist.cluster.LoadSource;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.local.aws.TestEndpoint;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,10 +19,11 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName;
 import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
+import software.amazon.awssdk.services.sqs.model.QueueNameExistsException;
 
 class SqsTest {
   private final MutableClock clock = new MutableClock();
-  private final Sqs service = new Sqs("000000000000");
+  private final Sqs service = new Sqs("000000000000", "us-east-1", clock);
   private final TestEndpoint endpoint = new TestEndpoint(service);
   private final SqsClient sqs = endpoint.client(SqsClient.builder());
   private final String url = service.url(endpoint.uri(), "steps");
@@ -50,6 +56,38 @@ class SqsTest {
     sqs.deleteMessage(message -> message.queueUrl(url).receiptHandle(received.receiptHandle()));
     clock.advance(Duration.ofMinutes(1));
     assertThat(receive()).isEmpty();
+  }
+
+  @Test
+  void createsAQueueOnce() {
+    String created = sqs.createQueue(it -> it.queueName("orders")).queueUrl();
+    sqs.sendMessage(message -> message.queueUrl(created).messageBody("kept"));
+
+    assertThat(sqs.createQueue(it -> it.queueName("orders")).queueUrl()).isEqualTo(created);
+    assertThat(sqs.getQueueUrl(it -> it.queueName("orders")).queueUrl()).isEqualTo(created);
+    assertThat(sqs.receiveMessage(it -> it.queueUrl(created)).messages()).hasSize(1);
+    Map<String, String> other = Map.of("VisibilityTimeout", "5");
+    assertThatExceptionOfType(QueueNameExistsException.class)
+        .isThrownBy(
+            () -> sqs.createQueue(it -> it.queueName("orders").attributesWithStrings(other)));
+  }
+
+  @Test
+  void tellsTheControllerOfVisibleMessagesAndOfThoseInFlight() {
+    LoadSource steps = new LoadSource.Queue("steps");
+    LoadSource absent = new LoadSource.Queue("absent");
+    sqs.sendMessage(message -> message.queueUrl(url).messageBody("in flight"));
+    assertThat(receive()).hasSize(1);
+    sqs.sendMessage(message -> message.queueUrl(url).messageBody("visible"));
+
+    assertThat(
+            endpoint
+                .functionClients(clock)
+                .loadSources(new LoadPermissions(List.of("steps", "absent"), false), () -> url)
+                .read(Set.of(steps, absent), clock.instant()))
+        .containsEntry(steps, new LoadReading.Value(2))
+        .containsEntry(
+            absent, new LoadReading.Missing("the queue absent does not exist in us-east-1"));
   }
 
   @Test
