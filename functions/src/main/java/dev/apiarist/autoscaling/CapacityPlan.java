@@ -33,7 +33,8 @@ public record CapacityPlan(
     List<StuckTaskRelease> stuckTasks,
     List<Rejection> rejections,
     List<NodeReplacement> replacements,
-    UnreservedTasks unreserved) {
+    UnreservedTasks unreserved,
+    ReliefPlan relief) {
   /** Ends the reason for advice in JSON. */
   public static final String ADVICE_ONLY = "; advice only";
 

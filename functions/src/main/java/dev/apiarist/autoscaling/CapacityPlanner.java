@@ -83,8 +83,12 @@ public final class CapacityPlanner {
     List<Rejection> refused = new ArrayList<>();
     refused.addAll(UnallocatedTasks.find(snapshot.swarm(), snapshot.takenAt()));
     PendingTaskPlanner pendingTasks = new PendingTaskPlanner(context, baseline, refused);
+    ReliefPlanner.Outcome relief =
+        isOwnChoice
+            ? ReliefPlanner.plan(context, snapshot.usage(), pendingTasks)
+            : ReliefPlanner.Outcome.NONE;
     Optional<Consolidation> consolidation =
-        consolidation(context, baseline, pendingTasks, refused, isOwnChoice);
+        consolidation(context, baseline, pendingTasks, relief.kept(), refused, isOwnChoice);
     return new CapacityPlan(
         simulation,
         pendingTasks.tasks(),
@@ -95,7 +99,8 @@ public final class CapacityPlanner {
             : List.of(),
         refused,
         replacements(context, consolidation),
-        context.unreserved);
+        context.unreserved,
+        relief.plan());
   }
 
   private static boolean needsMoreRuns(SimulationResult result) {
@@ -133,6 +138,7 @@ public final class CapacityPlanner {
       PlanningContext context,
       SimulationResult baseline,
       PendingTaskPlanner pendingTasks,
+      Map<NodeId, String> kept,
       List<Rejection> refused,
       boolean isOwnChoice) {
     if (context.groups.isEmpty()) {
@@ -145,7 +151,7 @@ public final class CapacityPlanner {
     }
     return Optional.of(
         new Consolidation(
-            context, baseline, pendingTasks::hasPendingTasksFor, refused, isOwnChoice));
+            context, baseline, pendingTasks::hasPendingTasksFor, kept, refused, isOwnChoice));
   }
 
   private static CapacityPlan unknownStatePlan(
@@ -165,7 +171,8 @@ public final class CapacityPlanner {
         List.of(),
         List.of(new Rejection(About.EVERYTHING, "everything", "changes", STATE_UNKNOWN)),
         List.of(),
-        unreserved);
+        unreserved,
+        ReliefPlan.NONE);
   }
 
   private static PendingTask unknown(String task, TaskSpecRevision revision) {

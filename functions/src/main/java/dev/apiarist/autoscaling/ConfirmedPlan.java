@@ -5,6 +5,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.scheduler.SimulationRuns;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -45,7 +46,11 @@ public final class ConfirmedPlan {
                     .map(it -> it.moves()))
             .flatMap(List::stream)
             .map(CapacityPlan.TaskMove::service)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    ReliefPlan relief = plan.relief();
+    if (withAdvice || relief.isDue() || relief.duePurchase().isPresent()) {
+      relief.restarts().forEach(it -> moving.add(it.move().service()));
+    }
     if (moving.isEmpty()) {
       return plan;
     }

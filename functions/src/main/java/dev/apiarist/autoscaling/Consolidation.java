@@ -46,6 +46,7 @@ final class Consolidation {
   private final EvictionBlockers evictionBlockers;
   private final Predicate<GroupForecast> hasPendingTasksFor;
   private final Map<NodeId, TaskSpecRevision> nodesForPendingTasks;
+  private final Map<NodeId, String> keptForRelief;
   private final List<NodeRemoval> removals = new ArrayList<>();
   private final List<Rejection> refused;
   private final List<Candidate> all = new ArrayList<>();
@@ -87,9 +88,11 @@ final class Consolidation {
       PlanningContext context,
       SimulationResult baseline,
       Predicate<GroupForecast> hasPendingTasksFor,
+      Map<NodeId, String> keptForRelief,
       List<Rejection> refused,
       boolean isOwnChoice) {
     this.isOwnChoice = isOwnChoice;
+    this.keptForRelief = keptForRelief;
     this.context = context;
     this.hasPendingTasksFor = hasPendingTasksFor;
     this.nodesForPendingTasks = context.nodesForPendingTasks(baseline);
@@ -188,7 +191,10 @@ final class Consolidation {
       if (node.isSchedulable()) {
         Optional<RemovalCheck.Blocker> blocker = evictionBlockers.find(node);
         Optional<String> why =
-            blocker.map(RemovalCheck.Blocker::why).or(() -> pendingTasksFor(node.id()));
+            blocker
+                .map(RemovalCheck.Blocker::why)
+                .or(() -> pendingTasksFor(node.id()))
+                .or(() -> Optional.ofNullable(keptForRelief.get(node.id())));
         if (why.isPresent()) {
           String remedy = blocker.map(RemovalCheck.Blocker::remedy).orElse("");
           refuse(node.id(), group, Optional.empty(), why.get(), remedy);

@@ -115,6 +115,10 @@ final class PendingTaskPlanner {
             action(why)));
   }
 
+  ScaleUp scaleUp() {
+    return scaleUp;
+  }
+
   List<PendingTask> tasks() {
     return tasks;
   }

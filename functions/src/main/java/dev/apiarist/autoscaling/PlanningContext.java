@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ScalingRestrictions;
@@ -86,7 +87,13 @@ final class PlanningContext {
 
   PlanningContext(ClusterSnapshot snapshot, SimulationRuns runs) {
     this.observed = snapshot.swarm();
-    this.swarm = SurplusTasks.remove(snapshot.swarm(), snapshot.takenAt());
+    // A relief gives its nodes back to pending tasks, so these need no new ones.
+    this.swarm =
+        SurplusTasks.remove(
+            Relief.isUnderWay(observed.nodes())
+                ? observed.with(Node.Availability.ACTIVE, Relief::hasPaused)
+                : observed,
+            snapshot.takenAt());
     this.capacity = snapshot.capacity();
     this.restrictions = snapshot.restrictions();
     this.runs = runs;

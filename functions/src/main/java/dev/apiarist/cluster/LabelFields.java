@@ -14,8 +14,13 @@ record LabelFields(Map<String, String> fields, String text) {
 
   /** Empty if the node lacks the label, or if its value is malformed. */
   static <T> Optional<T> read(Node node, String key, Function<LabelFields, T> reader) {
+    return read(node.nodeLabels(), key, reader);
+  }
+
+  static <T> Optional<T> read(
+      Map<String, String> labels, String key, Function<LabelFields, T> reader) {
     try {
-      return Optional.ofNullable(node.nodeLabels().get(key)).map(LabelFields::parse).map(reader);
+      return Optional.ofNullable(labels.get(key)).map(LabelFields::parse).map(reader);
     } catch (IllegalArgumentException | DateTimeException malformed) {
       return Optional.empty();
     }

@@ -103,6 +103,18 @@ final class NodeResources {
     }
   }
 
+  /** Frees what a task held, when it has ended. */
+  void release(int node, IndexedRequirements requirements) {
+    nanoCpus[node] += requirements.nanoCpus;
+    memoryBytes[node] += requirements.memoryBytes;
+    for (int i = 0; i < requirements.resourceKinds.length; i++) {
+      generic[requirements.resourceKinds[i]][node] += requirements.resourceAmounts[i];
+    }
+    for (int port : requirements.hostPorts) {
+      usedPorts[port / WORD][node] &= ~(1L << port);
+    }
+  }
+
   /**
    * Subtracts generic resources like Swarm (moby/swarmkit {@code
    * api/genericresource/resource_management.go}: {@code Claim}):

@@ -3,11 +3,13 @@ package dev.apiarist.scheduler;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.NodeTemplate;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.TaskSpecRevision;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -189,6 +191,22 @@ public final class Scenario {
       }
     }
     return nodes;
+  }
+
+  /**
+   * Simulates forced updates of replicated services, while some nodes are paused. Each element is
+   * one run, and is simulated when it is read.
+   *
+   * @return where all tasks of the services end up; empty if one of them finds no node
+   */
+  public Iterator<Optional<SimulationResult.Placement>> restart(
+      List<Service> services, Set<NodeId> paused, SimulationRuns runs) {
+    services.forEach(service -> index.requirements(service.currentRevision()));
+    SimulationBase base = buildBase();
+    paused.forEach(node -> base.isSchedulable[index.indexOf(node)] = false);
+    return IntStream.range(0, runs.count())
+        .mapToObj(run -> new UpdateRun(base, runs.random(run)).run(services))
+        .iterator();
   }
 
   private SimulationBase buildBase() {

@@ -80,6 +80,13 @@ final class SimulationState {
     return fewestTasks;
   }
 
+  /** The task still holds its resources. */
+  void stopTask(IndexedRequirements requirements, int node) {
+    resources.activeTasks[node]--;
+    activeTasksPerNode(requirements)[node]--;
+    nodesWithFewestTasks = 0;
+  }
+
   void placeTask(IndexedRequirements requirements, int node) {
     if (resources.activeTasks[node] == fewestTasks) {
       nodesWithFewestTasks--;

@@ -4,6 +4,7 @@ import static dev.apiarist.settings.Quantities.DURATION;
 import static dev.apiarist.settings.Quantities.PERCENT;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,20 +16,36 @@ import org.jspecify.annotations.Nullable;
  *     if only Swarm's rules count
  * @param interval how often use is read
  */
-public record UsePolicy(Optional<Integer> maxPercent, Duration interval) {
+public record UsePolicy(Optional<Integer> maxPercent, Duration interval, Relieve relieve) {
   private static final int DEFAULT_PERCENT = 80;
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   /** A node that uses more than this share of its CPU or memory is hot. */
   public static final int HOT_PERCENT = 90;
 
-  public static final UsePolicy DEFAULT = new UsePolicy(Optional.of(DEFAULT_PERCENT), MINUTE);
+  public static final UsePolicy DEFAULT =
+      new UsePolicy(Optional.of(DEFAULT_PERCENT), MINUTE, Relieve.ADVISE);
+
+  /** What hot nodes get. Only {@code ON} restarts tasks and buys nodes. */
+  public enum Relieve {
+    OFF,
+    ADVISE,
+    ON
+  }
+
+  /** Without a limit, consolidation would undo each relief. */
+  public UsePolicy {
+    if (relieve == Relieve.ON && maxPercent.isEmpty()) {
+      maxPercent = Optional.of(HOT_PERCENT);
+    }
+  }
 
   /** Reads its keys of the section {@code capacity}. */
   static UsePolicy read(Section section) {
     return new UsePolicy(
         section.value("maxUse", PERCENT.write(DEFAULT_PERCENT), UsePolicy::parseMaxUse),
-        section.duration("useInterval", MINUTE, Duration.ofSeconds(1), MINUTE));
+        section.duration("useInterval", MINUTE, Duration.ofSeconds(1), MINUTE),
+        section.choice("relieve", Relieve.ADVISE, Relieve.values()));
   }
 
   private static Optional<Integer> parseMaxUse(String text) {
@@ -43,6 +60,9 @@ public record UsePolicy(Optional<Integer> maxPercent, Duration interval) {
   void writeTo(Map<String, @Nullable Object> tree) {
     if (!maxPercent.equals(DEFAULT.maxPercent)) {
       tree.put("maxUse", maxPercent.map(PERCENT::write).orElse("off"));
+    }
+    if (relieve != DEFAULT.relieve) {
+      tree.put("relieve", relieve.name().toLowerCase(Locale.ROOT));
     }
     if (!interval.equals(MINUTE)) {
       tree.put("useInterval", DURATION.write(interval));

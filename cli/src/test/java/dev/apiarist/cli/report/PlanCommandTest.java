@@ -1,5 +1,6 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.autoscaling.ReliefPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -139,7 +140,7 @@ class PlanCommandTest {
         List.of(),
         List.of(),
         List.of(replacement),
-        new UnreservedTasks(0, 0, 0, List.of(), List.of()));
+        new UnreservedTasks(0, 0, 0, List.of(), List.of()), ReliefPlan.NONE);
   }
 
   @Test

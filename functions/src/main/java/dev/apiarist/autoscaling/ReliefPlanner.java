@@ -1,0 +1,307 @@
+package dev.apiarist.autoscaling;
+
+import dev.apiarist.autoscaling.CapacityPlan.CapacityIncrease;
+import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
+import dev.apiarist.autoscaling.NodeLoads.Hot;
+import dev.apiarist.autoscaling.ReliefPlan.HotNode;
+import dev.apiarist.autoscaling.ReliefPlan.Restart;
+import dev.apiarist.autoscaling.RestartSearch.Option;
+import dev.apiarist.autoscaling.RestartTrial.Choice;
+import dev.apiarist.autoscaling.RestartTrial.Purchase;
+import dev.apiarist.autoscaling.RestartTrial.Result;
+import dev.apiarist.cluster.Gate;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Relief;
+import dev.apiarist.cluster.Removal;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Usage;
+import dev.apiarist.settings.UsePolicy.Relieve;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Plans the relief of hot nodes. New nodes alone do not help, because Swarm moves no running task.
+ * So the plan restarts services, and buys nodes first if the present ones have no room.
+ */
+final class ReliefPlanner {
+  /** Until then the peaks of moved tasks are those of their full node, and too low. */
+  private static final Duration TIME_TO_PEAK = Duration.ofMinutes(10);
+
+  private static final String LARGER = "choose larger instances";
+
+  private final PlanningContext context;
+  private final Relieve mode;
+  private final ScaleUp scaleUp;
+  private final boolean isGrowing;
+  private final NodeLoads loads;
+  private final RestartBlockers blockers;
+  private final RestartTrial trial;
+  private final RestartSearch search;
+  private final GroupCompatibility fit;
+
+  /** A plan, and the nodes that consolidation must leave to it, each with the reason. */
+  record Outcome(ReliefPlan plan, Map<NodeId, String> kept) {
+    static final Outcome NONE = new Outcome(ReliefPlan.NONE, Map.of());
+  }
+
+  private ReliefPlanner(PlanningContext context, Usage usage, PendingTaskPlanner pending) {
+    this.context = context;
+    this.mode = context.capacity.use().relieve();
+    this.scaleUp = pending.scaleUp();
+    this.isGrowing =
+        !pending.growth().isEmpty()
+            || context.groups.stream().anyMatch(it -> !it.hasManagers() && it.arriving() > 0);
+    this.loads = new NodeLoads(context, usage);
+    this.blockers = new RestartBlockers(context, usage, loads);
+    this.trial = new RestartTrial(context, loads);
+    this.search = new RestartSearch(context, loads, trial, blockers);
+    this.fit = new GroupCompatibility(context);
+  }
+
+  static Outcome plan(PlanningContext context, Usage usage, PendingTaskPlanner pending) {
+    Map<NodeId, String> kept = justRelieved(context);
+    return context.swarm.nodes().stream().anyMatch(it -> NodeLoads.isHot(it, context, usage))
+        ? new Outcome(new ReliefPlanner(context, usage, pending).plan(kept), kept)
+        : new Outcome(ReliefPlan.NONE, kept);
+  }
+
+  /** The removal of one of these nodes could undo a relief. */
+  private static Map<NodeId, String> justRelieved(PlanningContext context) {
+    Map<NodeId, String> kept = new HashMap<>();
+    for (Service service : context.swarm.services()) {
+      Relief.Last.of(service)
+          .filter(last -> !NodeLoads.hasLasted(Optional.of(last.at()), TIME_TO_PEAK, context))
+          .ifPresent(
+              last -> {
+                String why = service.name() + " has just been moved off a hot node";
+                kept.put(last.move().from(), why);
+                context.nodesOf(service.id()).forEach(node -> kept.put(node, why));
+              });
+    }
+    return kept;
+  }
+
+  private ReliefPlan plan(Map<NodeId, String> kept) {
+    if (mode == Relieve.OFF) {
+      Obstacle off = new Obstacle("capacity.relieve is off", "set capacity.relieve: on");
+      List<HotNode> hot = loads.hot().stream().map(it -> hot(it, Optional.of(off))).toList();
+      return new ReliefPlan(hot, List.of(), List.of(), Optional.empty(), Optional.empty(), false);
+    }
+    Optional<String> waits = conflict();
+    Option chosen = new Option(Result.NOTHING, Optional.empty());
+    if (waits.isEmpty()) {
+      chosen = new Option(search.choose(Optional.empty()), Optional.empty());
+      if (!search.curesAny(chosen.result())) {
+        if (isGrowing) {
+          waits = Optional.of("waits until new nodes have joined");
+        } else if (chosen.result().receivers().stream().noneMatch(loads::isEmpty)) {
+          chosen = search.purchase(growable(), scaleUp::room, chosen.result()).orElse(chosen);
+        }
+      }
+    }
+    if (mode == Relieve.ON) {
+      keep(chosen, waits.isPresent(), kept);
+    }
+    return describe(chosen, waits);
+  }
+
+  /** Other changes move tasks too, and reports do not show their result at once. */
+  private Optional<String> conflict() {
+    List<Node> nodes = context.swarm.nodes();
+    if (Relief.isUnderWay(nodes)
+        || context.swarm.services().stream()
+            .flatMap(it -> Relief.Last.of(it).stream())
+            .map(last -> Optional.of(last.at()))
+            .anyMatch(at -> !NodeLoads.hasLasted(at, ReliefPlan.TIME_TO_MEASURE, context))) {
+      return Optional.of("waits for the result of the last moves");
+    }
+    if (context.isStatePartlyUnknown()) {
+      return Optional.of("waits until the state of all nodes is known");
+    }
+    if (nodes.stream().anyMatch(it -> Removal.of(it).isPresent())
+        || context.leaving().stream().anyMatch(it -> !loads.isEmpty(it))) {
+      return Optional.of("waits for the removal of a node");
+    }
+    return context.swarm.services().stream()
+        .filter(it -> it.surge().filter(surge -> surge.until().isAfter(context.now)).isPresent())
+        .findFirst()
+        .map(it -> "waits until " + it.name() + " has moved");
+  }
+
+  /** The cheapest first. */
+  private List<GroupForecast> growable() {
+    return fit
+        .withRoomForGlobalServices(
+            context.groups.stream()
+                .filter(it -> !it.hasManagers() && it.template().isPresent())
+                .filter(it -> scaleUp.obstacle(it).isEmpty())
+                .toList())
+        .stream()
+        .sorted(
+            Comparator.comparingDouble((GroupForecast it) -> it.cost().orElse(1.0))
+                .thenComparingLong(it -> -(long) it.policy().priority()))
+        .toList();
+  }
+
+  /** While the plan waits, any empty node may be one that was bought for it. */
+  private void keep(Option chosen, boolean waits, Map<NodeId, String> kept) {
+    String why = "the relief of a hot node needs it";
+    chosen.result().receivers().forEach(node -> kept.putIfAbsent(node, why));
+    for (Hot hot : loads.hot()) {
+      if (search.helps(chosen.result(), hot)) {
+        kept.putIfAbsent(hot.node().id(), "it is hot, and gets relief");
+      }
+    }
+    if (waits && loads.hot().stream().anyMatch(it -> !search.candidates(it).isEmpty())) {
+      context.swarm.nodes().stream()
+          .map(Node::id)
+          .filter(loads::isEmpty)
+          .forEach(node -> kept.putIfAbsent(node, why));
+    }
+  }
+
+  private ReliefPlan describe(Option chosen, Optional<String> waits) {
+    Result result = chosen.result();
+    List<HotNode> hot =
+        loads.hot().stream()
+            .map(
+                it ->
+                    hot(
+                        it,
+                        search.helps(result, it)
+                                || Relief.of(it.node()).isPresent()
+                                || (waits.isPresent() && !search.candidates(it).isEmpty())
+                            ? Optional.empty()
+                            : Optional.of(cause(it))))
+            .toList();
+    return new ReliefPlan(
+        hot,
+        result.choices().stream().map(it -> restart(it, result)).toList(),
+        List.copyOf(result.paused()),
+        chosen.purchase().map(it -> increase(it, result)),
+        waits.or(() -> chosen.purchase().flatMap(_ -> closesSoon(result))),
+        mode == Relieve.ADVISE);
+  }
+
+  private Optional<String> closesSoon(Result result) {
+    List<String> pools =
+        result.choices().stream().flatMap(it -> blockers.pools(it.service()).stream()).toList();
+    return context
+        .gate
+        .whyWait(pools, Gate.TIME_TO_JOIN)
+        .filter(_ -> mode == Relieve.ON)
+        .map(Gate.Wait::why);
+  }
+
+  private static HotNode hot(Hot hot, Optional<Obstacle> cause) {
+    return new HotNode(
+        hot.node().id(),
+        "it uses " + hot.describe(hot.use()),
+        cause.map(Obstacle::why),
+        cause.map(Obstacle::action).orElse(""));
+  }
+
+  private Restart restart(Choice choice, Result result) {
+    ServiceId service = choice.service().id();
+    NodeId from = choice.from().node().id();
+    return new Restart(
+        new Relief.Move(
+            service,
+            from,
+            loads.count(service, from),
+            Optional.of(loads.useOfOne(service, from)).filter(_ -> choice.from().hidesDemand())),
+        RestartTrial.replicas(choice.service()),
+        result.changes().getFirst().entrySet().stream()
+            .filter(it -> it.getValue().getOrDefault(service, 0) > 0)
+            .map(Map.Entry::getKey)
+            .sorted(Comparator.comparing(NodeId::value))
+            .toList());
+  }
+
+  private static CapacityIncrease increase(Purchase purchase, Result result) {
+    List<String> nodes =
+        result.choices().stream().map(it -> it.from().node().name()).distinct().toList();
+    return new CapacityIncrease(
+        purchase.group().facts(),
+        purchase.group().facts().desired(),
+        purchase.group().size() + purchase.count(),
+        "no room for tasks of the hot node"
+            + (nodes.size() == 1 ? " " : "s ")
+            + String.join(", ", nodes),
+        result.choices().stream().map(it -> it.service().name()).collect(Collectors.toSet()));
+  }
+
+  private Obstacle cause(Hot hot) {
+    if (!trial.canChange(hot.node().id())) {
+      return new Obstacle("Apiarist cannot pause it", "move some of its tasks yourself");
+    }
+    return blockers
+        .find(hot.node())
+        .orElseGet(
+            () ->
+                search.candidates(hot).stream()
+                    .max(Comparator.comparingDouble(it -> search.share(it, hot)))
+                    .map(it -> lackOfRoom(it, hot))
+                    .orElseGet(() -> largestThatStays(hot)));
+  }
+
+  private Obstacle largestThatStays(Hot hot) {
+    double outside = hot.share(loads.rest(hot.node().id()));
+    return loads.servicesOn(hot.node().id()).stream()
+        .filter(it -> search.share(it, hot) >= (it.isGlobal() ? outside / 2 : outside))
+        .sorted(Comparator.comparingDouble(it -> -search.share(it, hot)))
+        .flatMap(it -> blockers.find(it).stream())
+        .findFirst()
+        .orElse(
+            new Obstacle(
+                "%s is not used by replicated tasks"
+                    .formatted(hot.describe(loads.rest(hot.node().id()))),
+                "look for containers and processes on the node, or " + LARGER));
+  }
+
+  private Obstacle lackOfRoom(Service service, Hot hot) {
+    if (trial.isExhausted()) {
+      return new Obstacle("the search for room has stopped at its limit", "add nodes");
+    }
+    List<GroupForecast> groups = fit.compatibleGroups(service.currentRevision());
+    String none = "no other node has room for " + service.name();
+    if (groups.isEmpty()) {
+      return fit.obstacles(service.currentRevision()).getFirst().of(none + ", and ");
+    }
+    Map<ServiceId, Integer> one = Map.of(service.id(), 1);
+    NodeId next = new NodeId("+");
+    List<GroupForecast> largeEnough =
+        groups.stream()
+            .filter(
+                it ->
+                    NodeLoads.HOT
+                        >= NodeLoads.shareOf(
+                            it.template().orElseThrow().node(next, Node.Role.WORKER),
+                            loads.after(next, one)))
+            .toList();
+    if (largeEnough.isEmpty()) {
+      return new Obstacle(
+          "a task of %s uses %s, and would make a new node hot too"
+              .formatted(
+                  service.name(), hot.describe(loads.useOfOne(service.id(), hot.node().id()))),
+          "limit it, give the service more replicas, or " + LARGER);
+    }
+    return largeEnough.stream()
+        .flatMap(
+            group ->
+                scaleUp.obstacle(group).map(it -> it.of(group.facts().title() + ": ")).stream())
+        .findFirst()
+        .map(it -> it.of(none + "; "))
+        .orElse(
+            new Obstacle(
+                none + ", and the nodes that can be added are not enough",
+                "raise groups.%s.max, or %s".formatted(largeEnough.getFirst().pool(), LARGER)));
+  }
+}

@@ -1,0 +1,165 @@
+package dev.apiarist.autoscaling;
+
+import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
+import dev.apiarist.autoscaling.RemovalCheck.Blocker;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Relief;
+import dev.apiarist.cluster.Rollback;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.StackDeployment;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.Usage;
+import dev.apiarist.settings.UsePolicy.Relieve;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the reasons why relief must not restart a service. A forced update replaces all of its
+ * tasks, so the tasks on other nodes count too.
+ */
+final class RestartBlockers {
+  /** The hot node stays paused for the whole update. */
+  private static final int MAX_REPLICAS = 50;
+
+  /** In a row. The replicas of a full node may need another move when their need shows. */
+  private static final int MAX_RELIEFS = 3;
+
+  private final PlanningContext context;
+  private final Usage usage;
+  private final NodeLoads loads;
+  private final EvictionBlockers eviction;
+  private final Map<NodeId, List<Blocker>> byNode = new HashMap<>();
+  private final Map<ServiceId, Optional<Obstacle>> byService = new HashMap<>();
+
+  RestartBlockers(PlanningContext context, Usage usage, NodeLoads loads) {
+    this.context = context;
+    this.usage = usage;
+    this.loads = loads;
+    this.eviction = new EvictionBlockers(context);
+  }
+
+  /** After a move has failed, no other is tried. The node has one label for such failures. */
+  Optional<Obstacle> find(Node hot) {
+    return Rollback.inForce(hot, context.swarm.services(), context.now)
+        .flatMap(
+            _ ->
+                blockers(hot.id()).stream()
+                    .filter(it -> it.kind() == Blocker.Kind.ROLLBACK)
+                    .findFirst())
+        .map(it -> new Obstacle(it.why(), "fix the cause, then update the service"));
+  }
+
+  Optional<Obstacle> find(Service service) {
+    return byService.computeIfAbsent(
+        service.id(),
+        _ ->
+            kind(service)
+                .or(() -> keepsNode(service))
+                .or(() -> state(service))
+                .or(() -> gate(service)));
+  }
+
+  /** Returns the pools in which a restart of the service stops tasks. */
+  List<String> pools(Service service) {
+    Set<NodeId> nodes = loads.tasksOf(service.id()).keySet();
+    return context.groups.stream()
+        .filter(group -> group.nodes().stream().anyMatch(it -> nodes.contains(it.id())))
+        .map(GroupForecast::pool)
+        .toList();
+  }
+
+  private Optional<Obstacle> gate(Service service) {
+    String action =
+        context.gate.pause().isPresent()
+            ? "./apiarist resume CLUSTER"
+            : "wait, or widen capacity.windows";
+    return context
+        .gate
+        .whyWait(pools(service), Duration.ZERO)
+        .filter(_ -> context.capacity.use().relieve() == Relieve.ON)
+        .map(it -> new Obstacle("the move of " + service.name() + " " + it.why(), action));
+  }
+
+  private static Optional<Obstacle> kind(Service service) {
+    TaskTemplate template = service.currentRevision().template();
+    if (service.isGlobal()) {
+      return because(service, "runs on every node", "choose larger instances");
+    }
+    if (!template.blockMounts().isEmpty() || !template.clusterMounts().isEmpty()) {
+      return because(service, "would wait for its volume on another node", reserve(service));
+    }
+    return service.replicas().orElse(0) > MAX_REPLICAS
+        ? because(service, "has more than " + MAX_REPLICAS + " tasks to restart", reserve(service))
+        : Optional.empty();
+  }
+
+  private Optional<Obstacle> keepsNode(Service service) {
+    for (NodeId node : loads.tasksOf(service.id()).keySet()) {
+      for (Blocker blocker : blockers(node)) {
+        if (blocker
+            .service()
+            .map(service.id()::equals)
+            .orElse(blocker.kind() == Blocker.Kind.PROTECTED)) {
+          String host = context.node(node).orElseThrow().name();
+          return because(
+              service, "must stay on %s (%s)".formatted(host, blocker.why()), blocker.remedy());
+        }
+      }
+    }
+    return context.swarm.nodes().stream()
+        .flatMap(node -> Rollback.inForce(node, List.of(service), context.now).stream())
+        .filter(it -> it.service().isPresent() && it.isFailure())
+        .findFirst()
+        .map(
+            it ->
+                new Obstacle(
+                    it.describe(List.of(service)), "fix the cause, then update the service"));
+  }
+
+  private Optional<Obstacle> state(Service service) {
+    if (service.isUpdating()
+        || service.hasSurge()
+        || StackDeployment.isInProgress(service, context.swarm.services(), context.now)) {
+      return because(service, "is being updated", "let the update end, or roll it back");
+    }
+    List<Task> tasks = loads.tasksOf(service.id()).values().stream().flatMap(List::stream).toList();
+    if (tasks.size() != service.replicas().orElse(0) || !tasks.stream().allMatch(Task::isRunning)) {
+      return because(
+          service, "does not run all its replicas", "docker service ps " + service.name());
+    }
+    if (tasks.stream().allMatch(it -> usage.of(it).isEmpty())) {
+      return because(service, "has not been measured yet", "wait for the next report");
+    }
+    return Relief.Last.of(service)
+        .filter(last -> last.count() >= (tasks.size() == 1 ? 1 : MAX_RELIEFS))
+        .map(last -> last.at().plus(context.capacity.use().scaled(ReliefPlan.REPEAT_AFTER)))
+        .filter(context.now::isBefore)
+        .flatMap(until -> because(service, notBefore(until), reserve(service)));
+  }
+
+  private static String notBefore(Instant until) {
+    return "has just been moved, and stays until " + until.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private static String reserve(Service service) {
+    return "reserve CPU and memory for " + service.name();
+  }
+
+  private List<Blocker> blockers(NodeId node) {
+    return byNode.computeIfAbsent(
+        node, _ -> context.node(node).map(eviction::all).orElse(List.of()));
+  }
+
+  private static Optional<Obstacle> because(Service service, String why, String action) {
+    return Optional.of(new Obstacle(service.name() + " " + why, action));
+  }
+}

@@ -1,0 +1,116 @@
+package dev.apiarist.cluster;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.apiarist.cluster.Node.Availability;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of a relief: forced updates that move tasks off hot nodes. It is stored in the label
+ * {@link #LABEL} of each node that takes part, so any later invocation can continue or end it.
+ *
+ * @param deadline when the relief ends at the latest. Only that of the leading node is prolonged
+ * @param pauses whether the relief has paused this node
+ * @param moves empty except on the leading node, which gets its label last
+ * @param started how many of the moves may have begun
+ */
+public record Relief(
+    Instant since, Instant deadline, boolean pauses, List<Move> moves, int started) {
+  public static final String LABEL = LabelKeys.PREFIX + "relief";
+
+  /**
+   * A service that leaves a hot node.
+   *
+   * @param tasks how many of its tasks ran on that node
+   * @param throttled what each of them used, if the move is to show how much a full node lacks
+   */
+  public record Move(ServiceId service, NodeId from, int tasks, Optional<Resources> throttled) {
+    static Move parse(String text) {
+      String[] parts = text.split(":", -1);
+      if (parts.length != 3 && parts.length != 5) {
+        throw new IllegalArgumentException("not a move: " + text);
+      }
+      return new Move(
+          new ServiceId(parts[0]),
+          new NodeId(parts[1]),
+          Integer.parseInt(parts[2]),
+          parts.length == 3
+              ? Optional.empty()
+              : Optional.of(new Resources(Long.parseLong(parts[3]), Long.parseLong(parts[4]))));
+    }
+
+    String text() {
+      return "%s:%s:%d".formatted(service, from, tasks)
+          + throttled.map(it -> ":" + it.nanoCpus() + ":" + it.memoryBytes()).orElse("");
+    }
+  }
+
+  /**
+   * The last relief that restarted a service. The forced update itself stores it in the service's
+   * label {@link #LABEL}.
+   *
+   * @param count how many reliefs have followed each other within an hour
+   */
+  public record Last(Instant at, int count, Move move) {
+    public static final String LABEL = LabelKeys.PREFIX + "relieved";
+
+    public static Optional<Last> of(Service service) {
+      return LabelFields.read(
+          service.labels(),
+          LABEL,
+          label ->
+              new Last(
+                  label.time("at"),
+                  Integer.parseInt(label.get("count")),
+                  Move.parse(label.get("move"))));
+    }
+
+    public String labelValue() {
+      return "at=%s count=%d move=%s".formatted(at, count, move.text());
+    }
+  }
+
+  public Relief {
+    moves = List.copyOf(moves);
+    if (started < 0 || started > moves.size()) {
+      throw new IllegalArgumentException(started + " of " + moves.size() + " moves have begun");
+    }
+  }
+
+  public static Optional<Relief> of(Node node) {
+    return LabelFields.read(
+        node,
+        LABEL,
+        label ->
+            new Relief(
+                label.time("since"),
+                label.time("deadline"),
+                Boolean.parseBoolean(label.get("pauses")),
+                Arrays.stream(label.get("services").split(",", -1))
+                    .filter(it -> !it.isEmpty())
+                    .map(Move::parse)
+                    .toList(),
+                Integer.parseInt(label.get("started"))));
+  }
+
+  public static boolean isUnderWay(List<Node> nodes) {
+    return nodes.stream().anyMatch(node -> node.nodeLabels().containsKey(LABEL));
+  }
+
+  /** Whether only a relief keeps tasks from the node. A malformed label counts as its pause. */
+  public static boolean hasPaused(Node node) {
+    return node.availability() == Availability.PAUSE
+        && node.nodeLabels().containsKey(LABEL)
+        && !node.nodeLabels().containsKey(LabelKeys.CORDONED)
+        && of(node).map(Relief::pauses).orElse(true);
+  }
+
+  public String labelValue() {
+    return "since=%s deadline=%s pauses=%s started=%d services=%s"
+        .formatted(
+            since, deadline, pauses, started, moves.stream().map(Move::text).collect(joining(",")));
+  }
+}
