@@ -26,6 +26,9 @@ public record ReliefPlan(
   public static final ReliefPlan NONE =
       new ReliefPlan(List.of(), List.of(), List.of(), Optional.empty(), Optional.empty(), false);
 
+  /** Why a hot node that has a cure does not get it. */
+  public static final String ADVICE = "capacity.relieve only advises";
+
   /** Relief restarts a single replica at most once in this time. */
   public static final Duration REPEAT_AFTER = Duration.ofHours(1);
 

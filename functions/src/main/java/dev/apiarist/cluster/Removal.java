@@ -51,7 +51,9 @@ public record Removal(
     UNNEEDED("it is not needed"),
     SURPLUS("the group has more instances than desired"),
     UPGRADE("it is out of date"),
-    TAKEOVER("it is taken over");
+    TAKEOVER("it is taken over"),
+    /** The node does not leave. Only the rollback brings back tasks that a relief has moved. */
+    RELIEF("it is hot");
 
     private final String text;
 
@@ -116,7 +118,8 @@ public record Removal(
     boolean wasActive =
         node.availability() == Availability.PAUSE
             && node.nodeLabels().containsKey(LabelKeys.CORDONED);
-    Availability before = wasActive ? Availability.ACTIVE : node.availability();
+    Availability before =
+        wasActive || Relief.hasPaused(node) ? Availability.ACTIVE : node.availability();
     return new Removal(Step.PAUSE, cause, before, now, now, now.plus(Surge.TIMEOUT), List.of());
   }
 

@@ -9,7 +9,7 @@ public final class ServiceLabels {
           """
           scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter schedule
           cpu memory reschedule protect evacuate
-          evacuating surge previousImage promotedFrom
+          evacuating surge relieved previousImage promotedFrom
           port servicePath serviceDomain pathType srcPort reqMode
           reqPathSearch reqPathReplace reqPathSearchReplace
           httpsOnly redirectWhenHttpProto redirectUnlessHttpsProto denyHttp

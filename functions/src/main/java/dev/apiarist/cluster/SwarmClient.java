@@ -87,6 +87,12 @@ public interface SwarmClient {
   void forceUpdate(ServiceId service);
 
   /**
+   * Restarts all tasks, and records the relief in the same update. Does nothing if the service has
+   * changed since it was seen, or is being updated.
+   */
+  void relieve(Service seen, Relief.Last relief);
+
+  /**
    * Replaces the login that a service stores for its image. Its specification stays the same. A
    * running task restarts only if it started with other placement constraints than the service has
    * now.

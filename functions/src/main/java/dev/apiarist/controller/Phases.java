@@ -9,6 +9,7 @@ import static dev.apiarist.pass.Phase.Rhythm.PASS;
 
 import dev.apiarist.cluster.RegistryLogin;
 import dev.apiarist.controller.capacity.GroupAutoscaler;
+import dev.apiarist.controller.capacity.NodeReliever;
 import dev.apiarist.controller.capacity.NodeTemplateResolver;
 import dev.apiarist.controller.capacity.PriceCache;
 import dev.apiarist.controller.health.CertificateExpiryCheck;
@@ -151,6 +152,9 @@ public record Phases(ClusterClients clients) {
             TASKS,
             following("takeover", new NodeTakeover(clients, drainer)::step)),
         phase("upgrade nodes", PASS, TASKS, following("upgrade", new NodeUpgrader(clients)::step)),
+        // After the upgrade and the takeover, to which it gives way. Before the plan, which begins
+        // it.
+        phase("continue relief", PASS, TASKS, new NodeReliever(clients, policy.watch())::run),
         // Before the targets, which new ports get at once.
         phase("open published ports", PASS, TASKS, ports),
         phase(

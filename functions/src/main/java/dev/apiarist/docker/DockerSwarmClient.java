@@ -6,6 +6,7 @@ import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.RegistryLogin;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
@@ -116,6 +117,11 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
   @Override
   public void forceUpdate(ServiceId service) {
     change(SpecEdit.service(service.value(), new ForceUpdateEdit()));
+  }
+
+  @Override
+  public void relieve(Service seen, Relief.Last relief) {
+    change(SpecEdit.service(seen.id().value(), new ReliefEdit(seen, relief)));
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
@@ -100,6 +101,9 @@ public record ServiceRebalancer(ClusterClients clients) {
   }
 
   public Optional<String> step(ClusterState state) {
+    if (Relief.isUnderWay(state.nodes())) {
+      return Optional.empty();
+    }
     ControllerMemory memory = state.memory();
     for (String joined : memory.subjects(LaunchHandler.JOINED)) {
       Optional<Node> node = state.node(new NodeId(joined));

@@ -21,6 +21,7 @@ public enum DecisionKind {
   PAUSE,
   PROMOTE,
   REBALANCE,
+  RELIEF,
   REMOVAL,
   REPLICATE,
   RESCHEDULE,

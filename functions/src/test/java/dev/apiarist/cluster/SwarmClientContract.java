@@ -181,6 +181,22 @@ public abstract class SwarmClientContract {
     }
 
     @Test
+    void areRestartedForReliefOnlyAsTheyWereSeen() {
+      ServiceId id = createService("relieved", 0, Map.of("kept", "yes"), List.of());
+      Service seen = swarm().service("relieved");
+      Relief.Move move = new Relief.Move(id, new NodeId("hot"), 1, Optional.empty());
+      Relief.Last first = new Relief.Last(Instant.EPOCH, 1, move);
+
+      swarm().relieve(seen, first);
+      swarm().relieve(seen, new Relief.Last(Instant.EPOCH, 2, move));
+
+      Service after = swarm().service("relieved");
+      assertThat(Relief.Last.of(after)).contains(first);
+      assertThat(after.labels()).containsEntry("kept", "yes");
+      assertThat(after.templateHash()).isNotEqualTo(seen.templateHash());
+    }
+
+    @Test
     void keepTheirSettingsWhenTheirTasksAreRestarted() {
       ServiceId id = createService("rolled", 2, Map.of("kept", "yes"), List.of("node.id==x"));
       Service before = swarm().service("rolled");

@@ -10,6 +10,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.RegistryLogin;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -226,6 +228,27 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     failIfRequested();
     edit(id, it -> it.newRevision().update(Service.UpdateStatus.IN_PROGRESS));
     forcedUpdates.add(id);
+  }
+
+  @Override
+  public void relieve(Service seen, Relief.Last relief) {
+    failIfRequested();
+    Service service = service(seen.id().value());
+    if (unchangeable.contains(service.id())) {
+      throw refused("invalid service specification");
+    }
+    if (service.version() == seen.version() && !service.isUpdating()) {
+      Map<String, String> labels = new HashMap<>(service.labels());
+      labels.put(Relief.Last.LABEL, relief.labelValue());
+      edit(
+          seen.id(),
+          it ->
+              it.labels(labels)
+                  .newRevision()
+                  .update(Service.UpdateStatus.IN_PROGRESS)
+                  .updateStartedAt(relief.at()));
+      forcedUpdates.add(seen.id());
+    }
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.RegistryLogin;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
@@ -83,6 +84,11 @@ record FakeSwarmAt(FakeSwarm swarm, List<String> addresses) implements SwarmClie
   @Override
   public void forceUpdate(ServiceId service) {
     connected().forceUpdate(service);
+  }
+
+  @Override
+  public void relieve(Service seen, Relief.Last relief) {
+    connected().relieve(seen, relief);
   }
 
   @Override

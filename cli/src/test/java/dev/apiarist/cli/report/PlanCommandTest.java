@@ -1,10 +1,10 @@
 package dev.apiarist.cli.report;
 
-import dev.apiarist.autoscaling.ReliefPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.autoscaling.CapacityPlan;
+import dev.apiarist.autoscaling.ReliefPlan;
 import dev.apiarist.autoscaling.UnreservedTasks;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Snapshots;
@@ -140,7 +140,8 @@ class PlanCommandTest {
         List.of(),
         List.of(),
         List.of(replacement),
-        new UnreservedTasks(0, 0, 0, List.of(), List.of()), ReliefPlan.NONE);
+        new UnreservedTasks(0, 0, 0, List.of(), List.of()),
+        ReliefPlan.NONE);
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.apiarist.autoscaling.CapacityPlan;
 import dev.apiarist.autoscaling.CapacityPlan.Rejection.About;
 import dev.apiarist.autoscaling.CapacityPlan.Schedulability;
 import dev.apiarist.autoscaling.ConfirmedPlan;
+import dev.apiarist.autoscaling.ReliefPlan;
 import dev.apiarist.autoscaling.ResourceText;
 import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.DependencyException;
@@ -12,6 +13,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.cluster.Pool;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
@@ -56,6 +58,7 @@ import java.util.stream.Stream;
  *   <li>Nodes are removed once they have been unneeded for long enough. The time restarts when a
  *       plan needs the node or the cluster state is unknown.
  *   <li>Nodes that a cheaper one can replace stay until it has joined. Then they are unneeded.
+ *   <li>Hot nodes get new nodes for their tasks, or a relief by {@link NodeReliever}.
  *   <li>Stuck tasks are replaced, at most once in two minutes per service.
  *   <li>Tasks that cannot run are recorded in the journal once a day.
  * </ul>
@@ -93,6 +96,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
       guard.run(
           Subject.of(increase.group()), () -> grow(increase, observation, plan, Optional.empty()));
     }
+    relieve(state, observation, plan, guard);
     removeUnneeded(state, observation, plan, guard);
     replace(state, observation, plan, guard);
     if (!plan.stuckTasks().isEmpty()) {
@@ -100,6 +104,28 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
     }
     report(plan, state.services());
     describeProgress(plan).ifPresent(why -> state.inProgress().put(NAME, why));
+  }
+
+  private void relieve(
+      ClusterState state, Observation observation, CapacityPlan plan, Guard guard) {
+    ReliefPlan relief = plan.relief();
+    if (NodeReliever.mustYield(state)) {
+      return;
+    }
+    relief
+        .duePurchase()
+        .ifPresent(
+            it ->
+                guard.run(
+                    Subject.of(it.group()),
+                    () -> {
+                      grow(it, observation, plan, Optional.empty());
+                      state.inProgress().put(NAME, "a group grows for hot nodes");
+                    }));
+    if (relief.isDue()) {
+      guard.run(Subject.other("relief"), () -> NodeReliever.begin(clients, state, relief));
+    }
+    NodeReliever.report(clients, state, relief);
   }
 
   /** Tasks that wait for joining nodes are left out, as the launches are in progress. */
@@ -259,7 +285,9 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
       if (!since.plus(settings.of(group.pool()).consolidateAfter()).isAfter(now)) {
         if (removal.adviceOnly()) {
           advise(removal, since);
-        } else if (removal.waits().isEmpty() && !awaitsUpgrade(group, observation.memory())) {
+        } else if (removal.waits().isEmpty()
+            && !Relief.isUnderWay(state.nodes())
+            && !awaitsUpgrade(group, observation.memory())) {
           due.computeIfAbsent(group, it -> new ArrayList<>()).add(removal);
         }
       }
@@ -292,6 +320,8 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
       Duration wait = observation.snapshot().capacity().of(by.pool()).consolidateAfter();
       if (!memory.since(REPLACEABLE, by.pool(), now).plus(wait).isAfter(now)
           && replacement.waits().isEmpty()
+          && !Relief.isUnderWay(state.nodes())
+          && plan.relief().duePurchase().isEmpty()
           && Upgrade.running(memory).isEmpty()) {
         guard.run(
             Subject.group(by.pool()),

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Removal.Cause;
 import dev.apiarist.cluster.Removal.Step;
@@ -69,6 +70,14 @@ public record NodeRemover(
   public static void begin(ClusterClients clients, ClusterState state, Node node, Cause cause) {
     state.change(node, Removal.begin(node, cause, clients.now()).change(Map.of()));
     state.inProgress().put(Subject.of(node).name(), Step.PAUSE.word());
+  }
+
+  /** Returns the rollback that brings the failing tasks of a relief back to their hot node. */
+  public static Removal returnTasks(Node node, Relief.Move move, Instant since, Instant now) {
+    return Removal.begin(node, Cause.RELIEF, since)
+        .rollBack(Node.Availability.ACTIVE, now)
+        .withMoves(List.of(new Removal.Move(move.service(), move.tasks(), Removal.Watch.DUE)))
+        .withDeadline(now.plus(TaskReturn.TIMEOUT));
   }
 
   /**

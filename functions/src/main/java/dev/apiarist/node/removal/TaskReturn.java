@@ -108,7 +108,9 @@ final class TaskReturn {
     // Its tasks may never run for the whole watch, so only a failure is a reason to wait for them.
     boolean endsAsUsual =
         move.watch() == Removal.Watch.COMPLETES && ended(move, removal.since()).isEmpty();
-    if (found.isEmpty() || found.get().isUpdating() || endsAsUsual) {
+    // The update of a relief has caused the failure, and may stay paused.
+    if (found.filter(it -> !it.isUpdating() || removal.cause() == Removal.Cause.RELIEF).isEmpty()
+        || endsAsUsual) {
       return;
     }
     Service service = found.get();
