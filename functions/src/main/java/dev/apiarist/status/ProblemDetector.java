@@ -3,6 +3,7 @@ package dev.apiarist.status;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.apiarist.autoscaling.CapacityPlan;
+import dev.apiarist.autoscaling.ReliefPlan;
 import dev.apiarist.cluster.BackupStore;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.InstanceId;
@@ -107,6 +108,7 @@ final class ProblemDetector {
     }
     checkNodesWithoutInstance();
     checkLaunches();
+    checkHotNodes();
     new ServiceProblemDetector(swarm, IncompleteServices.read(observation.memory())).detect();
     nodes.detect();
     checkLabels();
@@ -150,6 +152,20 @@ final class ProblemDetector {
                     "choose a larger managers.instanceType, deploy, and run ./apiarist upgrade");
               }
             });
+  }
+
+  private void checkHotNodes() {
+    ReliefPlan relief = swarm.plan().relief();
+    for (ReliefPlan.HotNode hot : relief.hot()) {
+      if (hot.cause().isPresent()) {
+        add(hot.node().value(), hot.what() + ", but " + hot.cause().get(), hot.action());
+      } else if (relief.adviceOnly()) {
+        add(
+            hot.node().value(),
+            hot.what() + ", but " + ReliefPlan.ADVICE,
+            "set capacity.relieve: on. ./apiarist plan shows what would restart");
+      }
+    }
   }
 
   private void checkLabels() {

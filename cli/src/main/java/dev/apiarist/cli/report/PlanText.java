@@ -1,6 +1,7 @@
 package dev.apiarist.cli.report;
 
 import dev.apiarist.autoscaling.CapacityPlan;
+import dev.apiarist.autoscaling.ReliefPlan;
 import dev.apiarist.autoscaling.ResourceText;
 import dev.apiarist.autoscaling.UnreservedTasks;
 import dev.apiarist.cli.story.NodeNames;
@@ -67,6 +68,7 @@ public final class PlanText {
     text.pendingTasks(plan.pending());
     text.removals.addAll(plan.scaleDown());
     text.actions(plan);
+    text.relief(plan.relief());
     text.advice();
     text.replacementAdvice(plan.replacements());
     text.refusals(plan.rejections());
@@ -188,12 +190,7 @@ public final class PlanText {
     }
     line("");
     line(isForeign ? "what pending tasks need" : "planned changes");
-    for (CapacityPlan.CapacityIncrease growth : plan.scaleUp()) {
-      line(
-          "  + %s%s: %s"
-              .formatted(
-                  growth.what(), ResourceText.cost(", ", growth.dollarsPerMonth()), growth.why()));
-    }
+    plan.scaleUp().forEach(this::increase);
     List<CapacityPlan.NodeRemoval> planned =
         removals.stream().filter(removal -> !removal.adviceOnly()).toList();
     planned.forEach(this::removal);
@@ -209,9 +206,56 @@ public final class PlanText {
     if (plan.scaleUp().isEmpty()
         && planned.isEmpty()
         && replacements.isEmpty()
+        && !plan.relief().isDue()
+        && plan.relief().duePurchase().isEmpty()
         && plan.stuckTasks().isEmpty()) {
       line("  none");
     }
+  }
+
+  private void relief(ReliefPlan relief) {
+    if (relief.hot().isEmpty()) {
+      return;
+    }
+    if (!relief.isDue() && relief.duePurchase().isEmpty()) {
+      line("");
+      line(
+          "hot nodes"
+              + (relief.adviceOnly() && !isForeign
+                  ? " (capacity.relieve: on moves their tasks)"
+                  : ""));
+    }
+    relief.purchase().ifPresent(this::increase);
+    for (ReliefPlan.HotNode hot : relief.hot()) {
+      line(
+          "  ! node %s: %s%s"
+              .formatted(
+                  host(hot.node()), hot.what(), hot.cause().map(", but "::concat).orElse("")));
+      if (!hot.action().isEmpty()) {
+        line("    -> " + hot.action());
+      }
+      for (ReliefPlan.Restart restart : relief.restarts()) {
+        if (restart.move().from().equals(hot.node())) {
+          line(
+              "      restart %s of %s, to move it to %s"
+                  .formatted(
+                      ResourceText.count(restart.tasks(), "task"),
+                      name(restart.move().service()),
+                      restart.to().stream()
+                          .map(this::target)
+                          .distinct()
+                          .collect(Collectors.joining(", "))));
+        }
+      }
+    }
+    relief.waits().ifPresent(why -> line("  relief " + why));
+  }
+
+  private void increase(CapacityPlan.CapacityIncrease growth) {
+    line(
+        "  + %s%s: %s"
+            .formatted(
+                growth.what(), ResourceText.cost(", ", growth.dollarsPerMonth()), growth.why()));
   }
 
   private void advice() {
