@@ -25,6 +25,8 @@ ingress:
 # Remove unneeded nodes in every group. By default only groups with sizes do. With advise, Apiarist only reports such nodes.
 capacity:
   scaleDown: on
+  # Restart tasks of overloaded nodes on other nodes, and add nodes for them. By default Apiarist only advises this.
+  relieve: on
 
 # Where the cluster's alarms go.
 # notify:
