@@ -2,6 +2,7 @@ package dev.apiarist.autoscaling;
 
 import static dev.apiarist.json.Json.object;
 
+import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.json.Json;
@@ -29,6 +30,20 @@ public final class CapacityPlanJson {
 
   /** Writes a plan on one line. Equal plans have the same text. */
   public static String write(CapacityPlan plan) {
+    return Json.write(tree(plan));
+  }
+
+  /** Adds the member {@code advice}, if there is any: see {@link AdviceJson}. */
+  public static String withAdvice(CapacityPlan plan, ClusterSnapshot snapshot) {
+    Map<String, @Nullable Object> tree = tree(plan);
+    Map<String, @Nullable Object> advice = AdviceJson.write(snapshot);
+    if (!advice.isEmpty()) {
+      tree.put("advice", advice);
+    }
+    return Json.write(tree);
+  }
+
+  private static Map<String, @Nullable Object> tree(CapacityPlan plan) {
     Map<String, @Nullable Object> tree =
         object(
             "simulation", simulation(plan.simulation()),
@@ -45,7 +60,7 @@ public final class CapacityPlanJson {
     if (!plan.unreserved().isEmpty()) {
       tree.put("unreserved", unreserved(plan.unreserved()));
     }
-    return Json.write(tree);
+    return tree;
   }
 
   private static Map<String, @Nullable Object> unreserved(UnreservedTasks it) {

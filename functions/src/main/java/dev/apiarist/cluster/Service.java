@@ -77,6 +77,36 @@ public record Service(
   /** Swarm's default (moby/swarmkit {@code api/defaults/service.go}). */
   public static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(10);
 
+  public Service with(TaskSpecRevision next) {
+    return new Service(
+        id,
+        name,
+        createdAt,
+        deployedAt,
+        version,
+        mode,
+        replicas,
+        surge,
+        labels,
+        image,
+        previousImage,
+        updateStatus,
+        updateStartedAt,
+        startsFirst,
+        stopGracePeriod,
+        restartPolicy,
+        hasMemoryLimit,
+        hasHealthCheck,
+        hasLocalVolumes,
+        previousLocalVolumes,
+        writableBinds,
+        slotUse,
+        publishedPorts,
+        next,
+        templateHash,
+        updateMonitor);
+  }
+
   public List<String> constraints() {
     return currentRevision.template().requirements().constraints();
   }

@@ -56,6 +56,39 @@ public record Task(
     return revision.template().reservation();
   }
 
+  public Task with(TaskSpecRevision other) {
+    return new Task(
+        id,
+        slot,
+        other,
+        node,
+        container,
+        state,
+        desiredState,
+        error,
+        volumes,
+        createdAt,
+        statusUpdatedAt,
+        updatedAt);
+  }
+
+  /** Returns it as it was before the scheduler gave it a node. */
+  public Task asPending() {
+    return new Task(
+        id,
+        slot,
+        revision,
+        Optional.empty(),
+        Optional.empty(),
+        State.PENDING,
+        desiredState,
+        "",
+        List.of(),
+        createdAt,
+        statusUpdatedAt,
+        updatedAt);
+  }
+
   public boolean isRunning() {
     return state == State.RUNNING && desiredState == State.RUNNING;
   }

@@ -1,5 +1,9 @@
 package dev.apiarist.http;
 
+import static dev.apiarist.http.Gauges.labels;
+
+import dev.apiarist.autoscaling.CapacityPlan;
+import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.LabelKeys;
@@ -11,9 +15,9 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.controller.capacity.ClusterObserver;
+import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.health.ClusterMetrics;
 import dev.apiarist.controller.health.GroupMetrics;
-import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.store.Decision;
 import java.util.ArrayList;
@@ -85,9 +89,12 @@ record MetricsEndpoint(ClusterClients clients, ClusterObserver observer) {
             memoryUsed.get(node.id()));
       }
     }
-    ClusterMetrics metrics = ClusterMetrics.of(known, swarm, observation.pendingTasks());
+    CapacityPlan plan = CapacityPlanner.plan(observation.snapshot(), CapacityPlanner.DEFAULT_RUNS);
+    ClusterMetrics metrics = ClusterMetrics.of(known, swarm, plan.pendingByGroup());
     metrics.groups().forEach(group -> addGroup(text, group));
     metrics.services().forEach(service -> addService(text, service));
+    new UseMetrics(text, observation.snapshot())
+        .add(GroupCost.of(observation.snapshot().groups(), plan, observer.instanceCosts(known)));
     Map<ServiceId, Integer> unallocated = observation.unallocatedTasks();
     for (Service service : swarm.services()) {
       text.add(
@@ -163,48 +170,5 @@ record MetricsEndpoint(ClusterClients clients, ClusterObserver observer) {
   private static <T, K> Map<K, Long> countBy(List<T> things, Function<T, K> by) {
     return things.stream()
         .collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.counting()));
-  }
-
-  private static Map<String, String> labels(String... pairs) {
-    return Json.texts(Json.object((Object[]) pairs));
-  }
-
-  /** Gauges in Prometheus' text format, version 0.0.4. */
-  private static final class Gauges {
-    private final Map<String, String> help = new LinkedHashMap<>();
-    private final Map<String, Map<String, Number>> samples = new LinkedHashMap<>();
-
-    /** Adds a sample, unless the gauge already has one with these labels. */
-    void add(String name, String meaning, Map<String, String> labels, Number value) {
-      help.putIfAbsent(name, meaning);
-      samples
-          .computeIfAbsent(name, first -> new LinkedHashMap<>())
-          .putIfAbsent(series(labels), value);
-    }
-
-    String render() {
-      StringBuilder text = new StringBuilder();
-      samples.forEach(
-          (name, series) -> {
-            text.append("# HELP ").append(name).append(' ').append(help.get(name)).append(".\n");
-            text.append("# TYPE ").append(name).append(" gauge\n");
-            series.forEach(
-                (labels, value) ->
-                    text.append(name).append(labels).append(' ').append(value).append('\n'));
-          });
-      return text.toString();
-    }
-
-    private static String series(Map<String, String> labels) {
-      StringBuilder text = new StringBuilder("{");
-      labels.forEach(
-          (name, value) ->
-              text.append(text.length() > 1 ? "," : "")
-                  .append(name)
-                  .append("=\"")
-                  .append(value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n"))
-                  .append('"'));
-      return text.append('}').toString();
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.apiarist.snapshot;
 
 import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.json.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,8 +36,9 @@ final class SnapshotRedactor {
   /** The router's label with the passwords of a service's visitors. */
   private static final String PASSWORDS = LabelKeys.PREFIX + "users";
 
-  /** The one label of Docker Scaler's that plans read. */
-  private static final String EVACUATE = "com.df.evacuate";
+  /** The labels of Docker Scaler and Docker that plans read. */
+  private static final Set<String> KEPT_LABELS =
+      Set.of("com.df.evacuate", "com.df.cpu", "com.df.memory", StackDeployment.NAMESPACE);
 
   private static final Pattern ROLLBACK =
       Pattern.compile("service=(\\S*) template=(\\S*)(.*?) -- .*", Pattern.DOTALL);
@@ -115,7 +117,7 @@ final class SnapshotRedactor {
                 .keySet()
                 .removeIf(
                     key ->
-                        !(key.startsWith(LabelKeys.PREFIX) || key.equals(EVACUATE))
+                        !(key.startsWith(LabelKeys.PREFIX) || KEPT_LABELS.contains(key))
                             || key.startsWith(PASSWORDS)));
   }
 

@@ -11,6 +11,7 @@ import dev.apiarist.snapshot.SnapshotReader;
 import dev.apiarist.snapshot.SnapshotWriter;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
+import dev.apiarist.status.UseReport;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -72,7 +73,13 @@ public interface ClusterReports {
   static Map<String, @Nullable Object> read(Path file) {
     Map<String, @Nullable Object> saved = Snapshots.read(file, Json::parseObject);
     if (!saved.containsKey("plan")) {
-      saved = Json.object("plan", plan(Snapshots.read(file, SnapshotReader::read), saved));
+      ClusterSnapshot snapshot = Snapshots.read(file, SnapshotReader::read);
+      saved =
+          Json.object(
+              "plan", plan(snapshot, saved),
+              "use",
+                  UseReport.write(snapshot.swarm(), snapshot.usage(), snapshot.takenAt())
+                      .orElse(null));
     }
     saved.put("saved", true);
     return saved;
@@ -81,6 +88,7 @@ public interface ClusterReports {
   private static Map<String, @Nullable Object> plan(
       ClusterSnapshot snapshot, Map<String, @Nullable Object> tree) {
     CapacityPlan plan = CapacityPlanner.plan(snapshot, CapacityPlanner.DEFAULT_RUNS);
-    return Json.object("plan", Json.parse(CapacityPlanJson.write(plan)), "snapshot", tree);
+    return Json.object(
+        "plan", Json.parse(CapacityPlanJson.withAdvice(plan, snapshot)), "snapshot", tree);
   }
 }

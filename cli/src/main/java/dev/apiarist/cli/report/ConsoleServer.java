@@ -50,6 +50,7 @@ public final class ConsoleServer implements AutoCloseable {
           "main.js", "text/javascript",
           "view.js", "text/javascript",
           "dom.js", "text/javascript",
+          "use.js", "text/javascript",
           "ok.svg", "image/svg+xml",
           "work.svg", "image/svg+xml",
           "problem.svg", "image/svg+xml");

@@ -29,6 +29,7 @@ public final class DoctorCommand implements Callable<Integer> {
     System.out.print(
         StatusText.summary(status)
             + StatusText.unreserved(reports)
+            + AdviceText.brief(Json.at(reports, "plan", "plan", "advice"))
             + (problems.isEmpty() ? "no problems found\n" : problems));
     return problems.isEmpty() ? 0 : 1;
   }

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.autoscaling.AdviceJson;
 import dev.apiarist.autoscaling.CapacityPlan;
 import dev.apiarist.autoscaling.CapacityPlanJson;
 import dev.apiarist.autoscaling.CapacityPlanner;
@@ -14,6 +15,7 @@ import dev.apiarist.cluster.Instances;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.NodeTemplate;
+import dev.apiarist.json.Json;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.SnapshotReader;
 import java.nio.file.Path;
@@ -54,6 +56,12 @@ public final class PlanCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "Plan from a file written by `snapshot` instead of a running cluster.")
   private @Nullable Path snapshot;
+
+  @Option(
+      names = "--advice",
+      description =
+          "Print only the reservations that fit, for all services, as lines for their stack files.")
+  private boolean onlyAdvice;
 
   private int orders;
   private boolean json;
@@ -101,12 +109,20 @@ public final class PlanCommand implements Callable<Integer> {
             ? options.swarm().snapshot()
             : Snapshots.read(snapshot, SnapshotReader::read);
     try {
+      if (onlyAdvice) {
+        Object advice = AdviceJson.write(cluster);
+        return json ? Json.write(advice) + "\n" : AdviceText.whole(advice);
+      }
       CapacityPlan plan =
           CapacityPlanner.plan(
               cluster, new SimulationRuns(orders, CapacityPlanner.DEFAULT_RUNS.seed()));
-      return json
-          ? CapacityPlanJson.write(plan) + "\n"
-          : PlanText.of(cluster, plan) + (snapshot == null ? savings(cluster, plan) : "");
+      if (json) {
+        return CapacityPlanJson.withAdvice(plan, cluster) + "\n";
+      }
+      String advice = AdviceText.brief(AdviceJson.write(cluster));
+      return PlanText.of(cluster, plan)
+          + (snapshot == null ? savings(cluster, plan) : "")
+          + (advice.isEmpty() ? "" : "\n" + advice.stripTrailing() + "\n");
     } catch (IllegalArgumentException wrong) {
       String where = snapshot == null ? "the running cluster" : snapshot.toString();
       throw new CommandException(where + ": " + wrong.getMessage(), wrong);

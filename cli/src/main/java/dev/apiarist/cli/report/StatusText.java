@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
+import dev.apiarist.autoscaling.ResourceText;
 import dev.apiarist.cli.story.NodeNames;
 import dev.apiarist.cli.story.Overview;
 import dev.apiarist.cluster.Excerpt;
@@ -180,11 +181,28 @@ public final class StatusText {
 
   static String nodes(
       Map<String, @Nullable Object> status, String machine, UnaryOperator<String> machineOf) {
+    // Only a cluster of Apiarist has groups and instances.
+    boolean isOwn = !"".equals(Json.at(status, "cluster"));
+    boolean hasUse = Json.at(status, "use") != null;
+    boolean hasTypes =
+        Json.listAt(status, "nodes").stream().anyMatch(it -> Json.at(it, "instanceType") != null);
+    List<String> headings =
+        new ArrayList<>(List.of("NODE", "HOSTNAME", "ROLE", "DOCKER", "STATE", "AVAILABILITY"));
+    addIf(isOwn, headings, "GROUP");
+    addIf(hasTypes, headings, "TYPE");
+    addIf(hasUse, headings, "CPU %");
+    addIf(isOwn || hasUse, headings, "MEMORY %");
+    addIf(isOwn, headings, machine);
     List<List<String>> rows = new ArrayList<>();
     for (Object node : Json.listAt(status, "nodes")) {
       List<String> row =
-          cells(node, "-", "node", "hostname", "role", "engine", "state", "availability", "group");
-      row.addAll(cells(node, "-", "memoryUsed"));
+          cells(node, "-", "node", "hostname", "role", "engine", "state", "availability");
+      Object use = Json.at(status, "use", "nodes", Json.textAt(node, "", "node"));
+      String unknown = hasUse ? "?" : "-";
+      addIf(isOwn, row, cell(node, "-", "group"));
+      addIf(hasTypes, row, cell(node, "-", "instanceType"));
+      addIf(hasUse, row, cell(use, unknown, "cpuPercent"));
+      addIf(isOwn || hasUse, row, cell(use, cell(node, unknown, "memoryUsed"), "memoryPercent"));
       if (Boolean.TRUE.equals(Json.at(node, "leader"))) {
         row.set(2, row.get(2) + " (leader)");
       }
@@ -193,13 +211,13 @@ public final class StatusText {
       row.add(instance.isEmpty() ? "-" : machineOf.apply(instance));
       rows.add(row);
     }
-    List<String> headings =
-        new ArrayList<>(List.of("NODE", "HOSTNAME", "ROLE", "DOCKER", "STATE", "AVAILABILITY"));
-    // Only a cluster of Apiarist has the other columns.
-    if (!"".equals(Json.at(status, "cluster"))) {
-      headings.addAll(List.of("GROUP", "MEMORY %", machine));
-    }
     return Table.of(headings, rows);
+  }
+
+  private static void addIf(boolean isShown, List<String> row, String cell) {
+    if (isShown) {
+      row.add(cell);
+    }
   }
 
   /** The step of a node's removal. The problems say why a node came back. */
@@ -212,20 +230,37 @@ public final class StatusText {
   }
 
   public static String services(Map<String, @Nullable Object> status, UnaryOperator<String> urlOf) {
+    boolean hasUse = Json.at(status, "use") != null;
+    List<String> headings = new ArrayList<>(List.of("SERVICE", "MODE", "RUNNING", "DESIRED"));
+    addIf(hasUse, headings, "A TASK USES");
+    headings.add("PORTS");
     List<List<String>> rows = new ArrayList<>();
     for (Object service : Json.listAt(status, "services")) {
       List<String> row = cells(service, "every node", "service", "mode", "running", "desired");
       if (Boolean.TRUE.equals(Json.at(service, "finished"))) {
         row.set(2, "finished");
       }
+      addIf(
+          hasUse,
+          row,
+          use(service, Json.at(status, "use", "services", Json.textAt(service, "", "service"))));
       row.add(
           Json.listAt(service, "ports").stream()
               .map(port -> port(port, urlOf))
               .collect(joining(", ")));
       rows.add(row);
     }
-    return Table.of(List.of("SERVICE", "MODE", "RUNNING", "DESIRED", "PORTS"), rows)
-        + previousImages(status);
+    return Table.of(headings, rows) + previousImages(status);
+  }
+
+  private static String use(@Nullable Object service, @Nullable Object use) {
+    if (Json.at(use, "nanoCpus") == null) {
+      return Json.longAt(service, 0, "running") > 0 ? "?" : "-";
+    }
+    return "%s CPUs, %d MiB"
+        .formatted(
+            ResourceText.cpus(Json.longAt(use, 0, "nanoCpus")),
+            Math.ceilDiv(Json.longAt(use, 0, "memoryBytes"), 1 << 20));
   }
 
   /**
@@ -290,6 +325,10 @@ public final class StatusText {
     return Table.of(
         List.of("DECIDED AT (UTC)", "KIND", "OUTCOME", "SUBJECT", "WHY"),
         rows.subList(0, Math.min(ROWS, rows.size())));
+  }
+
+  private static String cell(@Nullable Object tree, String absent, String key) {
+    return cells(tree, absent, key).getFirst();
   }
 
   private static List<String> cells(@Nullable Object tree, String absent, String... keys) {

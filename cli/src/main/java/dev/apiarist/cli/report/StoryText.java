@@ -84,9 +84,12 @@ final class StoryText {
 
   private static String text(Story story, int limit) {
     Part part = story.part();
-    String said = story.says().stream().map(StoryText::sentence).collect(joining());
+    String said =
+        story.says().stream().map(StoryText::sentence).collect(joining())
+            + AdviceText.printable(story.lines());
     List<List<String>> facts = new ArrayList<>();
     part.facts().forEach(it -> facts.add(List.of(it.label(), it.text())));
+    story.curves().forEach(it -> facts.add(List.of(it.label() + " in 24 h", it.text())));
     if (!part.members().isEmpty()) {
       facts.add(List.of(part.title(), names(part.members())));
     }

@@ -26,6 +26,9 @@ final class Answers {
   final Tree snapshot;
   final Instant now;
 
+  /** What nodes and services use. It is missing if nothing is measured. */
+  final Tree use;
+
   /**
    * Whether Apiarist does not run the swarm. It changes nothing there, and groups have no limits.
    */
@@ -46,6 +49,8 @@ final class Answers {
   Answers(Tree reports) {
     status = reports.at("status");
     plan = reports.at("plan", "plan");
+    // A saved snapshot has no status.
+    use = status.has("use") ? status.at("use") : reports.at("use");
     // The snapshot of a large cluster does not fit into an answer, but its status does.
     snapshot =
         reports.has("plan", "snapshot") ? reports.at("plan", "snapshot") : asSnapshot(status);
@@ -84,7 +89,12 @@ final class Answers {
   }
 
   private static Map<String, @Nullable Object> asNode(Tree it) {
-    Object labels = object("apiarist.instance", it.text("instance"));
+    Object labels =
+        object(
+            "apiarist.instance",
+            it.text("instance"),
+            "apiarist.instance-type",
+            it.text("instanceType"));
     Object engine = object("EngineVersion", it.text("engine"), "Labels", labels);
     return object(
         "ID", it.text("node"),

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -119,7 +120,7 @@ record GroupView(
             " · ",
             count(nodes.size(), "node") + when(min != max, " (" + min + " to " + max + ")"),
             when(!growth.isEmpty(), "grows to " + grows),
-            reserved(nodes),
+            shares(nodes),
             cost),
         nodes,
         Saying.of(
@@ -140,21 +141,33 @@ record GroupView(
     return trees.stream().mapToLong(it -> it.number(member)).sum();
   }
 
-  private static String reserved(List<NodeView> nodes) {
+  /** Nodes that do not report are left out of the use. */
+  private static String shares(List<NodeView> nodes) {
     List<NodeView> active =
         nodes.stream().filter(it -> !it.isIdle() && it.state() != NodeState.DOWN).toList();
-    return when(
-        active.stream().anyMatch(it -> it.cpus().used() + it.memory().used() > 0),
-        percent(active, NodeView::cpus)
-            + "% of CPUs and "
-            + percent(active, NodeView::memory)
-            + "% of memory reserved");
+    List<NodeView> measured = active.stream().filter(it -> it.cpus().isMeasured()).toList();
+    boolean reserves =
+        active.stream().anyMatch(it -> it.cpus().reserved() + it.memory().reserved() > 0);
+    long cpus = percent(active, NodeView::cpus, NodeView.Share::reserved);
+    long memory = percent(active, NodeView::memory, NodeView.Share::reserved);
+    if (measured.isEmpty()) {
+      return when(reserves, cpus + "% of CPUs and " + memory + "% of memory reserved");
+    }
+    return "CPU %d%% used%s · memory %d%% used%s"
+        .formatted(
+            percent(measured, NodeView::cpus, NodeView.Share::used),
+            when(reserves, ", " + cpus + "% reserved"),
+            percent(measured, NodeView::memory, NodeView.Share::used),
+            when(reserves, ", " + memory + "% reserved"));
   }
 
-  private static long percent(List<NodeView> nodes, Function<NodeView, NodeView.Share> resource) {
-    long used = nodes.stream().map(resource).mapToLong(NodeView.Share::used).sum();
+  private static long percent(
+      List<NodeView> nodes,
+      Function<NodeView, NodeView.Share> resource,
+      ToLongFunction<NodeView.Share> part) {
+    long some = nodes.stream().map(resource).mapToLong(part).sum();
     long all = nodes.stream().map(resource).mapToLong(NodeView.Share::all).sum();
-    return all == 0 ? 0 : Math.min(100, Math.round(100 * (double) used / (double) all));
+    return all == 0 ? 0 : Math.min(100, Math.round(100 * (double) some / (double) all));
   }
 
   private static String types(List<NodeView> nodes) {

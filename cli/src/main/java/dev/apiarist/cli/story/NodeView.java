@@ -36,6 +36,7 @@ record NodeView(
     String step,
     Share cpus,
     Share memory,
+    List<Curve> curves,
     int count,
     Map<String, Long> tasks,
     String goes,
@@ -52,18 +53,37 @@ record NodeView(
           "terminate", "its tasks run on other nodes, so it is removed",
           "rollback", "it takes tasks and connections again");
 
-  /** How much of a resource is reserved. Both numbers are zero without a snapshot. */
-  record Share(long used, long all) {
-    static Share of(Tree node, List<Tree> tasks, String resource) {
+  /**
+   * How much of a resource is reserved and used. Nothing is reserved without a snapshot.
+   *
+   * @param used {@link Curve#UNKNOWN} if it is not measured
+   */
+  record Share(long reserved, long used, long all) {
+    /**
+     * @param resource its name in Docker's API
+     * @param member its name in the use
+     */
+    static Share of(Tree node, List<Tree> tasks, String resource, Tree use, String member) {
       return new Share(
           tasks.stream()
               .mapToLong(it -> it.number("Spec", "Resources", "Reservations", resource))
               .sum(),
+          use.has(member) ? use.number(member) : Curve.UNKNOWN,
           node.number("Description", "Resources", resource));
     }
 
+    boolean isMeasured() {
+      return used != Curve.UNKNOWN;
+    }
+
     String text(LongFunction<String> unit) {
-      return when(all > 0, unit.apply(used) + " of " + unit.apply(all) + " reserved");
+      return when(
+          all > 0,
+          unit.apply(reserved)
+              + " of "
+              + unit.apply(all)
+              + " reserved, "
+              + (isMeasured() ? unit.apply(used) + " used" : "use unknown"));
     }
   }
 
@@ -91,8 +111,9 @@ record NodeView(
             " did not run on other nodes: ",
             status.text("rollback", "service"),
             status.text("rollback", "error"));
-    Share cpus = Share.of(node, tasks, "NanoCPUs");
-    Share memory = Share.of(node, tasks, "MemoryBytes");
+    Tree use = answers.use.at("nodes", id);
+    Share cpus = Share.of(node, tasks, "NanoCPUs", use, "nanoCpus");
+    Share memory = Share.of(node, tasks, "MemoryBytes", use, "memoryBytes");
     return new NodeView(
         id,
         answers.node(id),
@@ -106,6 +127,7 @@ record NodeView(
         step,
         cpus,
         memory,
+        Curve.of(use.at("day"), cpus, memory),
         tasks.size(),
         tasks.stream()
             .map(it -> it.text("ServiceID"))

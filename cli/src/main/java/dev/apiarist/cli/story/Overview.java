@@ -34,6 +34,7 @@ public final class Overview {
   final List<ServiceView> services;
   final List<Entry> journal;
   final List<Problem> problems;
+  final AdviceView advice;
 
   /** Why there is no plan. */
   final String unread;
@@ -54,6 +55,7 @@ public final class Overview {
     List<Departure> departures = Departure.read(answers);
     groups = GroupView.read(answers, departures);
     services = ServiceView.read(answers);
+    advice = AdviceView.read(answers.plan.at("advice").value());
     journal = tree.each("decisions", "decisions").map(it -> Entry.read(answers, it)).toList();
     Obstacles obstacles = new Obstacles(answers, services);
     problems = obstacles.merged();

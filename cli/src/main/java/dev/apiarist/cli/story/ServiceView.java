@@ -32,6 +32,7 @@ record ServiceView(
     String failure,
     long cpus,
     long memory,
+    List<Curve> curves,
     List<Saying> says,
     List<Saying> facts) {
 
@@ -81,6 +82,7 @@ record ServiceView(
             starting > 0,
             " " + count(starting, "task") + (starting == 1 ? " is" : " are") + " starting.");
     Tree reserved = spec.at("TaskTemplate", "Resources", "Reservations");
+    Tree use = answers.use.at("services", name);
     return new ServiceView(
         name,
         running,
@@ -91,6 +93,10 @@ record ServiceView(
         failure(last, starting > 0, answers.now),
         reserved.number("NanoCPUs"),
         reserved.number("MemoryBytes"),
+        Curve.of(
+            use.at("day"),
+            new NodeView.Share(reserved.number("NanoCPUs"), Curve.UNKNOWN, 0),
+            new NodeView.Share(reserved.number("MemoryBytes"), Curve.UNKNOWN, 0)),
         Saying.of("", isFinished ? "It has finished." : runs + where + "." + starts),
         Saying.of(
             "image",
@@ -98,6 +104,7 @@ record ServiceView(
             "constraints",
                 list(spec.each("TaskTemplate", "Placement", "Constraints").map(Tree::text)),
             "each task", "reserves " + reservation(reserved),
+            "mean use", when(answers.use.has() && running > 0, meanUse(use, running)),
             "ports", list(status.each("ports").map(ServiceView::port)),
             "volumes",
                 list(
@@ -140,6 +147,16 @@ record ServiceView(
             when(cpus > 0, Words.cpus(cpus) + (cpus == 1_000_000_000 ? " CPU" : " CPUs")),
             when(memory > 0, Words.gibibytes(memory))),
         "nothing");
+  }
+
+  private static String meanUse(Tree use, long running) {
+    long tasks = use.number("tasks");
+    return tasks == 0
+        ? "unknown"
+        : Words.cpusWithUnit(use.number("nanoCpus"))
+            + " and "
+            + Words.memory(use.number("memoryBytes"))
+            + when(tasks < running, " (" + tasks + " of " + running + " tasks report)");
   }
 
   private static String port(Tree port) {

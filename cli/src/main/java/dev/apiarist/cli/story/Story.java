@@ -16,12 +16,20 @@ import org.jspecify.annotations.Nullable;
  * of the journal.
  *
  * @param says its problems, then the rest
+ * @param lines what to paste into the stack file of a service
+ * @param curves the last day of a node, or of a task of a service
  * @param happened the latest decision first
  * @param other the address of a group or service with the same name
  * @param isUnknown whether nothing is known about this name
  */
 public record Story(
-    Part part, List<Saying> says, List<Entry> happened, String other, boolean isUnknown) {
+    Part part,
+    List<Saying> says,
+    String lines,
+    List<Curve> curves,
+    List<Entry> happened,
+    String other,
+    boolean isUnknown) {
 
   /**
    * Tells the story of a name.
@@ -52,7 +60,32 @@ public record Story(
             .sorted(comparing(Entry::at).reversed())
             .toList();
     boolean isUnknown = part.kind().isEmpty() && says.isEmpty() && happened.isEmpty();
-    return new Story(part, says, happened, other, isUnknown);
+    String service = Words.when(part.kind().equals("service"), part.name());
+    says.addAll(cluster.advice.about(service));
+    return new Story(
+        part,
+        says,
+        cluster.advice.lines(service),
+        curves(cluster, part),
+        happened,
+        other,
+        isUnknown);
+  }
+
+  private static List<Curve> curves(Overview cluster, Part part) {
+    return switch (part.kind()) {
+      case "service" ->
+          cluster.services.stream()
+              .filter(it -> it.name().equals(part.name()))
+              .flatMap(it -> it.curves().stream())
+              .toList();
+      case "node", "manager" ->
+          cluster.nodes().stream()
+              .filter(it -> part.nodes().contains(it.id()))
+              .flatMap(it -> it.curves().stream())
+              .toList();
+      default -> List.of();
+    };
   }
 
   private static String other(Overview cluster, Part part) {

@@ -47,6 +47,15 @@ final class Words {
     return decimal((double) bytes / (1 << 30), 2) + " GiB";
   }
 
+  static String cpusWithUnit(long nanoCpus) {
+    String amount = decimal((double) nanoCpus / 1e9, nanoCpus < 10_000_000 ? 3 : 2);
+    return amount + (amount.equals("1") ? " CPU" : " CPUs");
+  }
+
+  static String memory(long bytes) {
+    return bytes < 1 << 30 ? decimal((double) bytes / (1 << 20), 0) + " MiB" : gibibytes(bytes);
+  }
+
   static String monthly(long dollars) {
     return when(dollars > 0, "$" + number(dollars) + " a month");
   }

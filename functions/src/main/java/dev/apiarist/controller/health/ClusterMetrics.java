@@ -91,7 +91,7 @@ public record ClusterMetrics(List<GroupMetrics> groups, List<ServiceMetrics> ser
   }
 
   /** Includes nodes with the group's engine label whose instance is gone. */
-  private static List<Node> nodesOf(Pool pool, List<Node> nodes) {
+  public static List<Node> nodesOf(Pool pool, List<Node> nodes) {
     Set<InstanceId> members =
         pool.members().stream().map(Group.Member::instance).collect(Collectors.toSet());
     return nodes.stream()
