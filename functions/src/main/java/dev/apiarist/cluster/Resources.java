@@ -19,6 +19,28 @@ public record Resources(long nanoCpus, long memoryBytes, List<Generic> generic) 
     this(nanoCpus, memoryBytes, List.of());
   }
 
+  public static Resources ofMilliAndMib(long milliCpus, long memoryMib) {
+    return new Resources(milliCpus * 1_000_000, memoryMib << 20);
+  }
+
+  public long milliCpus() {
+    return nanoCpus / 1_000_000;
+  }
+
+  public long memoryMib() {
+    return memoryBytes >> 20;
+  }
+
+  public Resources min(Resources other) {
+    return new Resources(
+        Math.min(nanoCpus, other.nanoCpus), Math.min(memoryBytes, other.memoryBytes));
+  }
+
+  public Resources max(Resources other) {
+    return new Resources(
+        Math.max(nanoCpus, other.nanoCpus), Math.max(memoryBytes, other.memoryBytes));
+  }
+
   /** The scheduler skips the resource filter for a task with an empty reservation. */
   public boolean isEmpty() {
     return nanoCpus == 0 && memoryBytes == 0 && generic.isEmpty();

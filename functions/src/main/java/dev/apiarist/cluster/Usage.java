@@ -2,9 +2,12 @@ package dev.apiarist.cluster;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * What nodes and tasks use. All values are recent, plausible, and about tasks that Swarm lists on
@@ -110,5 +113,32 @@ public record Usage(
   }
 
   /** The mean CPU, in thousandths, and the peak memory of one hour. */
-  public record Hour(Instant start, int milliCpus, int memoryMib) {}
+  public record Hour(Instant start, int milliCpus, int memoryMib) {
+    /** Returns a word for each hour: its start in minutes after the one before, CPU and memory. */
+    public static String write(List<Hour> curve) {
+      StringJoiner text = new StringJoiner(" ");
+      long before = 0;
+      for (Hour hour : curve) {
+        long minute = hour.start.getEpochSecond() / 60;
+        text.add((minute - before) + "," + hour.milliCpus + "," + hour.memoryMib);
+        before = minute;
+      }
+      return text.toString();
+    }
+
+    /** Reads a text of {@link #write}, or throws {@link IllegalArgumentException}. */
+    public static List<Hour> parse(String text) {
+      List<Hour> curve = new ArrayList<>();
+      long minute = 0;
+      for (String word : text.isEmpty() ? new String[0] : text.split(" ", -1)) {
+        int[] numbers = Stream.of(word.split(",")).mapToInt(Integer::parseInt).toArray();
+        if (numbers.length != 3 || word.contains("-")) {
+          throw new IllegalArgumentException(word + " is not minutes,milliCpus,memoryMiB");
+        }
+        minute += numbers[0];
+        curve.add(new Hour(Instant.ofEpochSecond(minute * 60), numbers[1], numbers[2]));
+      }
+      return curve;
+    }
+  }
 }

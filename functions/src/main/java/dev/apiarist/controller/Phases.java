@@ -12,6 +12,7 @@ import dev.apiarist.controller.capacity.GroupAutoscaler;
 import dev.apiarist.controller.capacity.NodeReliever;
 import dev.apiarist.controller.capacity.NodeTemplateResolver;
 import dev.apiarist.controller.capacity.PriceCache;
+import dev.apiarist.controller.capacity.UsageRecorder;
 import dev.apiarist.controller.health.CertificateExpiryCheck;
 import dev.apiarist.controller.health.ClusterMetrics;
 import dev.apiarist.controller.health.EmbeddedMetrics;
@@ -128,6 +129,8 @@ public record Phases(ClusterClients clients) {
             TASKS,
             clients.journalWriter(DecisionKind.VOLUME),
             this::attachVolumes),
+        // Before all that moves tasks or scales services.
+        phase("read use", PASS, TASKS, new UsageRecorder(clients)::run),
         // Before nodes become active, because Swarm then stops tasks that violate constraints.
         phase("clean up constraints", PASS, TASKS, ConstraintCleanup::run),
         phase("reconcile nodes", PASS, NODES, new NodeReconciler(clients, policy)::reconcile),

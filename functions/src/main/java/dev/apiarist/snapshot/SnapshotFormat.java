@@ -73,9 +73,9 @@ final class SnapshotFormat {
                   {"instanceId": "", "nodeId": "", "lifecycleState": "", "healthy": true}],
                 "template": {%s, "engineLabels": {"*": ""}, "nodeLabels": {"*": ""},
                   "platform": %s, "plugins": %s, "dollarsPerHour": 0.1}}],
-              "policy": {}}
+              "policy": {}, "usage": %s}
               """
-                  .formatted(RESOURCES, PLATFORM, PLUGINS));
+                  .formatted(RESOURCES, PLATFORM, PLUGINS, UsageJson.EXAMPLE));
 
   private SnapshotFormat() {}
 

@@ -83,7 +83,8 @@ public final class SnapshotReader {
                         .map(group -> group.with(group.template(), state.nodes()))
                         .toList(),
                     CapacitySettings.readPolicy(policy),
-                    ScalingRestrictions.read(policy)));
+                    ScalingRestrictions.read(policy),
+                    UsageJson.read(others.get("usage"))));
   }
 
   private static void requireUniqueNodes(List<Node> nodes) {

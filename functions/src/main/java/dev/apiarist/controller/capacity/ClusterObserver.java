@@ -20,14 +20,18 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.TagLabelMapping;
+import dev.apiarist.cluster.Usage;
+import dev.apiarist.cluster.UsageHistory;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.UsageStore;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.snapshot.GroupJson;
 import dev.apiarist.snapshot.SnapshotWriter;
+import dev.apiarist.snapshot.UsageJson;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.LeaseKeys;
@@ -68,12 +72,17 @@ public final class ClusterObserver {
 
   private final ClusterClients clients;
   private final CapacitySettings capacity;
+  private final UsageStore usageStore;
   private final NodeTemplateResolver nodeTemplateResolver;
 
   /** Their type, zone and launch time never change, so a warm function reads each once. */
   private final Map<InstanceId, Instance> instances = new ConcurrentHashMap<>();
 
   private volatile @Nullable Described lastDescribed;
+  private volatile @Nullable StoredCurves storedCurves;
+
+  /** The curves are large, and change only once an hour. */
+  private record StoredCurves(UsageHistory readWith, Usage.Curves curves) {}
 
   /** The groups with their templates, and their inputs. All facts about them are in one list. */
   private record Described(
@@ -83,6 +92,7 @@ public final class ClusterObserver {
       ClusterClients clients, CapacitySettings capacity, TagLabelMapping tagLabels) {
     this.clients = clients;
     this.capacity = capacity;
+    this.usageStore = new UsageStore(clients);
     this.nodeTemplateResolver =
         new NodeTemplateResolver(clients.instances(), tagLabels, clients.volumes().isPresent());
   }
@@ -201,21 +211,47 @@ public final class ClusterObserver {
 
   /** Uses the state that a pass of the controller has already read. */
   Observation observe(ClusterState state) {
-    return observe(state.groups(), state.swarmState(), state.memory(), state.view().pause());
+    return observe(
+        state.groups(), state.swarmState(), state.memory(), state.view().pause(), state.usage());
   }
 
   private Observation observe(List<Group> groups, SwarmState state) {
-    return observe(groups, state, clients.memory(), Optional.empty());
+    Usage usage = usageStore.read(state, capacity.use());
+    return observe(groups, state, clients.memory(), Optional.empty(), usage);
   }
 
   /** Read the groups first, so that the swarm has the node of every instance in service. */
   public Observation observe(
       List<Group> groups, SwarmState state, ControllerMemory memory, Optional<Pause> pause) {
+    return observe(groups, state, memory, pause, usageWithCurves(state));
+  }
+
+  private Usage usageWithCurves(SwarmState state) {
+    if (clients.usage().isEmpty()) {
+      return Usage.NONE;
+    }
+    UsageHistory history = usageStore.history();
+    StoredCurves stored = storedCurves;
+    if (stored == null || stored.readWith.isHourOver(history.lastReading(), capacity.use())) {
+      stored = new StoredCurves(history, usageStore.curves());
+      storedCurves = history.lastReading().equals(Instant.EPOCH) ? null : stored;
+    }
+    return usageStore
+        .read(history, state, capacity.use())
+        .with(history.extend(stored.curves, state, clients.now()));
+  }
+
+  private Observation observe(
+      List<Group> groups,
+      SwarmState state,
+      ControllerMemory memory,
+      Optional<Pause> pause,
+      Usage usage) {
     Instant now = clients.now().truncatedTo(ChronoUnit.SECONDS);
     List<Group> described = describe(groups, state.nodes(), memory);
     ClusterSnapshot snapshot =
         new ClusterSnapshot(
-            now, state, described, capacity, restrictions(groups, memory, pause, now));
+            now, state, described, capacity, restrictions(groups, memory, pause, now), usage);
     return new Observation(snapshot, memory, Optional.empty());
   }
 
@@ -276,6 +312,9 @@ public final class ClusterObserver {
     members.put("takenAt", Json.write(snapshot.takenAt().toString()));
     members.put("groups", GroupJson.writeAll(snapshot.groups()));
     members.put("policy", Json.write(policy));
+    if (!snapshot.usage().equals(Usage.NONE)) {
+      members.put("usage", UsageJson.write(snapshot.usage()));
+    }
     return members;
   }
 }

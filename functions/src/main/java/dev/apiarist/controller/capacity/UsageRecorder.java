@@ -1,0 +1,73 @@
+package dev.apiarist.controller.capacity;
+
+import dev.apiarist.cluster.Usage;
+import dev.apiarist.cluster.UsageHistory;
+import dev.apiarist.cluster.UsageReading;
+import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.UsageStore;
+import dev.apiarist.settings.UsePolicy;
+import java.time.Instant;
+import java.util.Map;
+
+/** Reads the nodes' reports once a minute, keeps their history, and gives each pass the use. */
+public final class UsageRecorder {
+  private final ClusterClients clients;
+  private final UsageStore store;
+  private UsageHistory history = UsageHistory.EMPTY;
+  private Usage usage = Usage.NONE;
+  private Instant readAt = Instant.EPOCH;
+
+  public UsageRecorder(ClusterClients clients) {
+    this.clients = clients;
+    this.store = new UsageStore(clients);
+  }
+
+  public void run(ClusterState state) {
+    if (clients.usage().isEmpty()) {
+      return;
+    }
+    UsePolicy policy = state.usePolicy();
+    Instant now = clients.now();
+    if (!policy.interval().equals(UsePolicy.DEFAULT.interval())) {
+      // The schedule starts the controller only once a minute.
+      state.inProgress().put("use", "it is read every few seconds, last at " + now);
+    }
+    try {
+      if (UsageHistory.isDue(readAt, now, policy)) {
+        record(state, policy, now);
+      }
+    } finally {
+      state.usage(usage);
+    }
+  }
+
+  private void record(ClusterState state, UsePolicy policy, Instant now) {
+    usage = Usage.NONE;
+    // Another instance of the function may have taken the reading in between.
+    if (UsageHistory.isDue(readAt.plus(policy.interval().dividedBy(2)), now, policy)) {
+      history = store.history();
+    }
+    // If the reports cannot be read, the peaks still hold until the next try.
+    usage = history.usage(new UsageReading(Map.of(), state.swarmState(), now), policy);
+    readAt = now;
+    UsageReading reading = store.reading(state.swarmState());
+    UsageHistory before = history;
+    if (!UsageHistory.isDue(before.lastReading(), now, policy)) {
+      readAt = before.lastReading();
+      usage = before.usage(reading, policy);
+      return;
+    }
+    if (before.isHourOver(now, policy)) {
+      store.save(before.extend(store.curves(), state.swarmState(), now));
+    }
+    if (before.hasNewKills(reading)) {
+      reading = store.reading(state.swarm().history());
+    }
+    history = before.add(reading, policy);
+    usage = history.usage(reading, policy);
+    if (!history.write().equals(before.write())) {
+      store.save(history);
+    }
+  }
+}
