@@ -152,9 +152,14 @@ class AwsAutoScalingGroupsTest {
                   5,
                   1,
                   Map.of(
-                      "apiarist:cluster", "demo",
-                      "apiarist:group", "web",
-                      "docker.note", "a < b & \"c\""),
+                      "apiarist:cluster",
+                      "demo",
+                      "apiarist:group",
+                      "web",
+                      "apiarist:max-dollars-per-month",
+                      "500",
+                      "docker.note",
+                      "a < b & \"c\""),
                   java.util.List.of(
                       new Group.Member(
                           INSTANCE,
@@ -414,6 +419,7 @@ class AwsAutoScalingGroupsTest {
         <member><Key>apiarist:group</Key><Value>web</Value><PropagateAtLaunch>true</PropagateAtLaunch></member>
         <member><Key>docker.note</Key><Value>a &lt; b &amp; "c"</Value><PropagateAtLaunch>true</PropagateAtLaunch></member>
         <member><Key>apiarist:instance-type</Key><Value>t4g.medium</Value><PropagateAtLaunch>false</PropagateAtLaunch></member>
+        <member><Key>apiarist:max-dollars-per-month</Key><Value>500</Value><PropagateAtLaunch>false</PropagateAtLaunch></member>
         <member><Key>owner</Key><Value>me</Value><PropagateAtLaunch>false</PropagateAtLaunch></member>
       </Tags>
       <Instances><member>

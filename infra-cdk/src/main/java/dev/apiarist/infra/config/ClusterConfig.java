@@ -3,6 +3,7 @@ package dev.apiarist.infra.config;
 import dev.apiarist.bootstrap.EnrollSettings;
 import dev.apiarist.bootstrap.EnvironmentMapping;
 import dev.apiarist.bootstrap.SecretRotation;
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.TagLabelMapping;
 import dev.apiarist.controller.health.EmbeddedMetrics;
@@ -425,6 +426,7 @@ public record ClusterConfig(
             "capacity.scaleUp: on: cannot be combined with scaling.pendingTasks: both add nodes"
                 + " for pending tasks");
       }
+      var _ = CostCeiling.read(section);
       List<InstanceType> types = readInstanceTypes(section);
       return new GroupConfig(
           Node.Role.WORKER,

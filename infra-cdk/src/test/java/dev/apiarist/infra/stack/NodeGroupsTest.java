@@ -238,6 +238,22 @@ class NodeGroupsTest {
     }
 
     @Test
+    void haveTheCeilingOfEachSizeButDoNotPassItToInstances() {
+      StackView limited =
+          Stacks.of(
+              "{cluster: demo, groups: {web: {max: 4, sizes: any, maxDollarsPerMonth: 500}}}");
+
+      assertThat(limited.all("AWS::AutoScaling::AutoScalingGroup"))
+          .filteredOn(it -> !it.json("AutoScalingGroupName").contains("managers"))
+          .hasSizeGreaterThan(1)
+          .allSatisfy(
+              it ->
+                  assertThat(it.json("Tags"))
+                      .contains(
+                          "{\"Key\":\"apiarist:max-dollars-per-month\",\"PropagateAtLaunch\":false,\"Value\":\"500\"}"));
+    }
+
+    @Test
     void keepTheirValuesUnchanged() {
       assertThat(tags(Stacks.rich().group("apiarist-big-hive-web")))
           .containsEntry("docker.role", "front \"end\"");
