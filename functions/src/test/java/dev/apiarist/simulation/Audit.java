@@ -42,6 +42,7 @@ record Audit(World world) implements Call.Interceptor {
   private @Nullable Object changeNode(Call call) {
     Machine machine = world.machines.of(call.argument(NodeId.class));
     SwarmClient.NodeChange change = call.argument(SwarmClient.NodeChange.class);
+    world.gate.changingNode(machine, change);
     Optional<Node.Availability> availability = change.availability().filter(it -> !machine.is(it));
     ServiceChecks.Before before = world.services.before();
     Object result = call.proceed();
@@ -92,6 +93,9 @@ record Audit(World world) implements Call.Interceptor {
     if (result instanceof Service before) {
       Workload workload = world.workloads.of(before.id());
       int from = before.replicas().orElse(0);
+      if (workload.service().replicas().orElse(0) < from) {
+        world.gate.shrank(workload);
+      }
       if (workload.demand.isPresent()) {
         world.scaling.scaled(workload, workload.demand.get(), call.caller(), from);
       } else if (call.caller() == Call.Caller.WEBHOOK) {
@@ -108,6 +112,7 @@ record Audit(World world) implements Call.Interceptor {
     world.act("desired of %s %d -> %d".formatted(before.shortName(), before.desired(), desired));
     if (desired > before.desired()) {
       world.capacity.grew(world.machines.pool(before.name()));
+      world.capacity.checkCeiling(world.machines.pool(before.name()), call.caller());
     }
     return result;
   }
@@ -128,6 +133,9 @@ record Audit(World world) implements Call.Interceptor {
       world.log("Apiarist has terminated " + machine + ": " + machine.cause());
       world.removals.terminated(machine);
       world.capacity.terminated(machine);
+      if (call.caller() == Call.Caller.WEBHOOK) {
+        world.gate.shrank(machine);
+      }
     }
     return result;
   }
@@ -167,6 +175,7 @@ record Audit(World world) implements Call.Interceptor {
     }
     world.services.recorded(decision);
     world.capacity.recorded(decision);
+    world.gate.recorded(decision);
     return call.proceed();
   }
 }

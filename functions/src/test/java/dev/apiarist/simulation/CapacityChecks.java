@@ -68,6 +68,20 @@ final class CapacityChecks {
     }
   }
 
+  void checkCeiling(Pool pool, Call.Caller caller) {
+    if (pool.dollarsLeft() < 0) {
+      boolean replaces =
+          caller == Call.Caller.CONTROLLER
+              && (lastGrowth.contains("it gets new nodes that replace")
+                  || lastGrowth.contains(": replacing "));
+      world.violations.report(
+          Invariant.ABOVE_CEILING,
+          "",
+          "%s costs $%.0f too much".formatted(pool.name(), -pool.dollarsLeft()),
+          Excuse.TEMPORARY_NODE.when(replaces));
+    }
+  }
+
   /** A user has changed a desired capacity. To undo that choice is not to undo Apiarist's. */
   void changedByUser(Pool pool, int by) {
     unwanted.put(pool, Math.max(0, unwanted.getOrDefault(pool, 0) - by));

@@ -30,7 +30,7 @@ final class Events {
   /** An event and the second at which it is due. */
   private record Due(long at, Line event) {}
 
-  /** When the last upgrade was requested; empty without one. */
+  /** When the last upgrade was requested or became due; empty without one. */
   OptionalLong upgradedAt = OptionalLong.empty();
 
   private final World world;
@@ -83,7 +83,8 @@ final class Events {
   private void play(Line event) {
     world.disturb(event.without("at").toString());
     long until = world.now + event.number("for", 0);
-    world.disturbedAt = Math.max(world.disturbedAt, until);
+    // Growth and repair must go on during a pause, so it does not postpone their checks.
+    world.disturbedAt = Math.max(world.disturbedAt, event.kind() == Kind.PAUSE ? 0 : until);
     if (event.has("service")) {
       Workload workload = world.workloads.of(new ServiceId(event.text("service")));
       if (event.kind().isAboutDemand()) {
@@ -196,11 +197,11 @@ final class Events {
   private void change(Line event, long until) {
     switch (event.kind()) {
       case MANAGERS -> world.machines.managers.resize(event.number("to", 3), event.number("to", 3));
+      case PAUSE -> world.gate.pause(event.number("for", 3600));
+      case RESUME -> world.gate.resume();
+      case NEW_IMAGE -> deployImage();
       case UPGRADE -> {
-        world
-            .asg
-            .view()
-            .forEach(group -> world.asg.setTemplateVersion(group.name(), Long.toString(world.now)));
+        deployImage();
         upgradedAt = OptionalLong.of(world.now);
         new Upgrade.Request(
                 Long.toString(world.now), event.number("atOnce", 0), false, true, Map.of())
@@ -229,6 +230,16 @@ final class Events {
       case LOSE_TABLE -> world.faults.loseTable(until);
       default -> throw new IllegalStateException("no event of the cluster: " + event);
     }
+  }
+
+  private void deployImage() {
+    if (world.machines.stream().noneMatch(Machine::isOutOfDate)) {
+      upgradedAt = OptionalLong.of(world.now);
+    }
+    world
+        .asg
+        .view()
+        .forEach(group -> world.asg.setTemplateVersion(group.name(), Long.toString(world.now)));
   }
 
   /** No swarm survives a fault that meets a demotion, and no cluster that of its last manager. */

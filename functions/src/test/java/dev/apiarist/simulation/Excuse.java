@@ -43,6 +43,9 @@ enum Excuse {
       "scaling-services.md", "**A service is not scaled** while its update is running or paused."),
   MISSING_DATA("scaling-services.md", "**Missing data** never scales a service down."),
   AT_MAXIMUM("planning.md", "No group grows above its `max`."),
+  AT_CEILING("costs.md", "Apiarist buys no node that takes the group above $500 a month."),
+  TEMPORARY_NODE(
+      "costs.md", "the temporary nodes of an upgrade or replacement, may exceed the ceiling."),
   FITS_NO_GROUP("planning.md", "If no group could run a task, no node is added."),
   STUCK(
       "planning.md",

@@ -96,6 +96,9 @@ final class Functions {
             "headroom",
             Json.object("tasks", group.text("headroom"), "cpus", "0.5", "memory", "512MiB"));
       }
+      if (group.has("closedFor")) {
+        capacity.put("windows", GateChecks.windows(group));
+      }
       groups.put(group.text("name"), Json.object("capacity", capacity));
     }
     return Section.lenient(
@@ -104,7 +107,14 @@ final class Functions {
             "groups", groups,
             "capacity",
                 Json.object(
-                    "consolidateAfter", story.cluster().number("consolidateAfter", 600) + "s"),
+                    "windows",
+                    story.cluster().has("closedFor")
+                        ? GateChecks.windows(story.cluster())
+                        : List.of(),
+                    "autoUpgrade",
+                    story.cluster().has("autoUpgrade") ? "on" : "off",
+                    "consolidateAfter",
+                    story.cluster().number("consolidateAfter", 600) + "s"),
             "timeouts", Json.object("watch", story.cluster().number("watch", 60) + "s"),
             "services", Json.object("max", "20"),
             "swarm",

@@ -14,7 +14,12 @@ final class Generator {
   private static final List<Kind> EVENTS =
       Stream.concat(
               Arrays.stream(Kind.values())
-                  .filter(kind -> kind.isEvent() && kind != Kind.TAKEOVER && !kind.isAboutDemand()),
+                  .filter(
+                      kind ->
+                          kind.isEvent()
+                              && kind != Kind.TAKEOVER
+                              && !kind.isAboutGate()
+                              && !kind.isAboutDemand()),
               Stream.of(Kind.SCALE, Kind.SCALE, Kind.ONLY_HERE, Kind.UPGRADE))
           .toList();
 
@@ -45,7 +50,43 @@ final class Generator {
       scaled.groups.addAll(generator.groups);
       scaled.scaledService(hours > 0 ? hours * 3600 : 1800);
     }
-    return Story.parse(generator.text.toString() + untidy.text + scaled.text);
+    Story story = Story.parse(generator.text.toString() + untidy.text + scaled.text);
+    Generator gated = new Generator(Long.rotateLeft(seed, 40) ^ 0x6a7e);
+    return gated.chance(30) ? gated.withGate(story, hours) : story;
+  }
+
+  /** Adds pauses, windows, automatic upgrades and ceilings. */
+  private Story withGate(Story story, int hours) {
+    int seconds =
+        Math.max(600, story.lines().stream().mapToInt(it -> it.number("at", 0)).max().orElse(0));
+    boolean upgrades = chance(25);
+    List<Line> lines = new ArrayList<>();
+    for (Line line : story.lines()) {
+      boolean isGroup = line.kind() == Kind.GROUP;
+      if ((isGroup || line.kind() == Kind.CLUSTER) && chance(isGroup ? 25 : 45)) {
+        line =
+            line.with("closedAt", between(-600, seconds))
+                .with("closedFor", pick(300, 1200, 2400, 4200));
+      }
+      if (isGroup && chance(30)) {
+        line = line.with("ceiling", pick(120, 250, 400, 800));
+      }
+      lines.add(upgrades && line.kind() == Kind.CLUSTER ? line.with("autoUpgrade", "") : line);
+    }
+    if (upgrades) {
+      line("new-image at=" + between(-900, seconds));
+    }
+    for (int at : random.ints(between(0, 2 + hours / 4), 0, seconds).sorted().toArray()) {
+      line("pause at=" + at + " for=" + pick(120, 900, 2400, 4200));
+      maybe(
+          50,
+          "when=" + pick("surge", "paused", "drained", "launching") + " after=" + between(0, 30));
+      if (chance(25)) {
+        line("resume at=" + (at + between(60, 1200)));
+      }
+    }
+    text.toString().lines().filter(it -> !it.isEmpty()).map(Line::parse).forEach(lines::add);
+    return new Story(lines);
   }
 
   /** A service that scales by its labels, with changes of load and deployments at the peak. */

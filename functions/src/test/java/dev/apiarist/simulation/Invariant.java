@@ -17,6 +17,12 @@ enum Invariant {
   EXCEPTION,
   /** No group grows, or stays, above its maximum. */
   ABOVE_MAX,
+  /** Apiarist buys no node that takes a group above its ceiling. */
+  ABOVE_CEILING,
+  /** No change begins during a pause, and none of Apiarist's own choice outside a window. */
+  GATE,
+  /** A removal that has begun ends, also during a pause or outside a window. */
+  UNFINISHED,
   /** Apiarist removes no node with a local volume or a job. */
   PINNED,
   /** No task loses its block volume. */

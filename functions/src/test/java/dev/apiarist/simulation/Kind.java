@@ -18,13 +18,17 @@ enum Kind {
    * The first line. {@code ingress} names the group behind a load balancer with port 80. The shares
    * say how many calls take a second, how many events are lost or come twice, and how many reads of
    * AWS lag. With {@code targetGroups}, each group has one of the user's, with this deregistration
-   * delay.
+   * delay. Its window is closed from the second {@code closedAt} of each day, {@code closedFor} a
+   * time.
    */
   CLUSTER(
       "seed managers consolidateAfter watch ingress slowCalls lostEvents doubledEvents lateEvents staleReads"
-          + " balanceZones hookAfterAbandon targetGroups"),
-  /** A group of workers. The {@code type} 2x4 has 2 CPUs and 4 GiB. */
-  GROUP("name min max type sizes zonal spot advise headroom boot"),
+          + " balanceZones hookAfterAbandon targetGroups autoUpgrade closedAt closedFor"),
+  /**
+   * A group of workers. The {@code type} 2x4 has 2 CPUs and 4 GiB. It may have its own window, and
+   * a {@code ceiling} in dollars a month.
+   */
+  GROUP("name min max type sizes zonal spot advise headroom boot ceiling closedAt closedFor"),
   /** Nodes that Apiarist did not launch. */
   FOREIGN("managers workers"),
   /**
@@ -87,6 +91,11 @@ enum Kind {
   /** All instances become out of date, and an operator asks for an upgrade. */
   UPGRADE("atOnce"),
   TAKEOVER(""),
+  /** All instances become out of date, and nobody asks for an upgrade. */
+  NEW_IMAGE(""),
+  /** {@code ./apiarist pause}, by default for an hour. */
+  PAUSE("for"),
+  RESUME(""),
 
   /** An operator terminates an instance. */
   TERMINATE("node"),
@@ -139,6 +148,10 @@ enum Kind {
 
   boolean isEvent() {
     return compareTo(EXPECT) > 0;
+  }
+
+  boolean isAboutGate() {
+    return this == NEW_IMAGE || this == PAUSE || this == RESUME;
   }
 
   boolean isAboutDemand() {

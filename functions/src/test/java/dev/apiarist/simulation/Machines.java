@@ -102,7 +102,12 @@ final class Machines {
     endOutages();
     if (world.now % 60 == 0) {
       lackedRoomAt =
-          workers.stream().anyMatch(Pool::isAtMaximum)
+          workers.stream()
+                  .anyMatch(
+                      it ->
+                          it.isAtMaximum()
+                              || it.sizes.values().stream()
+                                  .anyMatch(size -> it.isAtCeiling(size::equals)))
               ? world.now
               : Math.max(lackedRoomAt, launchFailedAt);
     }

@@ -10,21 +10,26 @@ import dev.apiarist.cluster.LoadReading;
 import dev.apiarist.cluster.LoadSources;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.ParameterStore;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.store.FirstManagerLease;
 import dev.apiarist.store.Locks;
+import dev.apiarist.store.PauseParameter;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -87,6 +92,34 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             misread(
                 Group.class,
                 it -> it.role() == Node.Role.WORKER ? with(it, "max", it.max() + 1) : it)),
+        plant(
+            Invariant.ABOVE_CEILING,
+            "the ceiling is not read",
+            "group name=web ceiling=60; service name=app replicas=2 cpu=1500",
+            misread(Group.class, it -> with(it, "tags", Map.of()))),
+        plant(
+            Invariant.GATE,
+            "the pause is not read",
+            "cluster managers=1; group name=web; pause at=0 for=300; upgrade at=60",
+            on("get", PlantedBug::hidePause)),
+        plant(
+            Invariant.GATE,
+            "a group's window is looked up under another name",
+            "cluster managers=1; group name=web min=2 advise closedAt=0 closedFor=1200; service name=app replicas=4; bounds at=60 group=web min=1; desired at=90 group=web by=-1",
+            misread(Group.class, it -> with(it, "shortName", it.shortName() + "2"))),
+        new PlantedBug(
+            Invariant.UNFINISHED,
+            "a pause stops all work on tasks",
+            story(
+                "cluster managers=1; group name=web min=1; service name=app replicas=2; upgrade at=0; pause at=0 when=surge for=3600"),
+            PlantedBug::freezeDuringPause),
+        plant(
+            Invariant.UPGRADE,
+            "automatic upgrades are not requested",
+            "cluster managers=1 autoUpgrade; group name=web; new-image at=0",
+            on(
+                "putNote",
+                call -> call.arguments().contains("UPGRADE#request") ? null : call.proceed())),
         plant(
             Invariant.PINNED,
             "local volumes are ignored",
@@ -290,6 +323,36 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             call.argument(Group.LifecycleHook.class),
             Group.LifecycleHook.Result.CONTINUE)
         : call.proceed();
+  }
+
+  private static @Nullable Object hidePause(Call call) {
+    return call.port() == ParameterStore.class
+        ? call.instead(
+            "get",
+            ((Collection<?>) call.argument(Collection.class))
+                .stream().filter(it -> !it.equals(Pause.PARAMETER)).toList())
+        : call.proceed();
+  }
+
+  private static Call.Interceptor freezeDuringPause() {
+    AtomicBoolean isPaused = new AtomicBoolean();
+    return both(
+        on(
+            "get",
+            call -> {
+              if (call.target() instanceof ParameterStore parameters) {
+                isPaused.set(PauseParameter.read(parameters).isPresent());
+              }
+              return call.proceed();
+            }),
+        on(
+            "state",
+            call -> {
+              if (isPaused.get()) {
+                throw new DependencyException(ErrorCode.SWARM_UNAVAILABLE, "planted");
+              }
+              return call.proceed();
+            }));
   }
 
   private static @Nullable Object keepTerminating(Call call) {

@@ -1,12 +1,16 @@
 package dev.apiarist.simulation;
 
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.fake.FakeAutoScalingGroups;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** A group of a story: one Auto Scaling group for each size, or none for foreign nodes. */
 final class Pool {
@@ -38,9 +42,12 @@ final class Pool {
   }
 
   private void create(String name, Size size, int min, int max) {
-    GroupName group =
-        asg.create(
-            name, role, min, max, line.has("sizes") ? Map.of(Group.POOL_TAG, name()) : Map.of());
+    Map<String, String> tags =
+        new HashMap<>(line.has("sizes") ? Map.of(Group.POOL_TAG, name()) : Map.of());
+    if (line.has("ceiling")) {
+      tags.put(CostCeiling.TAG, line.text("ceiling"));
+    }
+    GroupName group = asg.create(name, role, min, max, tags);
     asg.setInstanceTypes(group, List.of(size.name()));
     asg.setZones(
         group,
@@ -64,6 +71,24 @@ final class Pool {
   boolean isAtMaximum() {
     var view = view();
     return Math.max(view.desired(), view.instancesInDesiredCapacity()) >= view.max();
+  }
+
+  /** What it may still spend in a month. */
+  double dollarsLeft() {
+    return line.number("ceiling", Integer.MAX_VALUE)
+        - sizes.entrySet().stream()
+            .mapToDouble(it -> asg.view(it.getKey()).desired() * monthly(it.getValue()))
+            .sum();
+  }
+
+  /** Whether it can afford none of these sizes. */
+  boolean isAtCeiling(Predicate<Size> which) {
+    return line.has("ceiling")
+        && sizes.values().stream().filter(which).allMatch(it -> monthly(it) > dollarsLeft());
+  }
+
+  private static double monthly(Size size) {
+    return size.dollarsPerHour() * NodeTemplate.HOURS_PER_MONTH;
   }
 
   void resize(int min, int max) {

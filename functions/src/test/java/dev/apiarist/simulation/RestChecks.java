@@ -31,7 +31,7 @@ record RestChecks(World world) {
     new TargetGroupChecks(world).checkAtRest();
     world.locks.held(world.clock.instant()).forEach(lock -> report(Invariant.LOCK_LEFT, "", lock));
     ControllerMemory memory = world.clients().memory();
-    Upgrade.read(memory).ifPresent(this::checkUpgrade);
+    Upgrade.read(memory).ifPresentOrElse(this::checkUpgrade, this::checkWithoutUpgrade);
     Takeover.read(memory).ifPresent(this::checkTakeover);
   }
 
@@ -144,7 +144,10 @@ record RestChecks(World world) {
       return;
     }
     long since = world.history.upgradedAt.orElseThrow();
-    boolean hasStopped = upgrade.status() == Upgrade.Status.STOPPED;
+    // After a failure, another automatic upgrade may have gone on with other groups.
+    boolean hasStopped =
+        upgrade.status() == Upgrade.Status.STOPPED
+            || (upgrade.request().isAutomatic() && world.gate.upgradeFailedAt >= since);
     for (Machine machine : world.machines.stream().filter(Machine::isOutOfDate).toList()) {
       report(
           Invariant.UPGRADE,
@@ -156,6 +159,12 @@ record RestChecks(World world) {
               hasStopped,
               Excuse.DID_NOT_JOIN.when(hasStopped && world.machines.launchFailedAt >= since)));
     }
+  }
+
+  private void checkWithoutUpgrade() {
+    world.machines.stream()
+        .filter(it -> world.story.cluster().has("autoUpgrade") && it.isOutOfDate())
+        .forEach(it -> report(Invariant.UPGRADE, "none", it + " is out of date"));
   }
 
   private void checkTakeover(Takeover takeover) {

@@ -161,7 +161,8 @@ final class ServiceChecks {
         workload.describe(),
         Excuse.STUCK.when(task.isPending() && !needsNode && workload.line.has("block")),
         Excuse.FITS_NO_GROUP.when(needsNode && suitable.isEmpty()),
-        Excuse.AT_MAXIMUM.when(needsNode && suitable.stream().allMatch(Pool::isAtMaximum)));
+        Excuse.AT_MAXIMUM.when(needsNode && suitable.stream().allMatch(Pool::isAtMaximum)),
+        Excuse.AT_CEILING.when(needsNode && lacksRoomForGood(workload, task)));
   }
 
   /** Whether no node has room for a task, and no group can grow for it. */
@@ -169,23 +170,28 @@ final class ServiceChecks {
     return task.isPending()
         && !world.swarm.hasRoomFor(task)
         && world.machines.workers.stream()
-            .allMatch(pool -> pool.isAtMaximum() || !suits(pool, workload, task));
+            .allMatch(
+                pool ->
+                    pool.isAtMaximum()
+                        || pool.isAtCeiling(size -> fits(size, task))
+                        || !suits(pool, workload, task));
   }
 
   /** Whether a new node of a pool could run a task, beside those of the global services. */
   boolean suits(Pool pool, Workload workload, Task task) {
+    return !workload.ties.excludesGroups()
+        && (!workload.line.has("group") || workload.line.text("group").equals(pool.name()))
+        && (!workload.line.has("block") || pool.line.has("zonal"))
+        && pool.sizes.values().stream().anyMatch(size -> fits(size, task));
+  }
+
+  private boolean fits(Size size, Task task) {
     Resources needed =
         world.workloads.list().stream()
             .filter(it -> it.line.has("global"))
             .map(it -> it.service().currentRevision().template().reservation())
             .reduce(task.reservation(), Resources::plus);
-    return !workload.ties.excludesGroups()
-        && (!workload.line.has("group") || workload.line.text("group").equals(pool.name()))
-        && (!workload.line.has("block") || pool.line.has("zonal"))
-        && pool.sizes.values().stream()
-            .map(Size::resources)
-            .anyMatch(
-                it ->
-                    needed.nanoCpus() <= it.nanoCpus() && needed.memoryBytes() <= it.memoryBytes());
+    return needed.nanoCpus() <= size.resources().nanoCpus()
+        && needed.memoryBytes() <= size.resources().memoryBytes();
   }
 }

@@ -56,6 +56,7 @@ final class World extends EnrollTestCluster {
   final ScalingChecks scaling = new ScalingChecks(this);
   final RemovalChecks removals;
   final CapacityChecks capacity;
+  final GateChecks gate;
   final Events history;
   private final Expectations expectations;
   long now;
@@ -97,6 +98,7 @@ final class World extends EnrollTestCluster {
     services = new ServiceChecks(this);
     removals = new RemovalChecks(this);
     capacity = new CapacityChecks(this);
+    gate = new GateChecks(this);
     history = new Events(this);
     expectations = new Expectations(this);
     functions = new Functions(this, List.of(faults, bug, new Audit(this)));
@@ -124,7 +126,8 @@ final class World extends EnrollTestCluster {
         || !isAtRest()
         || !staysAtRest()) {
       runUntil(now + 60);
-      if (!history.hasMore() && (actedAt > disturbedAt + REST_WITHIN || acts > MOST_ACTS)) {
+      if (!history.hasMore()
+          && (actedAt > Math.max(disturbedAt, gate.closedAt) + REST_WITHIN || acts > MOST_ACTS)) {
         violations.report(
             Invariant.NEVER_QUIET, "", acts + " changes have followed the last fault");
         return;
@@ -145,14 +148,17 @@ final class World extends EnrollTestCluster {
     long before = functions.passes;
     runUntil(now + RestChecks.MINUTES * 60);
     idlePasses = functions.passes - before;
-    return now >= actedAt + REST;
+    return now >= Math.max(actedAt, gate.closedAt) + REST;
   }
 
   private boolean isAtRest() {
     boolean mayWaitLong =
         machines.workers.stream().anyMatch(pool -> pool.sizes.size() > 1)
             || machines.stream().anyMatch(machine -> !machine.isUp(now));
-    return now >= Math.max(actedAt, disturbedAt) + (mayWaitLong ? LONG_REST : REST);
+    return !gate.closesSoon()
+        && now
+            >= Math.max(Math.max(actedAt, disturbedAt), gate.closedAt)
+                + (mayWaitLong ? LONG_REST : REST);
   }
 
   void runUntil(long end) {
@@ -178,6 +184,7 @@ final class World extends EnrollTestCluster {
     }
     faults.step();
     history.step();
+    gate.step();
     machines.step();
     heartbeats.step();
     workloads.step();
