@@ -57,6 +57,9 @@ public final class CapacityPlanJson {
     if (!plan.replacements().isEmpty()) {
       tree.put("replace", list(plan.replacements(), CapacityPlanJson::replacement));
     }
+    if (!plan.relief().hot().isEmpty()) {
+      tree.put("relief", ReliefPlanJson.write(plan.relief()));
+    }
     if (!plan.unreserved().isEmpty()) {
       tree.put("unreserved", unreserved(plan.unreserved()));
     }
@@ -100,7 +103,7 @@ public final class CapacityPlanJson {
         "reasons", it.reasons());
   }
 
-  private static Map<String, @Nullable Object> growth(CapacityPlan.CapacityIncrease it) {
+  static Map<String, @Nullable Object> growth(CapacityPlan.CapacityIncrease it) {
     return priced(
         object("group", it.group().shortName(), "from", it.from(), "to", it.to(), "why", it.why()),
         it.dollarsPerMonth());

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -67,9 +68,28 @@ final class ReliefPlanner {
 
   static Outcome plan(PlanningContext context, Usage usage, PendingTaskPlanner pending) {
     Map<NodeId, String> kept = justRelieved(context);
+    // One lower reading restarts a node's time. The node that was bought for it must stay.
+    if (context.capacity.use().relieve() == Relieve.ON
+        && context.swarm.nodes().stream().anyMatch(it -> isHeatingUp(it, context, usage))) {
+      keepEmptyNodes(context, kept);
+    }
     return context.swarm.nodes().stream().anyMatch(it -> NodeLoads.isHot(it, context, usage))
         ? new Outcome(new ReliefPlanner(context, usage, pending).plan(kept), kept)
         : new Outcome(ReliefPlan.NONE, kept);
+  }
+
+  private static boolean isHeatingUp(Node node, PlanningContext context, Usage usage) {
+    return node.isReady()
+        && usage.of(node.id()).filter(Usage.NodeUse::isHot).isPresent()
+        && !NodeLoads.isHot(node, context, usage);
+  }
+
+  private static void keepEmptyNodes(PlanningContext context, Map<NodeId, String> kept) {
+    Set<NodeId> empty = context.swarm.nodes().stream().map(Node::id).collect(Collectors.toSet());
+    context.swarm.services().stream()
+        .filter(it -> !it.isGlobal())
+        .forEach(it -> empty.removeAll(context.nodesOf(it.id())));
+    empty.forEach(node -> kept.putIfAbsent(node, "the relief of a hot node may need it"));
   }
 
   /** The removal of one of these nodes could undo a relief. */
@@ -160,10 +180,7 @@ final class ReliefPlanner {
       }
     }
     if (waits && loads.hot().stream().anyMatch(it -> !search.candidates(it).isEmpty())) {
-      context.swarm.nodes().stream()
-          .map(Node::id)
-          .filter(loads::isEmpty)
-          .forEach(node -> kept.putIfAbsent(node, why));
+      keepEmptyNodes(context, kept);
     }
   }
 

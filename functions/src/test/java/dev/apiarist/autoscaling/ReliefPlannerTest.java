@@ -176,6 +176,15 @@ class ReliefPlannerTest {
     }
 
     @Test
+    void keepsTheEmptyNodeWhileAnotherHeatsUp() {
+      run("large", 1, "n1");
+      hotFor = Duration.ZERO;
+
+      assertThat(plan().rejections())
+          .anyMatch(it -> it.why().equals("the relief of a hot node may need it"));
+    }
+
+    @Test
     void keepsBothNodesOfAMoveUntilPeaksShowIt() {
       run("large", 0.1, moved(9, 1, Optional.empty()), "n2");
 
@@ -221,6 +230,13 @@ class ReliefPlannerTest {
 
       assertThat(purchase()).isEqualTo("group web from 1 to 2");
       assertThat(plan().relief().isDue()).isFalse();
+      assertThat(CapacityPlanJson.write(plan()))
+          .contains(
+              """
+          "relief":{"hot":[{"node":"n1","what":"it uses 95 % of its CPU"}],\
+          "restarts":[{"service":"a","from":"n1","count":1,"to":["web+1"]}],\
+          "paused":["n1"],"adviceOnly":false,"buy":{"group":"web","from":1,"to":2,\
+          "why":"no room for tasks of the hot node host-n1"}}""");
     }
 
     @Test
