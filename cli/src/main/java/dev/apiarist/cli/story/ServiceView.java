@@ -97,7 +97,11 @@ record ServiceView(
             use.at("day"),
             new NodeView.Share(reserved.number("NanoCPUs"), Curve.UNKNOWN, 0),
             new NodeView.Share(reserved.number("MemoryBytes"), Curve.UNKNOWN, 0)),
-        Saying.of("", isFinished ? "It has finished." : runs + where + "." + starts),
+        Saying.of(
+            "",
+            isFinished ? "It has finished." : runs + where + "." + starts,
+            count(status.number("desired"), "replica"),
+            status.text("scaling")),
         Saying.of(
             "image",
                 spec.text("TaskTemplate", "ContainerSpec", "Image").replaceFirst("@sha256:.*", ""),

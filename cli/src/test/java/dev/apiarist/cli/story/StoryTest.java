@@ -40,6 +40,19 @@ class StoryTest {
   }
 
   @Test
+  void tellsWhyAServiceHasItsReplicas() {
+    Overview cluster =
+        Clusters.read(
+            """
+            {"status": {"services": [{"service": "worker", "running": 12, "desired": 12,
+              "scaling": "the queue orders has 58 messages, 5 for each task"}]}}
+            """);
+
+    assertThat(says(cluster, "worker"))
+        .endsWith("12 replicas | the queue orders has 58 messages, 5 for each task");
+  }
+
+  @Test
   void tellsAReasonOnceThatIsAlsoAProblem() {
     assertThat(story(BUSY, "search_vectors").says())
         .map(Saying::text)
