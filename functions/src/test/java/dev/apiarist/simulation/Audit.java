@@ -49,6 +49,7 @@ record Audit(World world) implements Call.Interceptor {
     change.role().ifPresent(it -> world.act("make " + machine + " a " + it.word()));
     if (availability.isPresent()) {
       world.act(availability.get().word() + " " + machine);
+      world.uses.availabilityChanged(machine);
       world.removals.availabilityChanged(machine, before);
       new TargetGroupChecks(world).availabilityChanged(machine);
     }
@@ -131,6 +132,7 @@ record Audit(World world) implements Call.Interceptor {
               ? Machine.Cause.REQUESTED
               : isDead ? Machine.Cause.DEAD : Machine.Cause.CHOSEN;
       world.log("Apiarist has terminated " + machine + ": " + machine.cause());
+      world.uses.terminated(machine);
       world.removals.terminated(machine);
       world.capacity.terminated(machine);
       if (call.caller() == Call.Caller.WEBHOOK) {

@@ -1,6 +1,7 @@
 package dev.apiarist.simulation;
 
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.controller.takeover.Takeover;
@@ -125,6 +126,13 @@ final class Events {
                 .collect(Collectors.toSet());
         workload.exitsAfter = event.number("exits", 0);
       }
+      case USE -> {
+        Resources before = workload.use.apply(world.now);
+        workload.use =
+            Workload.constant(
+                event.number("cpu", (int) before.milliCpus()),
+                event.number("memory", (int) before.memoryMib()));
+      }
       case ROLLBACK -> workload.rollBack();
       case REMOVE_SERVICE -> {
         workload.isRemoved = true;
@@ -173,6 +181,12 @@ final class Events {
     Consumer<Machine> terminate = it -> world.asg.terminate(it.id());
     Consumer<Machine> crash = it -> world.machines.crash(it, 60 + world.jitter(it.number, 60));
     switch (event.kind()) {
+      case REPORTS ->
+          pick(event, worker)
+              .ifPresent(
+                  it ->
+                      world.uses.spoil(
+                          it, event.has("are") ? event.text("are") : "missing", until));
       case TERMINATE -> pick(event, worker.and(it -> !it.isTerminating())).ifPresent(terminate);
       case TERMINATE_MANAGER ->
           pick(event, worker.negate().and(Machine::isInService)).ifPresent(terminate);

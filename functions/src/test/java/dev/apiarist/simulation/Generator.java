@@ -19,7 +19,8 @@ final class Generator {
                           kind.isEvent()
                               && kind != Kind.TAKEOVER
                               && !kind.isAboutGate()
-                              && !kind.isAboutDemand()),
+                              && !kind.isAboutDemand()
+                              && !kind.isAboutUse()),
               Stream.of(Kind.SCALE, Kind.SCALE, Kind.ONLY_HERE, Kind.UPGRADE))
           .toList();
 

@@ -41,6 +41,8 @@ enum Invariant {
    * A node that Apiarist chose comes back if its work does not run elsewhere, and runs it again.
    */
   WORK_LOST,
+  /** No node becomes hot by the tasks of a node that Apiarist found unneeded. */
+  OVERLOADED,
   /** A node that was removed is not bought again while nothing else happens. */
   BOUGHT_BACK,
   /** Most nodes of the first purchase run a task. */

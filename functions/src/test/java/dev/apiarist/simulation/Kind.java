@@ -20,10 +20,12 @@ enum Kind {
    * AWS lag. With {@code targetGroups}, each group has one of the user's, with this deregistration
    * delay. Its window is closed from the second {@code closedAt} of each day, {@code closedFor} a
    * time.
+   *
+   * <p>Nodes report their use if the cluster is {@code measured}. It may {@code relieve} them.
    */
   CLUSTER(
       "seed managers consolidateAfter watch ingress slowCalls lostEvents doubledEvents lateEvents staleReads"
-          + " balanceZones hookAfterAbandon targetGroups autoUpgrade closedAt closedFor"),
+          + " balanceZones hookAfterAbandon targetGroups measured relieve autoUpgrade closedAt closedFor"),
   /**
    * A group of workers. The {@code type} 2x4 has 2 CPUs and 4 GiB. It may have its own window, and
    * a {@code ceiling} in dollars a month.
@@ -43,10 +45,12 @@ enum Kind {
    * a {@code schedule}, between {@code min} and {@code max}. Its {@code load} is the number of
    * tasks that it needs; with a schedule, {@code from} one second of the history {@code until}
    * another.
+   *
+   * <p>Whatever it reserves, a task really uses {@code useCpu} and {@code useMemory}.
    */
   SERVICE(
       "name replicas global job cpu memory group perNode port local block reschedule startFirst"
-          + " rollback monitor start stop crashes completes bind onManagers pin node scaleBy min max load from until"),
+          + " rollback monitor start stop crashes completes bind onManagers pin node scaleBy min max load from until useCpu useMemory"),
   /** What must be true {@code at} a time, or else at the end. See {@link Expectations}. */
   EXPECT(
       "at group nodes types service running fewest launches terminations increases managers elections"
@@ -76,6 +80,10 @@ enum Kind {
   LOAD("service to"),
   /** The queue, the metric or the use of a service's tasks cannot be read. */
   NO_DATA("service for"),
+  /** Each task of a service uses so much from now on. */
+  USE("service cpu memory"),
+  /** A node's reports {@code are} missing, stale, huge, or also about foreign containers. */
+  REPORTS("node for are"),
 
   REQUEST_NODES("group by"),
   /** Somebody changes the desired capacity in AWS. */
@@ -156,6 +164,10 @@ enum Kind {
 
   boolean isAboutDemand() {
     return this == LOAD || this == NO_DATA;
+  }
+
+  boolean isAboutUse() {
+    return this == USE || this == REPORTS;
   }
 
   private Stream<String> keys() {

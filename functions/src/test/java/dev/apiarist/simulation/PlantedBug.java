@@ -12,10 +12,12 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ParameterStore;
 import dev.apiarist.cluster.Pause;
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UsageReports;
 import dev.apiarist.store.FirstManagerLease;
 import dev.apiarist.store.Locks;
 import dev.apiarist.store.PauseParameter;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,6 +74,12 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             "requests leave no note for the controller",
             QUEUE + "; load at=0 service=app to=1; request-service at=200 service=app by=-2",
             on("putNote", call -> call.caller() == Call.Caller.WEBHOOK ? null : call.proceed())),
+        plant(
+            Invariant.OVERLOADED,
+            "reports of a tenth of the use are believed",
+            "cluster measured; group name=web min=2; service name=a useCpu=1000;"
+                + " service name=b useCpu=1000; bounds at=3000 group=web min=1; expect at=4500 service=a running=1",
+            on("read", PlantedBug::understateUse)),
         plant(
             Invariant.SECOND_SWARM,
             "every manager is taken for the first",
@@ -441,6 +450,21 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
   // ---- How bugs are planted
 
   /** Handles the calls of one method. */
+  private static @Nullable Object understateUse(Call call) {
+    if (!(call.target() instanceof UsageReports reports)) {
+      return call.proceed();
+    }
+    Map<InstanceId, UsageReports.Report> all = new HashMap<>(reports.read());
+    all.replaceAll(
+        (_, report) -> {
+          Map<String, UsageReports.Container> containers = new HashMap<>(report.containers());
+          containers.replaceAll(
+              (_, it) -> new UsageReports.Container(new Resources(it.use().nanoCpus() / 10, 0), 0));
+          return new UsageReports.Report(report.at(), Uses.IDLE, containers, report.killed());
+        });
+    return all;
+  }
+
   private static Call.Interceptor on(String method, Call.Interceptor handler) {
     return call -> call.name().equals(method) ? handler.intercept(call) : call.proceed();
   }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.LongFunction;
 
 /** A service as its user wants it, and as its program really behaves. */
 final class Workload {
@@ -38,6 +39,9 @@ final class Workload {
   final int crashesAfter;
 
   final int completesAfter;
+
+  /** What one of its tasks would use on an empty node, by the second of the story. */
+  LongFunction<Resources> use;
 
   /** The replicas that its user or its labels have set last. */
   int wanted;
@@ -79,8 +83,14 @@ final class Workload {
     wanted = line.number("replicas", 1);
     crashesAfter = line.number("crashes", Integer.MAX_VALUE);
     completesAfter = line.number("job", line.number("completes", Integer.MAX_VALUE));
+    use = constant(line.number("useCpu", 0), line.number("useMemory", 0));
     ties = new Ties(world, this);
     demand = line.has("scaleBy") ? Optional.of(new Demand(world, line)) : Optional.empty();
+  }
+
+  static LongFunction<Resources> constant(long milliCpus, long memoryMib) {
+    Resources use = Resources.ofMilliAndMib(milliCpus, memoryMib);
+    return _ -> use;
   }
 
   void create() {

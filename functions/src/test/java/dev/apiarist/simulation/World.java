@@ -57,6 +57,7 @@ final class World extends EnrollTestCluster {
   final RemovalChecks removals;
   final CapacityChecks capacity;
   final GateChecks gate;
+  final Uses uses;
   final Events history;
   private final Expectations expectations;
   long now;
@@ -99,6 +100,7 @@ final class World extends EnrollTestCluster {
     removals = new RemovalChecks(this);
     capacity = new CapacityChecks(this);
     gate = new GateChecks(this);
+    uses = new Uses(this);
     history = new Events(this);
     expectations = new Expectations(this);
     functions = new Functions(this, List.of(faults, bug, new Audit(this)));
@@ -188,6 +190,7 @@ final class World extends EnrollTestCluster {
     machines.step();
     heartbeats.step();
     workloads.step();
+    uses.step();
     drivers.step();
     functions.deliver();
     removals.checkQuorum();

@@ -1,0 +1,180 @@
+package dev.apiarist.simulation;
+
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Removal;
+import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UsageReports;
+import dev.apiarist.cluster.UsageReports.Container;
+import dev.apiarist.cluster.UsageReports.Report;
+import dev.apiarist.settings.UsePolicy;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What tasks and nodes really use, what the nodes report of it, and whom a removal overloads. */
+final class Uses {
+  /** What a node uses without tasks. */
+  static final Resources IDLE = Resources.ofMilliAndMib(50, 400);
+
+  private static final int INTERVAL = 30;
+
+  /** The CPU's peak is a mean of five minutes, so a plan sees a change that much later. */
+  private static final int TIME_TO_NOTICE = 420;
+
+  private record Fault(String kind, long until) {}
+
+  private record Departure(long at, Instant time, List<Task> tasks) {}
+
+  private final World world;
+  private final Map<Machine, Fault> faults = new HashMap<>();
+  private final Map<Machine, Departure> departures = new HashMap<>();
+
+  Uses(World world) {
+    this.world = world;
+    world.measuresUsage = world.story.cluster().has("measured");
+  }
+
+  /**
+   * Lets the reports of a machine be {@code missing}, {@code stale}, {@code huge} or {@code
+   * foreign}.
+   */
+  void spoil(Machine machine, String kind, long until) {
+    faults.put(machine, new Fault(kind, until));
+  }
+
+  /** Returns what a machine and its tasks would use now if it were large enough. */
+  Resources demand(Machine machine) {
+    return demand(running().stream().filter(machine::has).toList());
+  }
+
+  private Resources demand(List<Task> tasks) {
+    return tasks.stream().map(this::demand).reduce(IDLE, Resources::plus);
+  }
+
+  private Resources demand(Task task) {
+    return world.workloads.of(task.service()).use.apply(world.now);
+  }
+
+  private List<Task> running() {
+    return world.swarm.tasks().stream().filter(it -> it.state() == Task.State.RUNNING).toList();
+  }
+
+  void step() {
+    if (!world.measuresUsage || world.now % INTERVAL != 0) {
+      return;
+    }
+    Map<NodeId, List<Task>> tasks = new HashMap<>();
+    running()
+        .forEach(
+            it -> tasks.computeIfAbsent(it.node().orElseThrow(), _ -> new ArrayList<>()).add(it));
+    world.machines.stream()
+        .filter(it -> it.isOwn() && it.node.isPresent() && it.isUp(world.now))
+        .forEach(it -> report(it, tasks.getOrDefault(it.node.orElseThrow().id, List.of())));
+  }
+
+  /** On a full node everything gets the same share of its demand. */
+  private void report(Machine machine, List<Task> tasks) {
+    Resources size = size(machine);
+    Resources demand = demand(tasks);
+    double cpu = Math.min(1, (double) size.nanoCpus() / demand.nanoCpus());
+    double memory = Math.min(1, (double) size.memoryBytes() / demand.memoryBytes());
+    Map<String, Container> containers = new HashMap<>();
+    for (Task task : tasks) {
+      Resources own = demand(task);
+      Resources granted =
+          new Resources((long) (cpu * own.nanoCpus()), (long) (memory * own.memoryBytes()));
+      containers.put(name(task), new Container(granted, 0));
+    }
+    Instant at = world.clock.instant();
+    Resources total = demand.min(size);
+    Fault fault = faults.get(machine);
+    switch (fault == null || fault.until <= world.now ? "" : fault.kind) {
+      case "" -> {}
+      case "missing" -> {
+        return;
+      }
+      case "stale" -> {
+        at = at.minusSeconds(600);
+        total = IDLE;
+        containers.replaceAll((_, _) -> new Container(Resources.NONE, 0));
+      }
+      case "huge" -> {
+        total = new Resources(1000 * size.nanoCpus(), 1000 * size.memoryBytes());
+        containers.replaceAll((_, _) -> new Container(size.plus(size), Long.MAX_VALUE));
+      }
+      case "foreign" ->
+          running().forEach(it -> containers.putIfAbsent(name(it), new Container(size, 0)));
+      default -> throw new IllegalArgumentException("unknown fault of reports: " + fault);
+    }
+    world.usageReports.put(machine.id(), new Report(at, total, containers, Set.of()));
+  }
+
+  private static String name(Task task) {
+    return UsageReports.shortId(task.container().orElseThrow());
+  }
+
+  private Resources size(Machine machine) {
+    return machine.node.orElseThrow().resources;
+  }
+
+  /** A machine was paused or drained, or is active again. */
+  void availabilityChanged(Machine machine) {
+    if (!world.measuresUsage) {
+      return;
+    }
+    boolean isChosen =
+        world.swarm.view().nodes().stream()
+            .filter(it -> it.isBoundTo(machine.id()))
+            .flatMap(it -> Removal.of(it).stream())
+            .findFirst()
+            .filter(it -> it.cause() == Removal.Cause.UNNEEDED)
+            .isPresent();
+    if (!isChosen) {
+      departures.remove(machine);
+    } else {
+      departures.computeIfAbsent(
+          machine,
+          _ ->
+              new Departure(
+                  world.now,
+                  world.clock.instant(),
+                  running().stream().filter(machine::has).toList()));
+    }
+  }
+
+  /**
+   * Checks the nodes that got the tasks of a node which Apiarist chose. The real order need not be
+   * among the simulated ones, so a node may exceed {@code maxUse}, but must not be hot.
+   */
+  void terminated(Machine machine) {
+    Departure left = departures.remove(machine);
+    if (left == null || world.disturbedAt > left.at - TIME_TO_NOTICE) {
+      return;
+    }
+    running().stream()
+        .filter(task -> task.createdAt().filter(it -> !it.isBefore(left.time)).isPresent())
+        .filter(task -> world.workloads.of(task.service()).isReplicated())
+        .filter(task -> left.tasks.stream().anyMatch(it -> it.service().equals(task.service())))
+        .map(task -> world.machines.of(task.node().orElseThrow()))
+        .filter(receiver -> percent(receiver) > UsePolicy.HOT_PERCENT)
+        .findFirst()
+        .ifPresent(
+            it ->
+                world.violations.report(
+                    Invariant.OVERLOADED,
+                    "",
+                    it + " needs " + percent(it) + " % with the tasks of " + machine));
+  }
+
+  /** Returns the higher share of a machine's CPU and memory that its tasks demand. */
+  long percent(Machine machine) {
+    Resources demand = demand(machine);
+    Resources size = size(machine);
+    return Math.max(
+        100 * demand.nanoCpus() / size.nanoCpus(), 100 * demand.memoryBytes() / size.memoryBytes());
+  }
+}
