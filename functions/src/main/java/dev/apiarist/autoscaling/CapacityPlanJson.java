@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * "alwaysFits", "placed": {"<service>": {"<node>": count}}, "unplaced": [{"service", "count",
  * "err"}]}, "pending": [{"task", "service", "schedulability", "reasons"}], "scaleUp": [{"group",
  * "from", "to", "why", "dollarsPerMonth"}], "scaleDown": [{"node", "group", "moves": [{"service",
- * "count", "to"}], "why", "adviceOnly", "unneededSince", "leavesAt", "dollarsPerMonth"}],
+ * "count", "to"}], "why", "adviceOnly", "unneededSince", "leavesAt", "waits", "dollarsPerMonth"}],
  * "releaseStuckTasks": [{"service", "why"}], "refused": [{"what", "why", "subject", "subjectType",
  * "node", "service", "action"}], "replace": [{"pool", "nodes", "group", "moves", "why",
- * "adviceOnly", "dollarsPerMonth", "count", "startsAt"}], "unreserved": {"tasks", "nothing",
- * "partly", "services", "text"}}}; the last two only if they are not empty. Services, nodes and
- * tasks are identified by ID; sentences contain service names. Scripts may also use the former
- * names {@code scaleIn}, {@code heal} and {@code verdict}.
+ * "adviceOnly", "dollarsPerMonth", "count", "startsAt", "waits"}], "unreserved": {"tasks",
+ * "nothing", "partly", "services", "text"}}}; the last two only if they are not empty. Services,
+ * nodes and tasks are identified by ID; sentences contain service names. Scripts may also use the
+ * former names {@code scaleIn}, {@code heal} and {@code verdict}.
  */
 public final class CapacityPlanJson {
   private CapacityPlanJson() {}
@@ -119,6 +119,7 @@ public final class CapacityPlanJson {
             "adviceOnly", it.adviceOnly());
     it.unneededSince().ifPresent(since -> tree.put("unneededSince", since.toString()));
     it.leavesAt().ifPresent(at -> tree.put("leavesAt", at.toString()));
+    it.waits().ifPresent(why -> tree.put("waits", why));
     return priced(tree, it.dollarsPerMonth());
   }
 
@@ -134,6 +135,7 @@ public final class CapacityPlanJson {
             "dollarsPerMonth", it.dollarsSavedPerMonth(),
             "count", it.count());
     it.startsAt().ifPresent(at -> tree.put("startsAt", at.toString()));
+    it.waits().ifPresent(why -> tree.put("waits", why));
     return tree;
   }
 

@@ -60,6 +60,8 @@ class GatedPlanTest {
       CapacityPlan.NodeRemoval removal = cluster.plan().scaleDown().getFirst();
 
       assertThat(removal.waits()).contains("waits for the window, Sunday 02:00 UTC");
+      assertThat(CapacityPlanJson.write(cluster.plan()))
+          .contains("\"waits\":\"waits for the window");
       assertThat(removal.leavesAt()).contains(Instant.parse("2026-11-22T02:00:00Z"));
     }
 

@@ -2,6 +2,7 @@ package dev.apiarist.simulation;
 
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.ServiceId;
@@ -146,6 +147,9 @@ final class GateChecks {
                           .isPresent())
               .filter(this::hasTasksToMove)
               .map(it -> it.pool));
+    } else if (decision.is(DecisionKind.RELIEF) && decision.inputs().containsKey("paused")) {
+      Machine hot = world.machines.of(new NodeId(decision.inputs().getOrDefault("node", "")));
+      check("relief", hot, Stream.of(hot).filter(Machine::isOwn).map(it -> it.pool));
     } else if (decision.inputs().containsKey("onNewNode")) {
       Workload workload = world.workloads.of(new ServiceId(subject));
       check(

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Begins and ends a pause, with the operator's own AWS credentials. No token can do that. */
-record PauseSwitch(
+public record PauseSwitch(
     ParameterStore parameters, Journal journal, InstantSource clock, PrintStream out) {
   static PauseSwitch of(Cluster cluster) {
     return new PauseSwitch(
@@ -28,7 +28,7 @@ record PauseSwitch(
         System.out);
   }
 
-  void pause(Pause pause) {
+  public void pause(Pause pause) {
     Optional<Pause> earlier = current();
     PauseParameter.write(parameters, pause);
     earlier.ifPresent(
@@ -38,7 +38,7 @@ record PauseSwitch(
     record("Apiarist is " + pause.describe(), pause.by());
   }
 
-  void resume(String by) {
+  public void resume(String by) {
     Optional<Pause> earlier = current();
     if (earlier.isEmpty()) {
       out.println("Apiarist is not paused.");

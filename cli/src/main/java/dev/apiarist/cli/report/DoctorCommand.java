@@ -1,7 +1,11 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
+import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.Json;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +27,30 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Map<String, @Nullable Object> reports = options.swarm().reports().read();
+    Cluster cluster = options.swarm();
+    Map<String, @Nullable Object> reports = cluster.reports().read();
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
     String problems = StatusText.problems(status);
     System.out.print(
         StatusText.summary(status)
             + StatusText.unreserved(reports)
+            + oldImages(cluster, status)
             + AdviceText.brief(Json.at(reports, "plan", "plan", "advice"))
             + (problems.isEmpty() ? "no problems found\n" : problems));
     return problems.isEmpty() ? 0 : 1;
+  }
+
+  /** Only a cluster on AWS has machine images. */
+  private static String oldImages(Cluster cluster, Map<String, @Nullable Object> status) {
+    Map<String, String> hostnames = new HashMap<>();
+    Json.listAt(status, "nodes")
+        .forEach(
+            node ->
+                hostnames.put(
+                    Json.textAt(node, "", "instance"),
+                    Excerpt.printable(Json.textAt(node, "", "hostname"))));
+    return cluster.isLocal() || cluster.name().isEmpty() || hostnames.isEmpty()
+        ? ""
+        : OldImages.of(cluster).notes(cluster.name(), hostnames, Instant.now());
   }
 }

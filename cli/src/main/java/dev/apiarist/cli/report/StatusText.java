@@ -75,7 +75,10 @@ public final class StatusText {
                         + (it.getValue().isEmpty() ? "requested" : Excerpt.printable(it.getValue()))
                         + "\n")
             .collect(joining());
-    return text.isEmpty() ? "" : text + "\n" + operations + "\n";
+    String pause = Excerpt.printable(Json.textAt(status, "", "pause", "text"));
+    return text.isEmpty()
+        ? ""
+        : text + "\n" + (pause.isEmpty() ? "" : pause + "\n") + operations + "\n";
   }
 
   /**

@@ -37,7 +37,8 @@ record Departure(
                 + " would move to other nodes"
                 + Words.when(isEstimate(answers, it), ", based on an estimate of their needs");
     String when = soon(answers.now, it.time("leavesAt"));
-    return new Departure(it.text("node"), it.text("group"), false, it.is("adviceOnly"), when, why);
+    return new Departure(
+        it.text("node"), it.text("group"), false, it.is("adviceOnly"), when, why + waits(it));
   }
 
   private static Departure replacement(Answers answers, Tree it, String node) {
@@ -50,7 +51,11 @@ record Departure(
             isEstimate(answers, it) ? "may save" : Words.verb(nodes, "save"),
             "$" + Words.number(it.number("dollarsPerMonth")) + " a month");
     String when = soon(answers.now, it.time("startsAt"));
-    return new Departure(node, it.text("group"), true, it.is("adviceOnly"), when, why);
+    return new Departure(node, it.text("group"), true, it.is("adviceOnly"), when, why + waits(it));
+  }
+
+  private static String waits(Tree change) {
+    return Words.prefixed("; this ", change.text("waits"));
   }
 
   /** Whether a change moves tasks that reserve nothing. */

@@ -110,7 +110,11 @@ record GroupView(
             .toList();
     long grows = sum(sizes, "desired") + sum(growth, "to") - sum(growth, "from");
     int tasks = nodes.stream().mapToInt(NodeView::count).sum();
-    String cost = monthly(own.number("dollarsPerMonth"));
+    String cost =
+        Words.join(
+            ", ",
+            monthly(own.number("dollarsPerMonth")),
+            Words.prefixed("at most ", monthly(own.number("maxDollarsPerMonth"))));
     return new GroupView(
         own.text("name"),
         name,

@@ -91,6 +91,8 @@ public final class Overview {
     long saves = dollars("scaleDownSaves");
     return Saying.of(
         "",
+        answers.status.text("pause", "text"),
+        "",
         when(
             nodes > 0,
             count(nodes, "node", "run")

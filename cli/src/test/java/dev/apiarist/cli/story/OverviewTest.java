@@ -7,6 +7,7 @@ import static dev.apiarist.cli.story.Clusters.says;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.apiarist.cli.report.StatusText;
 import dev.apiarist.cli.story.Obstacles.Problem;
 import dev.apiarist.cli.story.Obstacles.Refusal;
 import dev.apiarist.cli.story.Obstacles.Waiting;
@@ -45,6 +46,23 @@ class OverviewTest {
         .contains("ip-10-0-64-14 of front | no task would have to move");
     assertThat(cluster.nodes())
         .anyMatch(it -> it.state() == NodeState.UNNEEDED && !it.goes().isEmpty());
+  }
+
+  @Test
+  void saysWhoHasPausedAndWhatWaits() {
+    Map<String, @Nullable Object> answers = busy();
+    Json.objectAt(answers, "status").put("pause", Map.of("text", "Apiarist is paused by alice"));
+    Json.objectAt(answers, "status").put("summary", Map.of("text", "1 problem"));
+    Json.listAt(answers, "status", "groups")
+        .forEach(it -> Json.objectAt(it).put("maxDollarsPerMonth", 900));
+    Json.listAt(answers, "plan", "plan", "scaleDown")
+        .forEach(it -> Json.objectAt(it).put("waits", "waits for the window"));
+
+    assertThat(PageJson.write(new Overview(answers), false))
+        .contains(
+            "Apiarist is paused by alice", "; this waits for the window", "at most $900 a month");
+    assertThat(StatusText.summary(Json.objectAt(answers, "status")))
+        .startsWith("1 problem\nApiarist is paused by alice\n");
   }
 
   @Test
