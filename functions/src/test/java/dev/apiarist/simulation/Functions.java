@@ -113,6 +113,8 @@ final class Functions {
                         : List.of(),
                     "autoUpgrade",
                     story.cluster().has("autoUpgrade") ? "on" : "off",
+                    "relieve",
+                    story.cluster().has("relieve") ? "on" : "advise",
                     "consolidateAfter",
                     story.cluster().number("consolidateAfter", 600) + "s"),
             "timeouts", Json.object("watch", story.cluster().number("watch", 60) + "s"),
