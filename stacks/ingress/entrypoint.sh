@@ -20,15 +20,25 @@ for secret in "$(dirname "$ROUTES_TOKEN_FILE")"/dfp_users_*; do
     /^  user /p"
 done >"$users"
 
-# Replaces routes.cfg if there are new routes and HAProxy accepts them. Their entity tag is a part of their hash.
+# Replaces routes.cfg if there are new routes and HAProxy accepts them. Their entity tag is a part of their hash. The
+# request also carries the $report about request counters, if there is one.
+report=
 pull() {
   tag="$(sha256sum routes.cfg 2>/dev/null | cut -c 1-32)"
-  if ! timeout 10 wget -q -O new.cfg --header "If-None-Match: \"$tag\"" \
+  if ! timeout 10 wget -q -O new.cfg --header "If-None-Match: \"$tag\"" ${report:+--header "X-Apiarist-Requests: $report"} \
     --header "Authorization: Bearer $(cat "$ROUTES_TOKEN_FILE")" "$WEBHOOK_URL/v1/routes?format=haproxy" 2>errors; then
     grep -v ' 304 ' errors >&2
     return 1
   fi
   haproxy -c -q -f new.cfg && mv new.cfg routes.cfg
+}
+
+# Prints the time and the request counters that haproxy.cfg asks for, as "100.25 web=7,api=0,". Prints nothing without them.
+sample() {
+  sed -n 's/^# count \(.*\)/^\1,BACKEND,/p' haproxy.cfg >counted
+  [ -s counted ] || return 0
+  counters=$(timeout 3 wget -q -O - 'http://127.0.0.1:8404/;csv' | grep -f counted | cut -d , -f 1,8 | tr ',\n' '=,')
+  [ -z "$counters" ] || echo "$(cut -d ' ' -f 1 /proc/uptime) $counters"
 }
 
 # Fails the load balancer's health check first, answers requests until no new ones arrive, and stops.
@@ -53,10 +63,19 @@ cp routes.cfg haproxy.cfg
 haproxy -W -db -f "$users" -f haproxy.cfg &
 proxy=$!
 trap leave TERM USR1 # HAProxy's images set USR1 as their stop signal
+turn=0 last=''
 while kill -0 "$proxy"; do
   sleep 5 &
   wait $!
+  report=
+  if [ $((turn % 6)) -eq 0 ]; then
+    earlier=$last
+    last=$(sample)
+    [ -z "$earlier" ] || [ -z "$last" ] || report="$(cat /proc/sys/kernel/hostname) $earlier $last"
+  fi
+  turn=$((turn + 1))
   if pull; then
+    turn=0 last='' # a reload resets the counters
     cp routes.cfg haproxy.cfg
     kill -USR2 "$proxy"
   fi

@@ -76,7 +76,7 @@ class ArchitectureTest {
     "status, cluster json scheduler store autoscaling pass node service controller",
     "bootstrap, cluster json settings store pass node controller",
     "aws, cluster json store notification pass request",
-    "http, cluster json convert store pass request controller status settings",
+    "http, cluster json routing convert store pass request controller status settings",
     "handler, cluster json settings store docker notification pass node request controller"
         + " bootstrap aws http",
   })

@@ -74,6 +74,12 @@ class IngressTest {
                 + " --label com.df.serviceDomain="
                 + host);
       }
+      cloud.deploy(
+          "counted",
+          1,
+          "--network proxy --constraint node.labels.apiarist.group==web --label apiarist.port=8080"
+              + " --label apiarist.serviceDomain=counted --label apiarist.requests=1/m"
+              + " --label apiarist.scaleMin=1 --label apiarist.scaleMax=2");
       cloud.run("echo ann:secret | docker secret create dfp_users_staff -");
       deployRouter(cloud);
       int port = cloud.cloud().loadBalancerPorts().getOrDefault(80, 0);
@@ -102,6 +108,7 @@ class IngressTest {
           cloud.run("docker service update --quiet --detach --image " + image + " " + host);
         }
         cloud.aws().autoScalingGroups(SmallCloud.CLUSTER).terminate(new InstanceId(front));
+        cloud.await("a second replica for its requests", () -> growsUnderRequests(cloud));
         cloud.await("its node removed", () -> hasLeft(cloud, front));
         cloud.await(
             "all updates and a new router",
@@ -125,6 +132,11 @@ class IngressTest {
           "all nodes", () -> cloud.cluster().swarm().nodes().stream().allMatch(Node::isReady));
       cloud.await("more jobs", () -> Json.longAt(totals(page), 0, "jobs") > jobs);
     }
+  }
+
+  private static boolean growsUnderRequests(SmallCloud cloud) {
+    return statuses(routers(cloud), "counted", "ann:secret").contains("200")
+        && cloud.cluster().runningCount("counted") == 2;
   }
 
   /** Whether the load balancer uses two routers, and both know all services. */

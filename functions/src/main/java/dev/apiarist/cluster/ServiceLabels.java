@@ -8,6 +8,7 @@ public final class ServiceLabels {
       List.of(
           """
           scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter schedule
+          queue queuePerTask metric metricPerTask requests
           cpu memory reschedule protect evacuate
           evacuating surge relieved previousImage promotedFrom
           port servicePath serviceDomain pathType srcPort reqMode

@@ -3,10 +3,12 @@ package dev.apiarist.http;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
+import dev.apiarist.controller.load.RouterRates;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.request.RequestFingerprint;
+import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -29,8 +31,10 @@ record ConfigurationEndpoint(ClusterClients clients) {
    * Handles {@code GET /v1/routes?format=&exposedByDefault=&constraints=}. Returns status 304 if
    * the router has the configuration. The entity tag consists of the first 32 digits of the body's
    * SHA-256 hash.
+   *
+   * @param counters what the router reports about its requests
    */
-  HttpResponse routes(QueryString query, Optional<String> known) {
+  HttpResponse routes(QueryString query, Optional<String> known, Optional<String> counters) {
     String format = query.get("format");
     String type = TYPES.get(format);
     if (type == null) {
@@ -61,10 +65,21 @@ record ConfigurationEndpoint(ClusterClients clients) {
               + " most %d different pairs of exposedByDefault and constraints"
                   .formatted(ConfigurationPublisher.MAX_FILTERS));
     }
+    counters
+        .flatMap(header -> RequestCounters.read(header, routes.get()))
+        .ifPresent(report -> store(report, memory));
     String tag = "\"" + RequestFingerprint.of(routes.get()) + "\"";
     return known.equals(Optional.of(tag))
         ? HttpResponse.empty(304).with("ETag", tag)
         : new HttpResponse(200, Map.of("Content-Type", type, "ETag", tag), routes.get());
+  }
+
+  private void store(RequestCounters report, ControllerMemory memory) {
+    try {
+      RouterRates.store(report, memory, clients.now());
+    } catch (DependencyException failed) {
+      // The router needs its routes anyway, and the controller notices a missing report.
+    }
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.request.ScaleResult;
+import dev.apiarist.routing.RequestCounters;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -163,7 +164,9 @@ public final class HttpApi {
       case STATUS -> reportEndpoints.status();
       case DECISIONS -> reportEndpoints.decisions(query);
       case METRICS -> metrics.handle();
-      case ROUTES -> configurations.routes(query, request.header("if-none-match"));
+      case ROUTES ->
+          configurations.routes(
+              query, request.header("if-none-match"), request.header(RequestCounters.HEADER));
       case RULES -> configurations.rules(query.get("match[]"));
       case PLAN -> reportEndpoints.plan(query);
     };

@@ -98,7 +98,16 @@ final class HaproxyConfiguration {
         http-request deny deny_status 400
       """;
 
+  /** Only the router itself can read these statistics: see {@link RequestCounters}. */
+  private static final String COUNTERS =
+      """
+      frontend request.counters
+        bind 127.0.0.1:8404
+        stats uri /
+      """;
+
   private final Map<String, HttpRoute> routes = new LinkedHashMap<>();
+  private final Set<String> counted = new TreeSet<>();
 
   /**
    * Adds the routes of a service. Services that were added earlier keep their hosts and paths.
@@ -113,6 +122,9 @@ final class HaproxyConfiguration {
       String port = route.port().isEmpty() ? "" : " on port " + route.port();
       String target = route.host() + route.path() + "/" + port;
       HttpRoute present = routes.putIfAbsent(target, route);
+      if (present == null && service.label("requests").isPresent()) {
+        counted.add(route.backend().name());
+      }
       if (present != null && !present.backend().equals(route.backend())) {
         String owner = present.backend().service();
         taken.add(
@@ -139,6 +151,8 @@ final class HaproxyConfiguration {
         .map(HttpRoute::backend)
         .distinct()
         .forEach(backend -> text.append(backend.text()));
+    text.append(counted.isEmpty() ? "" : COUNTERS);
+    counted.forEach(backend -> text.append(RequestCounters.MARK + backend + "\n"));
     return text.toString();
   }
 

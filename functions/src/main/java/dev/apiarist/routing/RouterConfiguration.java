@@ -3,6 +3,7 @@ package dev.apiarist.routing;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -41,6 +42,15 @@ public final class RouterConfiguration {
     TraefikConfiguration traefik = new TraefikConfiguration(filter, tasks);
     addAll(services, traefik::add, refused);
     return traefik.json();
+  }
+
+  /** Whether the service's labels describe a valid route for HAProxy. */
+  public static boolean hasHaproxyRoute(Service service) {
+    try {
+      return !HttpRoute.of(service, new HashSet<>()).isEmpty();
+    } catch (IllegalArgumentException refused) {
+      return false;
+    }
   }
 
   public static boolean needsTasks(Service service) {

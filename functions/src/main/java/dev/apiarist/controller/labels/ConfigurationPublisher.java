@@ -2,6 +2,7 @@ package dev.apiarist.controller.labels;
 
 import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.controller.load.ServiceLoads;
 import dev.apiarist.controller.load.UseDemand;
 import dev.apiarist.json.Json;
 import dev.apiarist.monitoring.PrometheusFiles;
@@ -119,6 +120,8 @@ public final class ConfigurationPublisher {
     Map<String, String> refused = new TreeMap<>();
     for (Service service : state.services()) {
       IneffectiveLabels.of(service).forEach(why -> into(refused).accept(service.name(), why));
+      ServiceLoads.problems(service, clients.loadSources())
+          .forEach(why -> into(refused).accept(service.name(), why));
     }
     ControllerMemory memory = state.memory();
     UseDemand use = new UseDemand(clients, state);

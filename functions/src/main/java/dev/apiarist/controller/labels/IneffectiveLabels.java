@@ -28,6 +28,8 @@ final class IneffectiveLabels {
   private static final Map<String, String> NEEDED =
       Map.of(
           "reqPathReplace", "reqPathSearch",
+          "queuePerTask", "queue",
+          "metricPerTask", "metric",
           "alertFor", "alertIf",
           "alertLabels", "alertIf",
           "alertAnnotations", "alertIf",

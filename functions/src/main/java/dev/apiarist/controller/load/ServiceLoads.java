@@ -2,16 +2,19 @@ package dev.apiarist.controller.load;
 
 import dev.apiarist.cluster.LoadReading;
 import dev.apiarist.cluster.LoadSource;
+import dev.apiarist.cluster.LoadSources;
 import dev.apiarist.cluster.LoadTarget;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.routing.RouterConfiguration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -36,7 +39,27 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
         target(service, label, target -> sources.add(target.source()), problem -> {});
       }
     }
-    return new ServiceLoads(new HashMap<>(clients.loadSources().read(sources, clients.now())));
+    Map<LoadSource, LoadReading> readings =
+        new HashMap<>(clients.loadSources().read(sources, clients.now()));
+    for (LoadSource source : sources) {
+      if (source instanceof LoadSource.Requests requests) {
+        readings.put(source, RouterRates.sum(requests, state.tasks(), state.memory()));
+      }
+    }
+    return new ServiceLoads(readings);
+  }
+
+  /** Says which of a service's labels are wrong or lack their permission. Makes no call. */
+  public static List<String> problems(Service service, LoadSources sources) {
+    List<String> problems = new ArrayList<>();
+    for (String label : LoadTarget.LABELS) {
+      target(
+          service,
+          label,
+          target -> sources.refusal(target.source()).ifPresent(problems::add),
+          problems::add);
+    }
+    return problems;
   }
 
   /** Returns a load for each of the service's labels, also for a wrong one. */
@@ -66,7 +89,16 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
   private static void target(
       Service service, String label, Consumer<LoadTarget> valid, Consumer<String> wrong) {
     try {
-      LoadTarget.of(service, label).ifPresent(valid);
+      Optional<LoadTarget> target = LoadTarget.of(service, label);
+      if (target.isPresent()
+          && label.equals("requests")
+          && !RouterConfiguration.hasHaproxyRoute(service)) {
+        wrong.accept(
+            "its label %s needs a route of HAProxy, such as apiarist.port=80 with apiarist.servicePath=/. Traefik does not report requests"
+                .formatted(service.labelKey(label)));
+      } else {
+        target.ifPresent(valid);
+      }
     } catch (IllegalArgumentException problem) {
       wrong.accept(String.valueOf(problem.getMessage()));
     }

@@ -67,6 +67,17 @@ class ConfigurationPublisherTest {
   }
 
   @Test
+  void reportsAQueueThatTheControllerMayNotRead() {
+    cluster.loads.refuse("orders", "it is not allowed");
+
+    service(
+        "web",
+        Map.of("apiarist.queue", "orders", "apiarist.scaleMin", "1", "apiarist.scaleMax", "2"));
+
+    assertRefused(DecisionKind.RULE, "it is not allowed");
+  }
+
+  @Test
   void storesTheSelectionsOfServicesThatTraefiksRead() {
     ConfigurationPublisher.startRoutes(memory());
     service("all", Map.of(TRAEFIK_PORT, "80"));
