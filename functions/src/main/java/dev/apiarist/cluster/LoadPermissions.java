@@ -12,12 +12,18 @@ import java.util.Optional;
  * @param cloudWatch all metrics, because IAM cannot restrict {@code GetMetricData} to some
  */
 public record LoadPermissions(List<String> queues, boolean cloudWatch) {
+  /** Their ARNs must fit into the policy of the controller's role. */
+  private static final int MAX_QUEUES = 25;
+
   /** Reads the section {@code services}. */
   public static LoadPermissions read(Section section) {
     String rule = "is not the name of an SQS queue, such as orders or orders.fifo";
-    return new LoadPermissions(
-        section.values("queues", List.of(), Section.matching(LoadSource.Queue.NAME, rule)),
-        section.isTrue("cloudWatch", false));
+    List<String> queues =
+        section.values("queues", List.of(), Section.matching(LoadSource.Queue.NAME, rule));
+    if (queues.size() > MAX_QUEUES) {
+      throw section.refusal("queues", "a cluster can read at most " + MAX_QUEUES + " queues");
+    }
+    return new LoadPermissions(queues, section.isTrue("cloudWatch", false));
   }
 
   /** Returns why the controller may not read a source, with the YAML that allows it. */

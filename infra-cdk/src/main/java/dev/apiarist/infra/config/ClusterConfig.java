@@ -4,6 +4,7 @@ import dev.apiarist.bootstrap.EnrollSettings;
 import dev.apiarist.bootstrap.EnvironmentMapping;
 import dev.apiarist.bootstrap.SecretRotation;
 import dev.apiarist.cluster.CostCeiling;
+import dev.apiarist.cluster.LoadPermissions;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.TagLabelMapping;
 import dev.apiarist.controller.health.EmbeddedMetrics;
@@ -123,7 +124,12 @@ public record ClusterConfig(
                         GroupConfig.read(
                             name, group, nodes, GroupPolicy.read(group, root, capacity.standard())))
                 .values());
-    root.section("services", ScalingPolicy.ServiceDefaults::read);
+    root.section(
+        "services",
+        services -> {
+          ScalingPolicy.ServiceDefaults.read(services);
+          return LoadPermissions.read(services);
+        });
     NotifySettings notifications = root.section("notify", NotifySettings::read);
     Section notify = root.section("notify");
     if (!notify.names().isEmpty()

@@ -1,10 +1,12 @@
 package dev.apiarist.infra.stack;
 
+import dev.apiarist.cluster.LoadPermissions;
 import dev.apiarist.cluster.Pause;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.IngressConfig;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.notification.NotifySettings;
+import dev.apiarist.settings.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -79,6 +81,7 @@ record FunctionPermissions(
                       readState(policyStatements.table()).stream(),
                       changeLoadBalancer(),
                       changeGroupTargets(),
+                      readLoad(),
                       moveVolumes())
                   .flatMap(it -> it)
                   .toList(),
@@ -160,6 +163,24 @@ record FunctionPermissions(
                 Stream.of(policyStatements.closePorts()))
             .flatMap(it -> it)
         : always;
+  }
+
+  /** Allows reading the queues and metrics that scale services. Metrics have no ARNs. */
+  private Stream<PolicyStatement> readLoad() {
+    LoadPermissions load =
+        Section.lenient("", config.settings()).section("services", LoadPermissions::read);
+    List<PolicyStatement> statements = new ArrayList<>();
+    if (!load.queues().isEmpty()) {
+      List<String> queues =
+          load.queues().stream().distinct().map(it -> policyStatements.arn("sqs", it)).toList();
+      statements.add(
+          PolicyStatements.allow("ReadQueues", List.of("sqs:GetQueueAttributes"), queues));
+    }
+    if (load.cloudWatch()) {
+      statements.add(
+          PolicyStatements.allow("ReadMetrics", List.of("cloudwatch:GetMetricData"), List.of("*")));
+    }
+    return statements.stream();
   }
 
   private Stream<PolicyStatement> moveVolumes() {

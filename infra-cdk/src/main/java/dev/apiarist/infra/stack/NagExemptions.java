@@ -24,7 +24,7 @@ final class NagExemptions {
         role,
         wildcard(
             "/^Resource::\\*$/g",
-            "Describe calls, Lambda's reads of network interfaces and the login to ECR do not"
+            "Describe calls, reads of metrics, Lambda's reads of network interfaces and the login to ECR do not"
                 + " support resources."),
         anyRepository(),
         wildcard(
