@@ -79,6 +79,9 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
   private Stage demote(ClusterState state, Node node, String machine, boolean terminated) {
     ManagerChange change = clients.managerChange();
     if (node.role() == Node.Role.WORKER) {
+      if (!terminated && isNeededForQuorum(state, node)) {
+        return promoteAgain(state, node, machine);
+      }
       change.begin(machine);
       return new InProgress("the manager is being demoted");
     }
@@ -101,6 +104,27 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
       change.end(machine);
     }
     return stage;
+  }
+
+  private static boolean isNeededForQuorum(ClusterState state, Node node) {
+    return node.isReachableManager() && !Quorum.of(state.nodes()).without(true).hasQuorum();
+  }
+
+  /**
+   * Another manager has died since the demotion began, so Swarm will not complete it (moby/swarmkit
+   * {@code manager/role_manager.go}). Managers change one at a time, so it would keep the dead one
+   * from being replaced.
+   */
+  private Stage promoteAgain(ClusterState state, Node node, String machine) {
+    String why = "it stays a manager for now: another manager has become unreachable";
+    record(ServiceEvacuator.subject(node, machine), why, Map.of("node", node.id().value()));
+    try {
+      state.change(node, SwarmClient.NodeChange.role(Node.Role.MANAGER));
+    } finally {
+      state.recordManagerChange();
+    }
+    clients.managerChange().end(machine);
+    return new InProgress(why);
   }
 
   /** After a change of leader, only instances that AWS reports as terminated are demoted. */

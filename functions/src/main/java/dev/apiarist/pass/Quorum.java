@@ -102,12 +102,24 @@ public record Quorum(int members, int reachable) {
         ? changing
         : changing.or(
             () -> {
-              Quorum quorum = of(nodes);
+              Quorum quorum =
+                  terminated || leaving.state() == Node.State.DOWN
+                      ? of(nodes)
+                      : withReadyOthers(nodes, leaving);
               return terminated && leaving.isReachableManager()
                   ? new Quorum(quorum.members(), quorum.reachable() - 1)
                       .whyNotRemove(false, desired)
                   : quorum.whyNotRemove(leaving.isReachableManager(), desired);
             });
+  }
+
+  /** For some seconds after an election, a dead manager may be shown as reachable. */
+  private static Quorum withReadyOthers(Collection<Node> nodes, Node leaving) {
+    long reachable =
+        nodes.stream()
+            .filter(it -> it.isReachableManager() && (it.isReady() || it.id().equals(leaving.id())))
+            .count();
+    return new Quorum(of(nodes).members(), (int) reachable);
   }
 
   /** A manager that is neither a Raft member nor Ready is the remains of a failed join. */
