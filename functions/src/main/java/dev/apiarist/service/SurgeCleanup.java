@@ -40,6 +40,10 @@ public record SurgeCleanup(ClusterClients clients) {
   private static final Duration REPEAT_WAITING_AFTER = Duration.ofHours(2);
   private static final Duration SCHEDULING_TIME = Duration.ofSeconds(3);
   private static final Duration SHORT_RUN = Duration.ofMinutes(1);
+
+  /** So long after its timeout, a surge still spares tasks that may be the next to fail. */
+  private static final Duration SPARE_YOUNG_TASKS = Duration.ofMinutes(30);
+
   private static final int MAX_REASON_LENGTH = 200;
 
   public void end(ClusterState state, Guard guard) {
@@ -88,9 +92,9 @@ public record SurgeCleanup(ClusterClients clients) {
     }
     String failure = progress + ": " + noRoom.orElse("tasks did not move in time");
     // If no task is known to work, those that run at the moment are all that the service has.
-    if (!(running > 0
-        ? keeps(tasks, surge.get(), works, works)
-        : keeps(tasks, surge.get(), Task::isRunning, _ -> false))) {
+    boolean sparesAll = running == 0 || isWithin(SPARE_YOUNG_TASKS, surge.map(Surge::until));
+    if (!keeps(tasks, surge.get(), works, works)
+        || (sparesAll && !keeps(tasks, surge.get(), Task::isRunning, _ -> false))) {
       String why =
           failure + "; the additional tasks stay for now, because Swarm might stop running ones";
       journal()
