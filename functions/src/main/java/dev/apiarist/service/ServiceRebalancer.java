@@ -73,6 +73,9 @@ public record ServiceRebalancer(ClusterClients clients) {
       if (unmet.isPresent()) {
         return new Keep("the new node does not meet its constraint " + unmet.get());
       }
+      if (service.hasLocalVolumes()) {
+        return new Keep("its tasks would leave their local volumes behind");
+      }
       if (service.isUpdating() || service.hasSurge()) {
         return new Unsettled("it is being updated");
       }

@@ -190,6 +190,14 @@ class ServiceRebalancerTest {
     }
 
     @Test
+    void isNotMovedAwayFromItsLocalVolumes() {
+      cluster.swarm.mountVolume(spread(6, OPTED_IN, List.of()));
+
+      assertThat(cluster.swarm.servingOn(join())).isEmpty();
+      assertThat(reasons()).singleElement().asString().contains("local volumes");
+    }
+
+    @Test
     void isNotMovedWhenItsTasksAreNotRestarted() {
       ServiceId service = spread(6, OPTED_IN, List.of());
       cluster.swarm.change(service, it -> it.restarts(Service.RestartPolicy.NEVER));
