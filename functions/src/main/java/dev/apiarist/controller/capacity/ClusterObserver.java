@@ -63,7 +63,7 @@ public final class ClusterObserver {
       Kind.since("UNNEEDED", Duration.ofDays(8)).in("unneeded");
 
   /** A node got a cheaper replacement, so it is the first to be unneeded, and gets no other. */
-  static final Kind<Boolean> REPLACED =
+  public static final Kind<Boolean> REPLACED =
       Kind.present("REPLACED", Duration.ofHours(6)).in("unneeded");
 
   /** Until when a group gets no more nodes, because its launches are suspended or blocked. */

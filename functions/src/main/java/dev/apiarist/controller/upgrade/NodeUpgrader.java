@@ -91,11 +91,9 @@ public record NodeUpgrader(ClusterClients clients) {
       if (newRequest.isPresent() && !isAutomatic() && forgetRollbacks()) {
         return Optional.of("trying the nodes again that came back");
       }
-      // The operator may have removed the cause, for example with a higher quota.
-      newRequest
-          .filter(_ -> !isAutomatic())
-          .ifPresent(
-              _ -> state.memory().retain(CapacityShortageDetector.Shortage.KIND, _ -> false));
+      if (newRequest.isPresent() && !isAutomatic()) {
+        forgetShortages();
+      }
       upgrade
           .filter(it -> !it.request().force())
           .flatMap(it -> EngineCompatibility.conflict(ownNodes(), state.swarm()::networks))
@@ -132,6 +130,14 @@ public record NodeUpgrader(ClusterClients clients) {
       upgrade.ifPresent(
           it -> end(it, hasFailed(it) ? Status.STOPPED : Status.DONE, result(it), skipped(it)));
       return Optional.empty();
+    }
+
+    /** The operator may have removed the cause, for example with a higher quota. */
+    private void forgetShortages() {
+      state.groups().stream()
+          .filter(group -> group.members().stream().anyMatch(outOfDate::contains))
+          .forEach(
+              it -> state.memory().forget(CapacityShortageDetector.Shortage.KIND, it.shortName()));
     }
 
     private boolean forgetRollbacks() {

@@ -41,8 +41,9 @@ record UpgradeCapacity(ClusterClients clients, ClusterState state) {
               group.shortName(),
               new PastIncrease(from, group.desired(), clients.now()));
     }
-    if (from < group.desired()) {
-      return from;
+    // A deployment may have raised the minimum since.
+    if (Math.max(from, group.min()) < group.desired()) {
+      return Math.max(from, group.min());
     }
     state.memory().forget(PastIncrease.FOR_UPGRADE, group.shortName());
     return group.desired() - excess(group);
@@ -73,7 +74,9 @@ record UpgradeCapacity(ClusterClients clients, ClusterState state) {
         && (state.memory().has(GroupAutoscaler.REPLACEMENT, pool.name())
             || pool.members().stream()
                 .flatMap(it -> state.nodeOf(it.instance()).stream())
-                .anyMatch(it -> state.memory().has(ClusterObserver.UNNEEDED, it.id().value())));
+                .map(it -> it.id().value())
+                .filter(it -> state.memory().has(ClusterObserver.REPLACED, it))
+                .anyMatch(it -> state.memory().has(ClusterObserver.UNNEEDED, it)));
   }
 
   /**

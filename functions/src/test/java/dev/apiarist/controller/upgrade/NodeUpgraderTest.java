@@ -18,6 +18,7 @@ import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.Upgrade;
 import dev.apiarist.store.Upgrade.Status;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -253,6 +254,21 @@ class NodeUpgraderTest {
       assertThat(cluster.journal.recent(10))
           .anyMatch(it -> it.outcome() == Outcome.FAILED && it.isAbout("managers"));
     }
+  }
+
+  @Test
+  void anUpgradeEndsTheBackoffOnlyOfGroupsWithOutOfDateNodes() {
+    cluster.workers(1);
+    cluster.asg.setTemplateVersion(cluster.managers, "2");
+    for (GroupName name : List.of(cluster.managers, cluster.web)) {
+      Group group = cluster.asg.view(name);
+      Instant until = cluster.clock.instant().plusSeconds(300);
+      memory().put(Shortage.KIND, group.shortName(), new Shortage(until, 1, group.instanceTypes()));
+    }
+    start(false);
+    cluster.run(Duration.ofSeconds(30));
+
+    assertThat(memory().subjects(Shortage.KIND)).containsExactly("web");
   }
 
   @Nested
