@@ -63,8 +63,7 @@ final class FakeTask {
   }
 
   void assign(NodeId node) {
-    // Like Swarm's IDs, that of the container differs from others in its first characters.
-    change(view.id(), Optional.of(node), Optional.of(id(number).substring(0, 21).repeat(3) + "f"));
+    change(view.id(), Optional.of(node), view.container());
   }
 
   void identify(String id, String container) {
@@ -73,6 +72,13 @@ final class FakeTask {
 
   void report(Task.State state, String error, Instant now) {
     change(state, desired(), error, Optional.of(now), now);
+    // An engine creates the container when it prepares the task, unless it rejects the task.
+    if (view.container().isEmpty()
+        && view.holdsResources()
+        && state.compareTo(Task.State.READY) >= 0) {
+      // Like Swarm's IDs, that of the container differs from others in its first characters.
+      identify(view.id(), id(number).substring(0, 21).repeat(3) + "f");
+    }
   }
 
   void desire(Task.State desired, Instant now) {
