@@ -185,7 +185,7 @@ final class RemovalChecks {
       boolean keepsNode =
           task.isActive()
               ? workload.pinsNodes()
-              : workload.hasLocalData() && machine.is(Node.State.DOWN);
+              : workload.hasLocalData() && !workload.isRemoved && machine.is(Node.State.DOWN);
       if (keepsNode && machine.has(task) && task.state() == Task.State.RUNNING) {
         world.violations.report(
             Invariant.PINNED,
