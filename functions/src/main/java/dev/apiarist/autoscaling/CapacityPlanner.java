@@ -38,6 +38,8 @@ public final class CapacityPlanner {
   private static final String STATE_UNKNOWN =
       "the state of every node is unknown, for example after a change of leader: no decisions are"
           + " made";
+  private static final String RESOURCES_UNKNOWN =
+      "a node has just joined, and has not reported its resources yet: no decisions are made";
 
   /**
    * The default number of simulated orders. It reveals most rare orders at little cost. The seed is
@@ -77,8 +79,9 @@ public final class CapacityPlanner {
       baseline = context.currentState.run(more);
     }
     Simulation simulation = simulation(context.runs, baseline);
-    if (context.isStateUnknown()) {
-      return unknownStatePlan(simulation, baseline, context.unreserved);
+    if (context.isStateUnknown() || context.awaitsDescription()) {
+      String why = context.isStateUnknown() ? STATE_UNKNOWN : RESOURCES_UNKNOWN;
+      return unknownStatePlan(simulation, baseline, context.unreserved, why);
     }
     List<Rejection> refused = new ArrayList<>();
     refused.addAll(UnallocatedTasks.find(snapshot.swarm(), snapshot.takenAt()));
@@ -155,13 +158,13 @@ public final class CapacityPlanner {
   }
 
   private static CapacityPlan unknownStatePlan(
-      Simulation simulation, SimulationResult baseline, UnreservedTasks unreserved) {
+      Simulation simulation, SimulationResult baseline, UnreservedTasks unreserved, String why) {
     List<PendingTask> tasks = new ArrayList<>();
     for (TaskGroupResult taskResult : baseline.groups()) {
-      taskResult.taskIds().forEach(it -> tasks.add(unknown(it, taskResult.revision())));
+      taskResult.taskIds().forEach(it -> tasks.add(unknown(it, taskResult.revision(), why)));
     }
     for (PreassignedTaskResult taskResult : baseline.preassignedTasks()) {
-      taskResult.taskId().ifPresent(it -> tasks.add(unknown(it, taskResult.revision())));
+      taskResult.taskId().ifPresent(it -> tasks.add(unknown(it, taskResult.revision(), why)));
     }
     return new CapacityPlan(
         simulation,
@@ -169,15 +172,15 @@ public final class CapacityPlanner {
         List.of(),
         List.of(),
         List.of(),
-        List.of(new Rejection(About.EVERYTHING, "everything", "changes", STATE_UNKNOWN)),
+        List.of(new Rejection(About.EVERYTHING, "everything", "changes", why)),
         List.of(),
         unreserved,
         ReliefPlan.NONE);
   }
 
-  private static PendingTask unknown(String task, TaskSpecRevision revision) {
+  private static PendingTask unknown(String task, TaskSpecRevision revision, String why) {
     return new PendingTask(
-        task, revision.service(), Schedulability.CANNOT, Optional.empty(), List.of(STATE_UNKNOWN));
+        task, revision.service(), Schedulability.CANNOT, Optional.empty(), List.of(why));
   }
 
   private static Simulation simulation(SimulationRuns runs, SimulationResult result) {

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Plans a snapshot that lacks ended tasks. Only these show which nodes have rejected a task. They
- * are slow to read, so the history is asked for only if the plan moves tasks.
+ * Plans a snapshot that lacks ended tasks. Only these show which nodes have rejected a task, and
+ * which tasks keep restarting. They are slow to read, so the history is asked for only if the plan
+ * moves tasks or may cut headroom.
  */
 public final class ConfirmedPlan {
   private ConfirmedPlan() {}
@@ -51,14 +52,21 @@ public final class ConfirmedPlan {
     if (withAdvice || relief.isDue() || relief.duePurchase().isPresent()) {
       relief.restarts().forEach(it -> moving.add(it.move().service()));
     }
-    if (moving.isEmpty()) {
+    boolean risksHeadroom =
+        Stream.concat(
+                    plan.scaleDown().stream().map(it -> it.adviceOnly()),
+                    plan.replacements().stream().map(it -> it.adviceOnly()))
+                .anyMatch(isAdvice -> withAdvice || !isAdvice)
+            && current.groups().stream()
+                .anyMatch(it -> current.capacity().of(it.pool()).headroom().isPresent());
+    if (moving.isEmpty() && !risksHeadroom) {
       return plan;
     }
     SwarmState whole = history.get();
-    if (whole.tasks().stream()
-        .noneMatch(it -> it.state() == Task.State.REJECTED && moving.contains(it.service()))) {
-      return plan;
-    }
-    return CapacityPlanner.plan(current.with(whole), runs);
+    boolean matters =
+        whole.tasks().stream()
+                .anyMatch(it -> it.state() == Task.State.REJECTED && moving.contains(it.service()))
+            || (risksHeadroom && SpareRoom.restartingTasks(whole, current.takenAt()) > 0);
+    return matters ? CapacityPlanner.plan(current.with(whole), runs) : plan;
   }
 }

@@ -98,7 +98,9 @@ final class Consolidation {
     this.nodesForPendingTasks = context.nodesForPendingTasks(baseline);
     this.evictionBlockers = new EvictionBlockers(context);
     this.refused = refused;
-    Scenario remaining = context.withHeadroom(context.currentState.withoutPendingTasks());
+    Scenario present = context.currentState.withoutPendingTasks();
+    Scenario remaining =
+        isOwnChoice ? SpareRoom.add(context, present) : context.withHeadroom(present);
     Map<TaskSpecRevision, Integer> fitting = new LinkedHashMap<>();
     for (TaskGroupResult taskResult : baseline.groups()) {
       if (taskResult.fit() == Fit.ALWAYS) {

@@ -11,6 +11,8 @@ import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult.TaskGroupResult;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,9 +54,14 @@ public final class LeavingNodes {
     Map<ServiceId, Integer> missing = shortfalls(scenario, context);
     for (Node node : leaving) {
       Scenario with = scenario.withActiveNode(node.id());
+      boolean addsNodes = Removal.of(node).orElseThrow().cause().addsNodes();
+      Set<NodeId> back = new HashSet<>(needed.keySet());
+      back.add(node.id());
       Map<ServiceId, Integer> before = missing;
       Map<ServiceId, Integer> after = shortfalls(with, context);
-      boolean addsNodes = Removal.of(node).orElseThrow().cause().addsNodes();
+      replacing(context, back)
+          .forEach(
+              task -> after.computeIfPresent(task.service(), (_, count) -> Math.max(0, count - 1)));
       Optional<Service> helped =
           context.swarm.services().stream()
               .filter(it -> pending.contains(it.id()))
@@ -69,6 +76,24 @@ public final class LeavingNodes {
       }
     }
     return needed;
+  }
+
+  /**
+   * Returns the pending tasks of surges that stand in for tasks on these nodes. They need no room
+   * if the nodes come back, which is better than a new node in place of an unneeded one.
+   */
+  static List<Task> replacing(PlanningContext context, Set<NodeId> nodes) {
+    if (nodes.isEmpty()) {
+      return List.of();
+    }
+    Map<ServiceId, Long> kept =
+        context.observed.tasks().stream()
+            .filter(task -> task.isDesired() && task.node().filter(nodes::contains).isPresent())
+            .filter(task -> context.service(task.service()).flatMap(Service::surge).isPresent())
+            .collect(Collectors.groupingBy(Task::service, HashMap::new, Collectors.counting()));
+    return context.swarm.tasks().stream()
+        .filter(task -> task.isPending() && kept.merge(task.service(), -1L, Long::sum) >= 0)
+        .toList();
   }
 
   /** Whether pending tasks would get a node back as soon as it was paused. */
@@ -101,6 +126,9 @@ public final class LeavingNodes {
     return scenario.run(context.runs).groups().stream()
         .collect(
             Collectors.toMap(
-                result -> result.revision().service(), TaskGroupResult::shortfall, Integer::sum));
+                result -> result.revision().service(),
+                TaskGroupResult::shortfall,
+                Integer::sum,
+                HashMap::new));
   }
 }

@@ -50,6 +50,8 @@ final class PlanningContext {
   /** Tasks that were asked to stop are expected to end within this time. */
   private static final Duration TIME_TO_STOP = Duration.ofMinutes(1);
 
+  private static final Duration TIME_TO_REGISTER = Duration.ofSeconds(30);
+
   private static final int ENOUGH_NODES = 3;
 
   /** With all tasks. Also an additional task may have data on its node. */
@@ -210,11 +212,18 @@ final class PlanningContext {
   }
 
   Scenario withHeadroom(Scenario scenario) {
+    return withHeadroom(scenario, 0);
+  }
+
+  /** Adds the headroom and a margin of tasks, but at most one for each node of its pool. */
+  Scenario withHeadroom(Scenario scenario, int margin) {
     Scenario with = scenario;
     for (Map.Entry<TaskSpecRevision, PoolForecast> room : headrooms.entrySet()) {
       with =
           with.withPendingTasks(
-              room.getKey(), capacity.of(room.getValue().name()).headroom().orElseThrow().tasks());
+              room.getKey(),
+              capacity.of(room.getValue().name()).headroom().orElseThrow().tasks()
+                  + Math.min(margin, room.getValue().nodes().size()));
     }
     return with;
   }
@@ -236,7 +245,11 @@ final class PlanningContext {
             .toList();
     Set<NodeId> returning = LeavingNodes.neededByPendingTasks(this).keySet();
     TakeoverDemand demand = new TakeoverDemand(this, tasksThatNeedRoom(returning));
-    Scenario scenario = stateAfterStops(demand.swarm(), unattached);
+    Scenario scenario =
+        stateAfterStops(
+            demand.swarm(),
+            Stream.concat(unattached.stream(), LeavingNodes.replacing(this, returning).stream())
+                .toList());
     for (Task task : unattached) {
       scenario = scenario.withPendingTasks(task.revision(), 1);
     }
@@ -306,8 +319,8 @@ final class PlanningContext {
                     && node.nodeLabels().containsKey(LabelKeys.CORDONED));
   }
 
-  private Scenario stateAfterStops(SwarmState state, List<Task> failing) {
-    Set<String> ids = failing.stream().map(Task::id).collect(Collectors.toSet());
+  private Scenario stateAfterStops(SwarmState state, List<Task> gone) {
+    Set<String> ids = gone.stream().map(Task::id).collect(Collectors.toSet());
     Predicate<Task> stops = task -> isStopping(task) || ids.contains(task.id());
     return !state.equals(swarm) || state.tasks().stream().anyMatch(stops)
         ? Scenario.of(state.only(stops.negate()), now)
@@ -367,6 +380,15 @@ final class PlanningContext {
   boolean isStateUnknown() {
     return !swarm.nodes().isEmpty()
         && swarm.nodes().stream().allMatch(node -> node.state() == Node.State.UNKNOWN);
+  }
+
+  /** Whether a node that takes tasks has just joined, and has not reported its resources yet. */
+  boolean awaitsDescription() {
+    return swarm.nodes().stream()
+        .filter(it -> it.state() == Node.State.UNKNOWN && it.hostname().isEmpty())
+        .filter(it -> it.availability() == Node.Availability.ACTIVE)
+        .flatMap(it -> it.joinedAt().stream())
+        .anyMatch(joined -> joined.plus(TIME_TO_REGISTER).isAfter(now));
   }
 
   boolean isStatePartlyUnknown() {
