@@ -182,6 +182,13 @@ public final class RemovalCheck {
         .findFirst();
   }
 
+  /** Whether plans add no node for some tasks, because a dead worker is about to be replaced. */
+  public boolean awaitsReplacement() {
+    return context.swarm.nodes().stream()
+        .filter(node -> node.role() == Node.Role.WORKER && node.instance().isPresent())
+        .anyMatch(context::diedRecently);
+  }
+
   /** Returns the leaving nodes that pending tasks need, each with the service of such a task. */
   public Map<NodeId, Service> neededByPendingTasks() {
     return LeavingNodes.neededByPendingTasks(context);

@@ -17,12 +17,10 @@ import dev.apiarist.pass.Phase.Needs;
 import dev.apiarist.pass.Phase.Rhythm;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.store.ControllerMemory;
-import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,10 +34,6 @@ import java.util.function.Supplier;
  * instances that Apiarist does not manage are never changed.
  */
 public final class Reconciler {
-  /** Several controllers in a row were killed, so optional phases are skipped. */
-  private static final Kind<Boolean> OPTIONAL_PHASES_SKIPPED =
-      Kind.present("SHORTENED", Duration.ofMinutes(10));
-
   private final ClusterClients clients;
   private final CapacitySettings settings;
   private final JournalWriter journalWriter;
@@ -107,7 +101,7 @@ public final class Reconciler {
 
   /** Planning may have run out of memory, which kills the function each time. */
   public void skipOptionalPhases() {
-    clients.memory().put(OPTIONAL_PHASES_SKIPPED, ControllerMemory.CLUSTER, true);
+    clients.memory().put(ClusterState.OPTIONAL_PHASES_SKIPPED, ControllerMemory.CLUSTER, true);
     clients
         .journalWriter(DecisionKind.ALARM)
         .recordOnce(
@@ -175,9 +169,7 @@ public final class Reconciler {
         case NOTHING -> true;
         case NODES -> state.areNodesTrusted();
         case TASKS -> has(Needs.NODES) && state.readsTasks();
-        case MEMORY ->
-            has(Needs.TASKS)
-                && !state.memory().has(OPTIONAL_PHASES_SKIPPED, ControllerMemory.CLUSTER);
+        case MEMORY -> has(Needs.TASKS) && !state.skipsOptionalPhases();
       };
     }
 

@@ -58,6 +58,10 @@ public final class ClusterState {
   public static final Kind<Boolean> SHARED_QUORUM =
       Kind.present("SHARED_QUORUM", Duration.ofDays(365));
 
+  /** Several controllers in a row were killed, so optional phases are skipped. */
+  public static final Kind<Boolean> OPTIONAL_PHASES_SKIPPED =
+      Kind.present("SHORTENED", Duration.ofMinutes(10));
+
   private final ClusterClients clients;
   private final ControllerMemory memory;
   private final List<Group> groups;
@@ -126,6 +130,10 @@ public final class ClusterState {
         .get(MINUTE_DONE, ControllerMemory.CLUSTER)
         .filter(last -> last.plus(MINUTE).isAfter(clients.now()))
         .isEmpty();
+  }
+
+  public boolean skipsOptionalPhases() {
+    return memory.has(OPTIONAL_PHASES_SKIPPED, ControllerMemory.CLUSTER);
   }
 
   public boolean areNodesTrusted() {

@@ -202,7 +202,7 @@ public record NodeRemover(
                   .withMoves(facts.moves(node))
                   .next(Step.SURGE, clients.now(), Surge.TIMEOUT.plus(policy.watch()))
               : removal;
-      RemovalDecision.Facts known = facts.of(node, current, group, this::connected);
+      RemovalDecision.Facts known = facts.of(node, current, group, this::deregister);
       RemovalDecision decision = RemovalDecision.decide(known, clients.now());
       boolean ends =
           decision instanceof RemovalDecision.Cancel
@@ -267,10 +267,14 @@ public record NodeRemover(
       return isTerminating;
     }
 
-    /** An error is a reason to wait, so that the deadline also ends a removal that AWS refuses. */
-    private Optional<Connection> connected() {
+    /**
+     * Takes the instance out of its group's target groups, and returns why a load balancer may
+     * still use it. An error is a reason to wait, so that the deadline also ends a removal that AWS
+     * refuses.
+     */
+    private Optional<Connection> deregister() {
       try {
-        Optional<Connection> connection = group.flatMap(this::connected);
+        Optional<Connection> connection = group.flatMap(this::deregisterFrom);
         if (connection.isPresent()) {
           Duration once = RemovalDecision.DEREGISTRATION_TIMEOUT;
           String what = "it leaves the load balancers";
@@ -282,7 +286,7 @@ public record NodeRemover(
       }
     }
 
-    private Optional<Connection> connected(Group own) {
+    private Optional<Connection> deregisterFrom(Group own) {
       Optional<Connection> users =
           switch (clients.groups().deregisterTargets(own.name(), instance())) {
             case DONE -> Optional.empty();

@@ -65,8 +65,9 @@ sealed interface RemovalDecision {
    * @param givenBackAt when this upgrade or takeover first gave the node back to pending tasks
    * @param updating the services with tasks on the node that are being updated
    * @param withoutRoom simulates which service would lack room after the drain
-   * @param connected why a load balancer may still use the node
-   * @param isLaunching whether a new worker is on its way
+   * @param deregister deregisters the node, and returns why a load balancer may still use it
+   * @param isLaunching whether a new worker is on its way, or the plan has yet to add one
+   * @param followsAnother whether another node of its services is about to be terminated
    * @param isEmpty whether all of its tasks have ended
    */
   record Facts(
@@ -80,8 +81,9 @@ sealed interface RemovalDecision {
       Optional<Instant> givenBackAt,
       List<Service> updating,
       Supplier<Optional<Service>> withoutRoom,
-      Supplier<Optional<Connection>> connected,
+      Supplier<Optional<Connection>> deregister,
       boolean isLaunching,
+      boolean followsAnother,
       boolean isEmpty) {}
 
   static RemovalDecision decide(Facts facts, Instant now) {
@@ -137,10 +139,20 @@ sealed interface RemovalDecision {
                     now),
                 true)
             : new Cancel("pending tasks of " + service.name() + " need it");
+    // The drain also restarts the tasks of surges, which may have taken the room. They stay away
+    // from the node, so the next attempt knows how much room is left, and the plan adds the rest.
+    boolean isCrowdedOut =
+        facts.removal.cause().addsNodes()
+            && facts.services.stream()
+                .anyMatch(it -> it.canSurge() && !it.service().equals(service));
     return facts.services.stream()
         .filter(it -> it.service().equals(service) && facts.removal.hasReached(Step.DRAIN))
         .flatMap(it -> it.lackOfRoom().stream())
-        .<RemovalDecision>map(it -> new RollBack(delay(facts, Optional.of(service), it, now), true))
+        .map(
+            it ->
+                isCrowdedOut
+                    ? back
+                    : new RollBack(delay(facts, Optional.of(service), it, now), true))
         .findFirst()
         .or(() -> Optional.of(back).filter(_ -> !hasMadeRoom));
   }
@@ -150,7 +162,7 @@ sealed interface RemovalDecision {
       case PAUSE, SURGE -> surge(facts, false, now).orElseGet(() -> deregister(facts, now));
       case DEREGISTER ->
           facts
-              .connected
+              .deregister
               .get()
               .map(connection -> await(facts, connection, now))
               .or(() -> surge(facts, true, now))
@@ -201,6 +213,10 @@ sealed interface RemovalDecision {
   }
 
   private static RemovalDecision drain(Facts facts, Instant now) {
+    // That node has passed its watch with the tasks that run here.
+    if (facts.followsAnother) {
+      return new Wait(facts.removal, "another node of its services leaves first", List.of());
+    }
     List<Move> moves = facts.services.stream().map(ServiceWatch::afterDrain).toList();
     return new Advance(facts.removal.withMoves(moves).next(Step.DRAIN, now, timeout(facts)));
   }
@@ -234,9 +250,15 @@ sealed interface RemovalDecision {
         facts,
         Optional.of(slowest.service()),
         slowest.progress(),
-        isExcused || allRun,
+        isExcused
+            || allRun
+            || (isDue(facts, now) && moving.stream().anyMatch(ServiceWatch::startsLate)),
         services,
         now);
+  }
+
+  private static boolean isDue(Facts facts, Instant now) {
+    return !now.isBefore(facts.removal.deadline());
   }
 
   /** Waits until the deadline. Time that is excused moves the deadline, but not for ever. */

@@ -26,8 +26,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects the facts about leaving nodes in one pass of the controller. It changes nothing. */
+/** Collects the facts about leaving nodes in one pass of the controller. */
 final class RemovalFacts {
+  /** The last step usually takes one pass. If it is held up, other nodes do not wait for it. */
+  private static final Duration TIME_TO_END = Duration.ofMinutes(1);
+
   private final ClusterState state;
   private final Duration watch;
   private final Instant now;
@@ -63,16 +66,25 @@ final class RemovalFacts {
     boolean wasDrained =
         removal.cause() == Removal.Cause.TAKEOVER
             && removal.availability() == Node.Availability.DRAIN;
-    return (wasDrained ? servicesDrainedFrom(node) : servicesOn(node))
+    return (wasDrained ? servicesDrainedFrom(node) : servicesAtPause(node, removal))
         .filter(service -> service.mode() == Service.Mode.REPLICATED && service.restartsTasks())
         .map(
             service -> {
-              Move move = ServiceWatch.move(service, history(service), node.id(), now);
+              Move move =
+                  ServiceWatch.move(service, history(service), node.id(), removal.since(), now);
               return wasDrained
                   ? new Move(service.id(), service.replicas().orElse(0), move.watch())
                   : move;
             })
         .toList();
+  }
+
+  private Stream<Service> servicesAtPause(Node node, Removal removal) {
+    // The state has the ended tasks only of workers.
+    Stream<Task> tasks =
+        node.role() == Node.Role.WORKER ? tasksOn(node) : state.swarm().tasksOn(node.id()).stream();
+    return servicesOf(
+        tasks.filter(it -> it.isDesired() || ServiceWatch.hasExitedAfter(it, removal.since())));
   }
 
   /** A service that has returned to another node in a rollback does not need this one. */
@@ -92,7 +104,7 @@ final class RemovalFacts {
       Node node,
       Removal removal,
       Optional<Group> group,
-      Supplier<Optional<RemovalDecision.Connection>> connected) {
+      Supplier<Optional<RemovalDecision.Connection>> deregister) {
     // After the drain, a task that runs on another leaving node is the concern of that removal.
     Set<NodeId> excluded =
         state.nodes().stream()
@@ -141,9 +153,26 @@ final class RemovalFacts {
             .filter(service -> service.updateStatus() == Service.UpdateStatus.IN_PROGRESS)
             .toList(),
         () -> check.withoutRoom(node.id()),
-        connected,
-        state.groups().stream().anyMatch(Group::awaitsWorkers),
+        deregister,
+        state.groups().stream().anyMatch(Group::awaitsWorkers) || isGrowthDelayed(),
+        removal.step() == Step.DEREGISTER
+            && state.nodes().stream().anyMatch(other -> isAboutToEnd(other, moves.keySet())),
         tasksOn(node).allMatch(Task::hasEnded));
+  }
+
+  /** Plans count on the replacement of a node that has just died, and may be skipped for a time. */
+  private boolean isGrowthDelayed() {
+    return state.skipsOptionalPhases() || check.awaitsReplacement();
+  }
+
+  private boolean isAboutToEnd(Node node, Set<ServiceId> services) {
+    return Removal.of(node)
+            .filter(
+                it -> it.step() == Step.TERMINATE && it.stepSince().plus(TIME_TO_END).isAfter(now))
+            .filter(it -> it.moves().stream().map(Move::service).anyMatch(services::contains))
+            .isPresent()
+        && (node.instance().isEmpty()
+            || state.groups().stream().anyMatch(it -> it.hasInService(node)));
   }
 
   /** Repeats the check, and looks whether the cause of the removal still holds. */
@@ -183,8 +212,11 @@ final class RemovalFacts {
   }
 
   private Stream<Service> servicesOn(Node node) {
-    Set<ServiceId> ids =
-        tasksOn(node).filter(Task::isDesired).map(Task::service).collect(Collectors.toSet());
+    return servicesOf(tasksOn(node).filter(Task::isDesired));
+  }
+
+  private Stream<Service> servicesOf(Stream<Task> tasks) {
+    Set<ServiceId> ids = tasks.map(Task::service).collect(Collectors.toSet());
     return state.services().stream().filter(service -> ids.contains(service.id()));
   }
 

@@ -42,8 +42,9 @@ record ServiceWatch(
   private static final Duration RECENTLY = Duration.ofHours(1);
   private static final int MAX_ERROR_LENGTH = 200;
 
-  /** Records how a service runs when its node is paused. */
-  static Move move(Service service, List<Task> history, NodeId node, Instant now) {
+  /** Records how a service ran when its node was paused. */
+  static Move move(Service service, List<Task> tasks, NodeId node, Instant pausedAt, Instant now) {
+    List<Task> history = tasks.stream().filter(task -> !hasExitedAfter(task, pausedAt)).toList();
     int running = (int) history.stream().filter(Task::isRunning).count();
     Watch watch =
         endsAnyway(service, history, node, now, Task.State.FAILED, 2)
@@ -51,7 +52,17 @@ record ServiceWatch(
             : endsAnyway(service, history, node, now, Task.State.COMPLETE, 1)
                 ? Watch.COMPLETES
                 : Watch.DUE;
-    return new Move(service.id(), running, watch);
+    long lost =
+        tasks.stream()
+            .filter(task -> task.node().equals(Optional.of(node)) && hasExitedAfter(task, pausedAt))
+            .count();
+    return new Move(service.id(), running + (watch == Watch.DUE ? (int) lost : 0), watch);
+  }
+
+  /** Whether a task has ended by itself. Swarm does not restart it on a paused node. */
+  static boolean hasExitedAfter(Task task, Instant time) {
+    return (task.state() == Task.State.FAILED || task.state() == Task.State.COMPLETE)
+        && changedAt(task).isAfter(time);
   }
 
   /**
@@ -159,6 +170,14 @@ record ServiceWatch(
         .filter(_ -> isShort() && placed < needed())
         .map(ServiceWatch::error)
         .findFirst();
+  }
+
+  /** Whether a task is starting that has got its node too late to have had its time. */
+  boolean startsLate() {
+    return move.watch().isDue()
+        && history.stream()
+            .filter(task -> task.isDesired() && !task.isRunning() && counts(task))
+            .anyMatch(task -> changedAt(task).plus(Surge.TIMEOUT).isAfter(now));
   }
 
   boolean waitsForVolume() {
