@@ -7,8 +7,10 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.scheduler.Constraint;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class NodeProblemDetector {
   /** Longer than a reboot for maintenance takes. */
   private static final Duration LONG_DRAIN = Duration.ofMinutes(30);
+
+  private static final Duration SILENCE = Duration.ofMinutes(5);
+  private static final int MAX_NAMES = 5;
 
   private final SwarmProblemDetector swarm;
 
@@ -30,6 +35,40 @@ final class NodeProblemDetector {
   void detect() {
     swarm.state().nodes().forEach(this::checkDrained);
     swarm.state().services().stream().filter(Service::isGlobal).forEach(this::checkGlobal);
+    checkReports();
+  }
+
+  /** One problem for each cause, because an update or an outage concerns all nodes alike. */
+  private void checkReports() {
+    Usage usage = swarm.snapshot().usage();
+    List<String> old = new ArrayList<>();
+    List<String> silent = new ArrayList<>();
+    for (Node node : swarm.state().nodes()) {
+      Usage.Missing missing = usage.missing().get(node.id());
+      if (missing != null && !missing.since().plus(SILENCE).isAfter(swarm.now())) {
+        boolean canReport =
+            missing.hasReported() || node.engineLabels().containsKey(LabelKeys.USAGE);
+        (canReport ? silent : old).add(node.name());
+      }
+    }
+    if (!old.isEmpty()) {
+      swarm.add(
+          "use",
+          "nodes of an earlier version do not report their use: " + some(old),
+          "./apiarist upgrade replaces them");
+    }
+    if (!silent.isEmpty()) {
+      swarm.add(
+          "use",
+          "no report from " + some(silent) + " for 5 minutes, so plans assume the use there",
+          "run journalctl -u apiarist-usage on the node");
+    }
+  }
+
+  private static String some(List<String> names) {
+    List<String> first = names.stream().sorted().limit(MAX_NAMES).toList();
+    return String.join(", ", first)
+        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
   }
 
   /**
