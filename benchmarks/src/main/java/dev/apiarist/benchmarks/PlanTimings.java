@@ -31,6 +31,8 @@ record PlanTimings(List<Row> rows) {
     PLAN,
     /** The same if both groups have {@code sizes: any}, so nine sizes each. */
     SIZES,
+    /** The whole plan if every service and node is measured. */
+    USE,
     /** All steps in a new JVM. */
     COLD,
     /** A whole pass of the controller: {@link ControllerPass}. */
@@ -60,7 +62,7 @@ record PlanTimings(List<Row> rows) {
                 ? Optional.of(
                     String.format(Locale.ROOT, "%.0f tasks placed per second", placedPerSecond()))
                 : Optional.empty();
-        case PLAN, SIZES -> slowerThan(PLAN_MILLIS);
+        case PLAN, SIZES, USE -> slowerThan(PLAN_MILLIS);
         case COLD -> slowerThan(COLD_MILLIS);
       };
     }
@@ -121,7 +123,7 @@ record PlanTimings(List<Row> rows) {
     lines.add(
         String.format(
             Locale.ROOT,
-            "limits at %d nodes: %.0f tasks placed per second, plan and sizes %.0f ms, cold %.0f ms",
+            "limits at %d nodes: %.0f tasks placed per second, plan, sizes and use %.0f ms, cold %.0f ms",
             LIMIT_NODES,
             PLACED_PER_SECOND,
             PLAN_MILLIS,

@@ -3,13 +3,23 @@ package dev.apiarist.benchmarks;
 import dev.apiarist.autoscaling.CapacityPlan;
 import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.cluster.ClusterSnapshot;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.SnapshotReader;
 import java.io.ByteArrayInputStream;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Mode;
@@ -40,6 +50,38 @@ public class WholePlan {
   @Setup
   public void setUp(BenchmarkParams run) {
     createSnapshot(run.getBenchmark().endsWith(".sizes") ? NodeSize.ANY : List.of());
+    if (run.getBenchmark().endsWith(".use")) {
+      measure();
+    }
+  }
+
+  /** Tasks use 85 % of their reservations, so the use decides which of the nodes can leave. */
+  void measure() {
+    Map<Optional<NodeId>, List<Task>> tasks =
+        snapshot.swarm().tasks().stream()
+            .filter(Task::isRunning)
+            .collect(Collectors.groupingBy(Task::node));
+    Map<ServiceId, Usage.Peak> peaks = new HashMap<>();
+    Map<String, Usage.TaskUse> ofTasks = new HashMap<>();
+    Map<NodeId, Usage.NodeUse> ofNodes = new HashMap<>();
+    Map<NodeId, Resources> overhead = new HashMap<>();
+    for (Node node : snapshot.swarm().nodes()) {
+      Resources sum = Resources.ofMilliAndMib(50, 400);
+      overhead.put(node.id(), sum);
+      for (Task task : tasks.getOrDefault(Optional.of(node.id()), List.of())) {
+        Resources reserved = task.reservation();
+        Resources use =
+            new Resources(reserved.nanoCpus() / 100 * 85, reserved.memoryBytes() / 100 * 85);
+        peaks.put(task.service(), new Usage.Peak(use, true));
+        ofTasks.put(task.id(), new Usage.TaskUse(use, 0));
+        sum = sum.plus(use);
+      }
+      ofNodes.put(node.id(), new Usage.NodeUse(sum, Optional.empty(), Optional.empty()));
+    }
+    snapshot =
+        snapshot.with(
+            new Usage(
+                false, ofNodes, ofTasks, peaks, overhead, Map.of(), Map.of(), Usage.Curves.NONE));
   }
 
   void createSnapshot(List<NodeSize> sizes) {
@@ -68,6 +110,11 @@ public class WholePlan {
 
   @Benchmark
   public CapacityPlan sizes() {
+    return plan();
+  }
+
+  @Benchmark
+  public CapacityPlan use() {
     return plan();
   }
 }

@@ -27,7 +27,7 @@ class PlanTimingsTest {
   @Test
   void showsTheLimitsAndResultsOfOtherAutoscalers() {
     assertThat(String.join("\n", timings().lines()))
-        .contains("10000 tasks placed per second, plan and sizes 2000 ms, cold 6000 ms")
+        .contains("10000 tasks placed per second, plan, sizes and use 2000 ms, cold 6000 ms")
         .contains("100 pods per second")
         .contains("10 s (1000 nodes, 30 pods each)");
   }

@@ -29,7 +29,8 @@ class PlansTest {
 
     assertThat(rows)
         .extracting(Row::step)
-        .containsExactlyInAnyOrder(Step.READ, Step.PASS, Step.PLAN, Step.SIZES, Step.WHOLE);
+        .containsExactlyInAnyOrder(
+            Step.READ, Step.PASS, Step.PLAN, Step.SIZES, Step.USE, Step.WHOLE);
     assertThat(rows)
         .filteredOn(row -> row.step() == Step.PASS)
         .allMatch(row -> row.placedPerSecond() > 0);

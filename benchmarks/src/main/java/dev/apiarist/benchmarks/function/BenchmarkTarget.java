@@ -15,7 +15,7 @@ import java.util.Map;
 enum BenchmarkTarget {
   WEBHOOK("dev.apiarist.handler.WebhookFunction", 10, 10, "SetDesiredCapacity"),
   ENROLL("dev.apiarist.handler.EnrollFunction", 16, 13, "GET /swarm"),
-  CONTROLLER("dev.apiarist.handler.ControllerFunction", 16, 24, "GET /nodes"),
+  CONTROLLER("dev.apiarist.handler.ControllerFunction", 16, 27, "GET /nodes"),
   SETUP("dev.apiarist.handler.SetupFunction", 16, 3, "PUT /cloudformation"),
   NOTIFY("dev.apiarist.handler.NotifyFunction", 16, 3, "POST /api/v2/alerts");
 

@@ -86,6 +86,7 @@ final class FakeAwsResponses {
   private String json(String operation, String body) {
     return switch (operation) {
       case "GetParameters" -> parameters(body);
+      case "Scan" -> "{\"Items\":[],\"Count\":0}";
       case "Query" -> body.contains("notes#nodes") ? NOTES : "{\"Items\":[],\"Count\":0}";
       case "SendMessage" -> "{\"MessageId\":\"m\"}";
       default -> "{}";

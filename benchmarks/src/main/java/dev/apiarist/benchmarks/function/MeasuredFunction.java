@@ -41,7 +41,7 @@ final class MeasuredFunction {
             ARN,
             artifact,
             handler,
-            variables(services),
+            variables(services, handler),
             Duration.ofMinutes(1),
             1769,
             "bench",
@@ -49,10 +49,13 @@ final class MeasuredFunction {
         new FunctionHost(directory, "eu-west-1", services.awsUri(), IDENTITIES, 1, launcher));
   }
 
-  private static Map<String, String> variables(FakeServices services) {
+  private static Map<String, String> variables(FakeServices services, String handler) {
     Map<String, String> all = new LinkedHashMap<>();
     all.put("APIARIST_CLUSTER", FakeServices.CLUSTER);
     all.put("APIARIST_TABLE", "apiarist-" + FakeServices.CLUSTER);
+    if (!handler.contains("Enroll")) {
+      all.put("APIARIST_USAGE_TABLE", "apiarist-" + FakeServices.CLUSTER + "-usage");
+    }
     all.put("APIARIST_PARAMETERS", "/apiarist/" + FakeServices.CLUSTER);
     all.put("APIARIST_EVENTS_QUEUE_URL", services.awsUri() + "/queue");
     all.put("APIARIST_DEFAULT_WORKER_GROUP", "web");

@@ -129,6 +129,8 @@ class WarmCallsTest {
             "Query",
             "Query",
             "Query",
+            "Query", // the peaks of use
+            "Scan", // the nodes' reports
             "GET /swarm",
             "GET /"); // the backups
   }
