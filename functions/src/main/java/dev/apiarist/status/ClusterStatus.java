@@ -17,6 +17,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.controller.capacity.CapacityShortageDetector;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.GroupCost;
@@ -69,6 +70,7 @@ import java.util.stream.Collectors;
 public record ClusterStatus(
     List<Group> groups,
     SwarmState swarm,
+    Usage usage,
     OutOfDateNodes outOfDate,
     Map<NodeId, Long> memoryUsed,
     Map<InstanceId, InstanceCost> instances,
@@ -145,6 +147,7 @@ public record ClusterStatus(
     Optional<Pause> pause = Optional.empty();
     List<Group> groups = List.of();
     SwarmState state = NOTHING;
+    Usage usage = Usage.NONE;
     Map<NodeId, Long> memoryUsed = Map.of();
     Map<InstanceId, InstanceCost> instances = Map.of();
     Map<String, GroupCost> costs = Map.of();
@@ -176,6 +179,7 @@ public record ClusterStatus(
             .ifPresent(it -> operations.put("takeover", it.progress()));
         ClusterObserver.Observation observation =
             observer.observe(groups, state, facts.memory(), pause);
+        usage = observation.snapshot().usage();
         memoryUsed = observation.memoryUsed();
         scaling = ServiceAutoscaler.reasons(state.services(), facts.memory(), clients.now());
         closedPorts =
@@ -210,6 +214,7 @@ public record ClusterStatus(
     return new ClusterStatus(
         groups,
         state,
+        usage,
         OutOfDateNodes.of(state.nodes(), clients.usage().isPresent()),
         memoryUsed,
         instances,
@@ -260,6 +265,7 @@ public record ClusterStatus(
     return new ClusterStatus(
         List.of(),
         snapshot.swarm(),
+        snapshot.usage(),
         OutOfDateNodes.BY_TEMPLATE,
         Map.of(),
         Map.of(),

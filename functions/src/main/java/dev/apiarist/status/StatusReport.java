@@ -79,6 +79,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
         cluster.volumes().entrySet().stream()
             .map(volume -> volume(volume.getKey(), volume.getValue(), cluster.swarm().nodes()))
             .toList());
+    UseReport.write(cluster.swarm(), cluster.usage(), now).ifPresent(it -> report.put("use", it));
     return report;
   }
 
@@ -217,6 +218,9 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             "instance", node.instance().map(InstanceId::value).orElse(null),
             "group", Json.at(node.engineLabels(), LabelKeys.GROUP),
             "labels", node.nodeLabels());
+    if (!node.instanceType().isEmpty()) {
+      shown.put("instanceType", node.instanceType());
+    }
     Removal.of(node).ifPresent(it -> shown.put("removal", removal(it)));
     List<Service> services = cluster.swarm().services();
     Rollback.inForce(node, services, now)

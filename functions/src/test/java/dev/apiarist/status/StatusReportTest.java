@@ -3,6 +3,7 @@ package dev.apiarist.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
@@ -81,6 +82,7 @@ class StatusReportTest {
         new ClusterStatus(
             List.of(),
             bench.swarm.state(),
+            Usage.NONE,
             OutOfDateNodes.BY_TEMPLATE,
             Map.of(),
             Map.of(),
