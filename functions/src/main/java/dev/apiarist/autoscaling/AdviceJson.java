@@ -11,6 +11,7 @@ import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.json.Json;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,8 +70,8 @@ public final class AdviceJson {
     return (isMomentary
             ? "At this moment, %s more than reserved. Treat these values as a minimum"
                 .formatted(count(services, "service") + (services == 1 ? " uses" : " use"))
-            : "Other reservations fit the use of " + count(services, "service"))
-        + (hasResult ? ". With them, the swarm needs " + change + money : "")
+            : "The reservations of %s do not fit the use".formatted(count(services, "service")))
+        + (hasResult ? ". With the advised ones, the swarm needs " + change + money : "")
         + (stuck.isEmpty()
             ? ""
             : ". Tasks of %s would find no node"
@@ -106,7 +107,8 @@ public final class AdviceJson {
         .formatted(
             amounts(reserved),
             fit.hours() == 0 ? "uses" : "used",
-            cpusWithUnit(ResourceText.cpus(used.nanoCpus())),
+            cpusWithUnit(
+                cpus(BigDecimal.valueOf(used.nanoCpus()).round(new MathContext(2)).longValue())),
             memory(Math.ceilDiv(used.memoryBytes(), MIB) * MIB),
             fit.hours() == 0 ? "at this moment" : "in " + count((fit.hours() + 12) / 24, "day"),
             ResourceText.cost(": saves up to ", fit.dollarsPerMonth().filter(it -> it > 0)),

@@ -135,14 +135,15 @@ public final class ClusterObserver {
 
     /** Returns the plan as JSON. A saved copy of the snapshot gives the same plan. */
     public String plan(int orders) {
-      return CapacityPlanJson.write(CapacityPlanner.plan(snapshot, runs(orders)));
+      return CapacityPlanJson.withAdvice(CapacityPlanner.plan(snapshot, runs(orders)), snapshot);
     }
   }
 
   /** Returns the plan as JSON. Reads tasks that have ended only if the plan moves tasks. */
   public String plan(SwarmClient swarm, int orders) {
-    return CapacityPlanJson.write(
-        ConfirmedPlan.toShow(observe(swarm).snapshot(), swarm::history, runs(orders)));
+    ClusterSnapshot snapshot = observe(swarm).snapshot();
+    return CapacityPlanJson.withAdvice(
+        ConfirmedPlan.toShow(snapshot, swarm::history, runs(orders)), snapshot);
   }
 
   private static SimulationRuns runs(int orders) {
