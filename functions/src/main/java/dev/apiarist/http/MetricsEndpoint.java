@@ -2,8 +2,6 @@ package dev.apiarist.http;
 
 import static dev.apiarist.http.Gauges.labels;
 
-import dev.apiarist.autoscaling.CapacityPlan;
-import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.LabelKeys;
@@ -89,12 +87,11 @@ record MetricsEndpoint(ClusterClients clients, ClusterObserver observer) {
             memoryUsed.get(node.id()));
       }
     }
-    CapacityPlan plan = CapacityPlanner.plan(observation.snapshot(), CapacityPlanner.DEFAULT_RUNS);
-    ClusterMetrics metrics = ClusterMetrics.of(known, swarm, plan.pendingByGroup());
+    ClusterMetrics metrics = ClusterMetrics.of(known, swarm, observation.pendingTasks());
     metrics.groups().forEach(group -> addGroup(text, group));
     metrics.services().forEach(service -> addService(text, service));
     new UseMetrics(text, observation.snapshot())
-        .add(GroupCost.of(observation.snapshot().groups(), plan, observer.instanceCosts(known)));
+        .add(GroupCost.of(observation.snapshot().groups(), observer.instanceCosts(known)));
     Map<ServiceId, Integer> unallocated = observation.unallocatedTasks();
     for (Service service : swarm.services()) {
       text.add(

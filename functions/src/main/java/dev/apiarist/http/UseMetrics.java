@@ -75,25 +75,36 @@ record UseMetrics(Gauges text, ClusterSnapshot snapshot) {
         labels,
         ready.size() - used.size());
     if (!used.isEmpty()) {
-      addShares(labels, "cpu", used, Resources::nanoCpus);
-      addShares(labels, "memory", used, Resources::memoryBytes);
+      addShares(
+          labels,
+          "apiarist_group_used_cpu_percent",
+          "apiarist_group_highest_cpu_percent",
+          used,
+          Resources::nanoCpus);
+      addShares(
+          labels,
+          "apiarist_group_used_memory_percent",
+          "apiarist_group_highest_memory_percent",
+          used,
+          Resources::memoryBytes);
     }
   }
 
   private void addShares(
       Map<String, String> labels,
-      String name,
+      String mean,
+      String highest,
       Map<Node, Resources> used,
       ToLongFunction<Resources> resource) {
     text.add(
-        "apiarist_group_used_" + name + "_percent",
+        mean,
         "Use of the measured nodes in percent",
         labels,
         UseReport.percent(
             used.values().stream().mapToLong(resource).sum(),
             used.keySet().stream().map(Node::resources).mapToLong(resource).sum()));
     text.add(
-        "apiarist_group_highest_" + name + "_percent",
+        highest,
         "Use of the busiest node in percent",
         labels,
         used.entrySet().stream()
@@ -110,11 +121,19 @@ record UseMetrics(Gauges text, ClusterSnapshot snapshot) {
   private void addService(Service service, Optional<ServiceUse> used) {
     Map<String, String> labels = labels("service", service.name());
     addTask(
-        "reserved",
+        "apiarist_service_reserved_cpus",
+        "apiarist_service_reserved_memory_bytes",
         "Reservation of a task",
         labels,
         service.currentRevision().template().reservation());
-    used.ifPresent(it -> addTask("used", "Mean use of a task", labels, it.mean()));
+    used.ifPresent(
+        it ->
+            addTask(
+                "apiarist_service_used_cpus",
+                "apiarist_service_used_memory_bytes",
+                "Mean use of a task",
+                labels,
+                it.mean()));
     Optional<Usage.Kills> kills = Optional.ofNullable(snapshot.usage().kills().get(service.id()));
     if (kills.isPresent() || used.isPresent()) {
       text.add(
@@ -125,8 +144,9 @@ record UseMetrics(Gauges text, ClusterSnapshot snapshot) {
     }
   }
 
-  private void addTask(String name, String meaning, Map<String, String> labels, Resources task) {
-    text.add("apiarist_service_" + name + "_cpus", meaning, labels, (double) task.nanoCpus() / 1e9);
-    text.add("apiarist_service_" + name + "_memory_bytes", meaning, labels, task.memoryBytes());
+  private void addTask(
+      String cpus, String memory, String meaning, Map<String, String> labels, Resources task) {
+    text.add(cpus, meaning, labels, (double) task.nanoCpus() / 1e9);
+    text.add(memory, meaning, labels, task.memoryBytes());
   }
 }

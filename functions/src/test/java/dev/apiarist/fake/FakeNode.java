@@ -28,7 +28,7 @@ public final class FakeNode {
   public final NodeId id;
   final String hostname;
   String address;
-  Map<String, String> engineLabels;
+  public Map<String, String> engineLabels;
   public final Map<String, String> nodeLabels = new LinkedHashMap<>();
   long version = 10;
   public Node.Role role;

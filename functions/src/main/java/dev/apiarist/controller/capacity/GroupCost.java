@@ -27,11 +27,21 @@ public record GroupCost(double total, double unneeded) {
    */
   public static Map<String, GroupCost> of(
       List<Group> groups, CapacityPlan plan, Map<InstanceId, InstanceCost> instances) {
+    return of(groups, savedShares(plan), instances);
+  }
+
+  /** Returns the costs without savings. */
+  public static Map<String, GroupCost> of(
+      List<Group> groups, Map<InstanceId, InstanceCost> instances) {
+    return of(groups, Map.of(), instances);
+  }
+
+  private static Map<String, GroupCost> of(
+      List<Group> groups, Map<NodeId, Double> savings, Map<InstanceId, InstanceCost> instances) {
     Map<String, GroupCost> costs = new HashMap<>();
     if (instances.values().stream().allMatch(it -> it.dollars().isEmpty())) {
       return costs;
     }
-    Map<NodeId, Double> savings = savedShares(plan);
     for (Pool pool : Pool.of(groups)) {
       double total = 0;
       double saved = 0;
