@@ -36,6 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConsolePageTest {
   private static final String BUSY = read("console/busy.json");
 
+  private static final String MEASURED = Json.write(MeasuredCluster.reports(BUSY));
+
   private static final Path SNAPSHOT =
       Path.of("../functions/src/test/resources/dev/apiarist/autoscaling/saved.json");
 
@@ -84,6 +86,46 @@ class ConsolePageTest {
     assertThat(browser.text("#unneeded")).contains("ip-10-0-64-14 of front");
     browser.evaluate("document.querySelector('#refused summary').click()");
     assertThat(browser.text("#unneeded")).contains("data_postgres has a local volume on it");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void showsUseBesideReservationsAndMarksWhatIsUnknown() throws IOException {
+    open(() -> MEASURED, "#" + MeasuredCluster.SILENT);
+
+    assertThat(browser.evaluate("document.querySelector('.node').ariaLabel"))
+        .asString()
+        .containsPattern("of memory reserved, [1-9]\\d*% of CPUs and [1-9]\\d*% of memory used");
+    assertThat(browser.evaluate("document.querySelector('.node:has(.unmeasured)').ariaLabel"))
+        .asString()
+        .startsWith(MeasuredCluster.SILENT)
+        .endsWith("use unknown");
+    assertThat(browser.text("#story dl")).contains("use unknown").doesNotContain(" used");
+    // The curve ends where the reports do.
+    assertThat(browser.evaluate("document.querySelector('#story .area').getBBox().width"))
+        .isEqualTo(21);
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void drawsNoUseWhereNothingIsMeasured() throws IOException {
+    open(() -> BUSY, "#shop_checkout");
+
+    assertThat(browser.text("#signs")).contains("Their use is unknown");
+    assertThat(browser.evaluate("document.querySelectorAll('.used, .curve').length")).isEqualTo(0);
+  }
+
+  @Test
+  void showsTheLargestAdviceAndLeadsToItsLines() throws IOException {
+    open(() -> MEASURED, "");
+
+    assertThat(browser.text("#killed")).contains(MeasuredCluster.KILLED, "2 times");
+    assertThat(browser.evaluate("document.querySelectorAll('#advice li').length")).isEqualTo(3);
+    browser.evaluate("document.querySelector('#advice li a').click()");
+
+    browser.waitFor("document.querySelector('#story pre')");
+    assertThat(browser.text("#story")).contains("saves up to $", "reservations:", "cpus: \"");
+    assertThat(browser.evaluate("document.querySelectorAll('#story .curve').length")).isEqualTo(2);
     assertThat(browser.errors()).isEmpty();
   }
 
@@ -245,11 +287,12 @@ class ConsolePageTest {
   @ParameterizedTest
   @ValueSource(strings = {"light", "dark"})
   void canBeReadWithLittleSightAndWithAScreenReader(String colorScheme) throws IOException {
-    open(() -> BUSY, "#shop_checkout");
+    open(() -> MEASURED, "#shop_checkout");
+    browser.evaluate("document.querySelector('#advice summary').click()");
     browser.picture(1280, 800, colorScheme);
     assertThat(barriers()).isEqualTo("[]");
 
-    open(() -> BUSY, "#ip-10-0-48-11");
+    open(() -> MEASURED, "#ip-10-0-48-11");
     browser.picture(390, 800, colorScheme);
     assertThat(barriers()).isEqualTo("[]");
     assertThat(browser.evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
@@ -285,7 +328,7 @@ class ConsolePageTest {
 
   @Test
   void drawsOnlyWhatHasChangedAmongHundredsOfNodes() throws IOException {
-    open(() -> BUSY, "");
+    open(() -> MEASURED, "");
 
     assertThat(
             browser.evaluate(
@@ -445,7 +488,7 @@ class ConsolePageTest {
   @Test
   @EnabledIfSystemProperty(named = "console.pictures", matches = "true")
   void drawsThePicturesOfTheDocumentation() throws IOException {
-    open(() -> BUSY, "#shop_checkout");
+    open(() -> MEASURED, "#shop_checkout");
     // Desktops have a better font for system-ui than a machine without one.
     browser.evaluate("document.documentElement.style.fontFamily = 'Inter, system-ui'");
 

@@ -9,6 +9,8 @@ export const percent = (part, all) => (all ? Math.min(100, Math.round((part / al
 /** Whether a share has a measured use. Unknown use is negative. */
 export const isMeasured = ({used}) => used >= 0;
 
+export const isFull = ({used, all}) => percent(used, all) >= FULL;
+
 /**
  * A band for what is reserved, and a line on it for what is used.
  *
@@ -16,7 +18,7 @@ export const isMeasured = ({used}) => used >= 0;
  */
 export function bar(share, expectsUse) {
   const used = percent(share.used, share.all);
-  const element = h('u', {class: isMeasured(share) ? (used >= FULL ? 'used full' : 'used') : expectsUse && 'unmeasured'});
+  const element = h('u', {class: isMeasured(share) ? (isFull(share) ? 'used full' : 'used') : expectsUse && 'unmeasured'});
   element.style.setProperty('--reserved-share', percent(share.reserved, share.all) + '%');
   if (isMeasured(share)) element.style.setProperty('--used-share', used + '%');
   return element;
