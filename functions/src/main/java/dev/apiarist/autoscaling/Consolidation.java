@@ -340,9 +340,7 @@ final class Consolidation {
 
   private Optional<Obstacle> unsafeMove(
       SimulationResult result, List<Candidate> leaving, Optional<GroupForecast> by) {
-    return isOwnChoice
-        ? new MoveCheck(context, leaving, by).find(result, unchanged)
-        : Optional.empty();
+    return new MoveCheck(context, leaving, by, isOwnChoice).find(result, unchanged);
   }
 
   private Optional<TaskGroupResult> lacking(SimulationResult result) {

@@ -1,15 +1,19 @@
 package dev.apiarist.autoscaling;
 
 import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
+import dev.apiarist.autoscaling.TaskNeeds.Basis;
 import dev.apiarist.autoscaling.TaskNeeds.Need;
 import dev.apiarist.autoscaling.TaskNeeds.Resource;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Usage.NodeUse;
 import dev.apiarist.scheduler.SimulationResult.Placement;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
@@ -17,21 +21,25 @@ import java.util.stream.Stream;
 
 /**
  * Finds nodes that moved tasks may overload. Swarm's scheduler accepts any number of tasks without
- * a reservation. Where all tasks reserve a resource, its word is enough.
+ * a reservation, and knows no use. Where reservations are all that is known, its word is enough.
  */
 final class LoadCheck {
   private static final Comparator<Need> BY_AMOUNT = Comparator.comparingLong(Need::amount);
 
   private final PlanningContext context;
   private final Resource resource;
+  private final boolean isOwnChoice;
 
   /** A simulation does not tell the tasks of a service apart, so the largest need counts. */
   private final Map<ServiceId, Need> moved = new HashMap<>();
 
   /**
    * @param leaving the nodes whose tasks the placements contain
+   * @param isOwnChoice false if the user has asked for fewer nodes; only measured use counts then
    */
-  LoadCheck(PlanningContext context, Resource resource, Collection<NodeId> leaving) {
+  private LoadCheck(
+      PlanningContext context, Resource resource, Collection<NodeId> leaving, boolean isOwnChoice) {
+    this.isOwnChoice = isOwnChoice;
     this.context = context;
     this.resource = resource;
     for (NodeId node : leaving) {
@@ -41,43 +49,85 @@ final class LoadCheck {
     }
   }
 
+  /** Returns a check for each resource; none if {@code maxUse} is off, or nothing can fail. */
+  static List<LoadCheck> of(
+      PlanningContext context, Collection<NodeId> leaving, boolean isOwnChoice) {
+    boolean hasLoads =
+        !context.usage.peaks().isEmpty() || (isOwnChoice && !context.unreserved.isEmpty());
+    return hasLoads && context.capacity.use().maxPercent().isPresent()
+        ? Stream.of(Resource.values())
+            .map(it -> new LoadCheck(context, it, leaving, isOwnChoice))
+            .toList()
+        : List.of();
+  }
+
   /** Returns why a node must not get the tasks that a placement gives it. */
   Optional<Obstacle> overload(Node node, Placement placement) {
-    Stream.Builder<Need> needs = Stream.builder();
-    long load = 0;
+    TaskNeeds all = context.needs();
+    List<Need> needs = new ArrayList<>();
+    long added = 0;
     for (Map.Entry<ServiceId, Map<NodeId, Integer>> placed : placement.tasks().entrySet()) {
       Integer count = placed.getValue().get(node.id());
       if (count != null) {
         Optional<Need> need = Optional.ofNullable(moved.get(placed.getKey()));
-        need.ifPresent(needs);
-        load += count * need.map(Need::amount).orElseGet(() -> reservation(placed.getKey()));
+        need.ifPresent(needs::add);
+        added += count * need.map(this::amount).orElseGet(() -> ofNewTask(placed.getKey()));
       }
     }
-    for (Need need : context.needs().on(node.id(), resource)) {
+    long present = all.overhead(node.id(), resource);
+    for (Need need : all.on(node.id(), resource)) {
       needs.add(need);
-      load += need.amount();
+      present += amount(need);
     }
-    return load <= TaskNeeds.usable(node.resources(), resource)
-        ? Optional.empty()
-        : needs
-            .build()
-            .filter(Need::isAssumed)
-            .findFirst()
-            .map(need -> unknownNeed(context.name(need.task().service()), node));
+    // The peaks follow a sudden load only within five minutes.
+    long ifHot =
+        context
+            .usage
+            .of(node.id())
+            .filter(NodeUse::isHot)
+            .map(it -> resource.of(it.current()))
+            .orElse(0L);
+    long load = Math.max(present, ifHot) + added;
+    if (load <= all.usable(node.resources(), resource)) {
+      return Optional.empty();
+    }
+    return needs.stream()
+        .filter(it -> isOwnChoice && it.basis() == Basis.ASSUMED)
+        .findFirst()
+        .map(need -> unknownNeed(need.task().service(), node))
+        .or(
+            () ->
+                needs.stream().anyMatch(it -> it.basis() == Basis.MEASURED)
+                    ? Optional.of(tooFull(node, load))
+                    : Optional.empty());
   }
 
-  /** Headroom is no service, and no load. */
-  private long reservation(ServiceId service) {
-    return context
-        .service(service)
-        .map(it -> resource.of(it.currentRevision().template().reservation()))
-        .orElse(0L);
+  private long amount(Need need) {
+    return isOwnChoice || need.basis() == Basis.MEASURED ? need.amount() : 0;
   }
 
-  private Obstacle unknownNeed(String service, Node node) {
+  private long ofNewTask(ServiceId service) {
+    return isOwnChoice || context.usage.isMeasured(service)
+        ? context.needs().ofNewTask(service, resource)
+        : 0;
+  }
+
+  private Obstacle tooFull(Node node, long load) {
+    long percent = Math.ceilDiv(100 * load, Math.max(1, resource.of(node.resources())));
     return new Obstacle(
-        "%s reserves no %s, so its need is unknown, and a move could overload %s"
-            .formatted(service, resource.word, node.name()),
-        "reserve CPU and memory for " + service);
+        "its tasks would fill %s to %d %% of its %s"
+            .formatted(node.name(), percent, resource.word));
+  }
+
+  private Obstacle unknownNeed(ServiceId id, Node node) {
+    String service = context.name(id);
+    return context.usage.peak(id).isPresent()
+        ? new Obstacle(
+            "%s has not been measured for a whole hour, and a move could overload %s"
+                .formatted(service, node.name()))
+        : new Obstacle(
+            "%s reserves no %s, so its need is unknown, and a move could overload %s"
+                .formatted(service, resource.word, node.name()),
+            "reserve CPU and memory for " + service);
   }
 }

@@ -2,7 +2,6 @@ package dev.apiarist.autoscaling;
 
 import dev.apiarist.autoscaling.Consolidation.Candidate;
 import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
-import dev.apiarist.autoscaling.TaskNeeds.Resource;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Judges where a removal or replacement that Apiarist chooses would move tasks. That Swarm's
@@ -32,6 +30,8 @@ final class MoveCheck {
 
   private final PlanningContext context;
   private final Optional<GroupForecast> replacement;
+  private final boolean isOwnChoice;
+  private final List<Candidate> chosen;
   private final Set<NodeId> leaving;
   private final List<LoadCheck> loads;
 
@@ -41,8 +41,15 @@ final class MoveCheck {
   /**
    * @param chosen the nodes that the plan removes
    * @param replacement the group of the nodes that the simulation adds
+   * @param isOwnChoice false if the user has asked for fewer nodes; only measured use counts then
    */
-  MoveCheck(PlanningContext context, List<Candidate> chosen, Optional<GroupForecast> replacement) {
+  MoveCheck(
+      PlanningContext context,
+      List<Candidate> chosen,
+      Optional<GroupForecast> replacement,
+      boolean isOwnChoice) {
+    this.isOwnChoice = isOwnChoice;
+    this.chosen = chosen;
     this.context = context;
     this.replacement = replacement;
     this.leaving = new LinkedHashSet<>(context.leaving());
@@ -53,10 +60,7 @@ final class MoveCheck {
           .keySet()
           .forEach(it -> moves.computeIfAbsent(it, _ -> new ArrayList<>()).add(node));
     }
-    this.loads =
-        context.unreserved.isEmpty()
-            ? List.of()
-            : Stream.of(Resource.values()).map(it -> new LoadCheck(context, it, leaving)).toList();
+    this.loads = LoadCheck.of(context, leaving, isOwnChoice);
   }
 
   /**
@@ -81,19 +85,29 @@ final class MoveCheck {
         for (NodeId receiver : placement.nodes(id)) {
           Node node = node(receiver);
           Optional<Obstacle> obstacle =
-              unsuitable(service, node)
+              (isOwnChoice ? unsuitable(service, node) : Optional.<Obstacle>empty())
                   .or(() -> checked.add(receiver) ? overload(node, placement) : Optional.empty());
           if (obstacle.isPresent()) {
             return obstacle;
           }
         }
-        if (endsOnOneNode(id, placement)) {
+        if (isOwnChoice && endsOnOneNode(id, placement)) {
           return Optional.of(
               new Obstacle("all replicas of " + context.name(id) + " would run on one node"));
         }
       }
     }
-    return Optional.empty();
+    return hiddenDemand();
+  }
+
+  private Optional<Obstacle> hiddenDemand() {
+    return chosen.stream()
+        .filter(it -> !loads.isEmpty() && it.tasks() > 0 && context.usage.isFull(it.node()))
+        .findFirst()
+        .map(
+            it ->
+                new Obstacle(
+                    it.node().name() + " is full, so its tasks may need more than they use"));
   }
 
   private Optional<Obstacle> unsuitable(Service service, Node node) {

@@ -16,6 +16,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationRuns;
@@ -65,6 +66,7 @@ final class PlanningContext {
   final SimulationRuns runs;
   final Gate gate;
   final Instant now;
+  final Usage usage;
   final UnreservedTasks unreserved;
 
   /** Sorted by name. */
@@ -99,9 +101,10 @@ final class PlanningContext {
     this.capacity = snapshot.capacity();
     this.restrictions = snapshot.restrictions();
     this.runs = runs;
+    this.usage = snapshot.usage();
     this.gate = Gate.of(snapshot);
     this.now = snapshot.takenAt();
-    this.unreserved = UnreservedTasks.of(swarm);
+    this.unreserved = UnreservedTasks.of(swarm, snapshot.usage());
     swarm.nodes().forEach(node -> nodes.put(node.id(), node));
     swarm.services().forEach(service -> services.put(service.id(), service));
     this.groups =

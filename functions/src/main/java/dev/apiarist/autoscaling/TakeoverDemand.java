@@ -1,6 +1,8 @@
 package dev.apiarist.autoscaling;
 
 import dev.apiarist.autoscaling.TaskNeeds.Resource;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
@@ -19,21 +21,19 @@ import java.util.stream.Stream;
 
 /**
  * The room that the tasks of leaving nodes need. A takeover buys like for like: tasks without
- * reservations fit anywhere, so their assumed needs stand in for reservations. An upgrade launches
- * its nodes itself.
+ * reservations fit anywhere, so their assumed needs stand in for reservations. Measured needs do so
+ * too, also in an upgrade, which otherwise launches its nodes itself.
  *
  * <p>This holds only until the first task of a node moves. From then on the new nodes are assumed
  * to be full too, and the remaining tasks would buy them again.
  */
 final class TakeoverDemand {
-  /** With this factor, a node's assumed needs fill a node of the same size. */
-  private static final double TO_RESERVATION = MoveCheck.SAME_SIZE / TaskNeeds.MAX_USE;
-
   private static final int MAX_HALVINGS = 8;
 
   private final PlanningContext context;
   private final List<Task> waiting;
   private final boolean assumesNeeds;
+  private final boolean hasStandIns;
 
   /**
    * @param waiting the running tasks that need room on other nodes, also those of an upgrade
@@ -41,20 +41,27 @@ final class TakeoverDemand {
   TakeoverDemand(PlanningContext context, List<Task> waiting) {
     this.context = context;
     this.waiting = Stream.concat(waiting.stream(), inEarlierSurge()).toList();
-    this.assumesNeeds =
-        !context.unreserved.isEmpty() && this.waiting.stream().anyMatch(this::isAboutToMove);
+    List<Task> next = this.waiting.stream().filter(this::isAboutToMove).toList();
+    this.assumesNeeds = !context.unreserved.isEmpty() && next.stream().anyMatch(this::isTakenOver);
+    this.hasStandIns =
+        context.capacity.use().maxPercent().isPresent()
+            && (assumesNeeds
+                || next.stream().anyMatch(it -> context.usage.isMeasured(it.service())));
   }
 
   /**
    * The surge for the previous node may still run. Its tasks fill the nodes bought for that one.
    */
   private Stream<Task> inEarlierSurge() {
-    if (context.unreserved.isEmpty()) {
+    if (context.unreserved.isEmpty() && context.usage.peaks().isEmpty()) {
       return Stream.empty();
     }
     Set<ServiceId> surging =
-        context.unreserved.services().stream()
-            .filter(it -> context.service(it).flatMap(Service::surge).isPresent())
+        context.swarm.services().stream()
+            .filter(it -> it.surge().isPresent())
+            .map(Service::id)
+            .filter(
+                it -> context.unreserved.services().contains(it) || context.usage.isMeasured(it))
             .collect(Collectors.toSet());
     return context.observed.tasks().stream()
         .filter(task -> surging.contains(task.service()) && task.isRunning())
@@ -68,14 +75,22 @@ final class TakeoverDemand {
   /** The takeover of an earlier version has only cordoned its node. */
   private boolean isAboutToMove(Task task) {
     return removal(task)
-        .map(it -> it.cause() == Removal.Cause.TAKEOVER && it.step() == Removal.Step.PAUSE)
+        .map(
+            it ->
+                it.step() == Removal.Step.PAUSE
+                    && (isTakenOver(task)
+                        || (it.cause().addsNodes() && context.usage.isMeasured(task.service()))))
         .orElse(true);
+  }
+
+  private boolean isTakenOver(Task task) {
+    return removal(task).map(it -> it.cause() == Removal.Cause.TAKEOVER).orElse(true);
   }
 
   /** Returns the swarm in which the tasks on nodes reserve what they are assumed to need. */
   SwarmState swarm() {
     SwarmState swarm = context.swarm;
-    if (!assumesNeeds) {
+    if (!hasStandIns) {
       return swarm;
     }
     List<Task> tasks =
@@ -89,7 +104,7 @@ final class TakeoverDemand {
   /** Returns the tasks that will replace the waiting ones: their number by revision. */
   Map<TaskSpecRevision, Integer> pendingTasks() {
     Optional<GroupCompatibility> fit =
-        assumesNeeds ? Optional.of(new GroupCompatibility(context)) : Optional.empty();
+        hasStandIns ? Optional.of(new GroupCompatibility(context)) : Optional.empty();
     Map<TaskSpecRevision, Integer> counts = new LinkedHashMap<>();
     for (Task task : waiting) {
       TaskSpecRevision next = context.service(task.service()).orElseThrow().currentRevision();
@@ -130,17 +145,32 @@ final class TakeoverDemand {
     Resources own = revision.template().reservation();
     Resources all =
         new Resources(
-            own.nanoCpus() > 0 ? own.nanoCpus() : need(task, Resource.CPU) >> halvings,
-            own.memoryBytes() > 0 ? own.memoryBytes() : need(task, Resource.MEMORY) >> halvings,
+            standIn(own, task, Resource.CPU, halvings),
+            standIn(own, task, Resource.MEMORY, halvings),
             own.generic());
     return new TaskSpecRevision(
         revision.service(), revision.number(), revision.template().withReservation(all));
   }
 
-  private long need(Task task, Resource resource) {
-    return context.needs().on(task.node().orElseThrow(), resource).stream()
-        .filter(it -> it.task().id().equals(task.id()))
-        .mapToLong(it -> (long) (it.amount() * TO_RESERVATION))
-        .sum();
+  /** The stand-ins fill a node when the needs fill it to {@code maxUse}. */
+  private long standIn(Resources own, Task task, Resource resource, int halvings) {
+    NodeId node = task.node().orElseThrow();
+    TaskNeeds needs = context.needs();
+    Resources size = context.node(node).map(Node::resources).orElse(Resources.NONE);
+    long room = needs.usable(size, resource) - needs.overhead(node, resource);
+    double factor = room > 0 ? (double) resource.of(size) / room : 1;
+    long reserved = resource.of(own);
+    double amount = 0;
+    for (TaskNeeds.Need need : needs.on(node, resource)) {
+      if (need.task().id().equals(task.id())) {
+        amount =
+            switch (need.basis()) {
+              case MEASURED -> need.amount();
+              case ASSUMED, RESERVED ->
+                  assumesNeeds && reserved == 0 ? need.amount() * MoveCheck.SAME_SIZE : 0;
+            };
+      }
+    }
+    return Math.max(reserved, (long) (amount * factor) >> halvings);
   }
 }

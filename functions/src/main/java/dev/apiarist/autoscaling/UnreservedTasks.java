@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Usage;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,18 +14,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Counts the tasks whose need is unknown. Tasks of global services are left out, as they never
- * move.
+ * Counts the tasks whose need is unknown: their service lacks a reservation, and has not been
+ * measured for an hour. Tasks of global services are left out, as they never move.
  *
  * @param tasks all tasks that run or should run
  * @param nothing how many of them reserve neither CPU nor memory
  * @param partly how many of them reserve only one of the two
  * @param services the services of both kinds, those with the most such tasks first
  * @param withData the names of those that keep files on their nodes
+ * @param isMeasuring whether all of these services are being measured
  */
 public record UnreservedTasks(
-    int tasks, int nothing, int partly, List<ServiceId> services, List<String> withData) {
-  public static UnreservedTasks of(SwarmState swarm) {
+    int tasks,
+    int nothing,
+    int partly,
+    List<ServiceId> services,
+    List<String> withData,
+    boolean isMeasuring) {
+  public static UnreservedTasks of(SwarmState swarm, Usage usage) {
     Set<ServiceId> replicated =
         swarm.services().stream()
             .filter(service -> !service.isGlobal())
@@ -38,6 +45,7 @@ public record UnreservedTasks(
       if (task.isActive() && !task.hasEnded() && replicated.contains(task.service())) {
         Resources reserved = task.reservation();
         int missing = (reserved.nanoCpus() == 0 ? 1 : 0) + (reserved.memoryBytes() == 0 ? 1 : 0);
+        missing = usage.isMeasured(task.service()) ? 0 : missing;
         tasks++;
         nothing += missing == 2 ? 1 : 0;
         partly += missing == 1 ? 1 : 0;
@@ -57,11 +65,19 @@ public record UnreservedTasks(
             .sorted()
             .toList();
     return new UnreservedTasks(
-        tasks, nothing, partly, counts.keySet().stream().sorted(mostFirst).toList(), withData);
+        tasks,
+        nothing,
+        partly,
+        counts.keySet().stream().sorted(mostFirst).toList(),
+        withData,
+        counts.keySet().stream().allMatch(it -> usage.peak(it).isPresent()));
   }
 
   /** An update replaces the tasks, and Swarm may put the new ones on other nodes. */
   public String action() {
+    if (isMeasuring) {
+      return "wait until they have been measured for an hour";
+    }
     return "set cpus and memory in deploy.resources.reservations. Tasks then restart"
         + (withData.isEmpty()
             ? ""
@@ -77,7 +93,9 @@ public record UnreservedTasks(
             ? share(partly) + partial
             : share(nothing) + " nothing" + (partly == 0 ? "" : " and " + partly + partial);
     return counts
-        + ", so Apiarist does not know what "
+        + (isMeasuring
+            ? ", so Apiarist does not know yet what "
+            : ", so Apiarist does not know what ")
         + (nothing + partly == 1 ? "it needs" : "they need");
   }
 
@@ -93,7 +111,7 @@ public record UnreservedTasks(
     return moves.stream().anyMatch(move -> services.contains(move.service()));
   }
 
-  /** Whether every task reserves CPU and memory. */
+  /** Whether every task is measured, or reserves CPU and memory. */
   public boolean isEmpty() {
     return services.isEmpty();
   }

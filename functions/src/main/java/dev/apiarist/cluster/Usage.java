@@ -48,6 +48,11 @@ public record Usage(
     return Optional.ofNullable(peaks.get(service));
   }
 
+  /** Whether plans can rely on a service's peak. */
+  public boolean isMeasured(ServiceId service) {
+    return peak(service).filter(Peak::isSettled).isPresent();
+  }
+
   /** Whether a node reports, or has done so. Nodes of earlier versions never do. */
   public boolean hasReported(NodeId node) {
     Missing silence = missing.get(node);

@@ -61,6 +61,7 @@ public final class HttpApi {
             settings.defaultWorkerGroup(),
             settings.webhook().windows(),
             settings.services(),
+            observer.usePolicy(),
             clients,
             journal);
     this.rescheduleEndpoint = new RescheduleEndpoint(clients, journal);

@@ -15,6 +15,8 @@ import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
+import dev.apiarist.pass.UsageStore;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.Subject;
 import java.time.Instant;
 import java.util.HashMap;
@@ -29,7 +31,7 @@ import java.util.function.Function;
  * Chooses the workers that leave for a request, instead of leaving the choice to Auto Scaling. It
  * terminates them at once, because the client expects the answer now.
  */
-public record GroupScaleDown(ClusterClients clients) {
+public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
   /** The instances that leave, and why they are fewer than requested, if they are. */
   public record Removal(List<InstanceId> leaving, Optional<String> shortfall) {}
 
@@ -61,7 +63,15 @@ public record GroupScaleDown(ClusterClients clients) {
     // The tasks of others may move to the nodes of a size that is at its minimum.
     List<Group.Member> candidates =
         pool.members().stream().filter(it -> minimumOfSize.apply(it.instance()).isEmpty()).toList();
-    RemovalOrder order = RemovalOrder.of(pool.name(), candidates, swarm, count, clients.now());
+    RemovalOrder order =
+        RemovalOrder.of(
+            pool.name(),
+            candidates,
+            swarm,
+            new UsageStore(clients).readPeaks(swarm, use),
+            use,
+            count,
+            clients.now());
     boolean mustFit = tasksMustFit || pool.hasSizes();
     int allowed = Math.min(count, aboveMinimum(pool, swarm.nodes()));
     RemovalOrder.Choice choice =

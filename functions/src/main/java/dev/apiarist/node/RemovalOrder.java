@@ -18,6 +18,7 @@ import dev.apiarist.cluster.ScalingRestrictions;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.CapacitySettings.GroupPolicy;
 import dev.apiarist.settings.CapacitySettings.ScaleDown;
@@ -127,9 +128,16 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
   }
 
   public static RemovalOrder of(
-      String group, List<Group.Member> workers, SwarmState observed, int count, Instant now) {
+      String group,
+      List<Group.Member> workers,
+      SwarmState observed,
+      Usage usage,
+      UsePolicy use,
+      int count,
+      Instant now) {
     SwarmState swarm = observed.with(Node.Availability.ACTIVE, Node::isPausedForRollback);
-    CapacityPlan plan = plan(group, workers, swarm, count, now);
+    CapacityPlan plan =
+        CapacityPlanner.planRequest(snapshot(group, workers, swarm, use, count, now).with(usage));
     Map<NodeId, Integer> fitting = new HashMap<>();
     plan.scaleDown().forEach(removal -> fitting.put(removal.node(), fitting.size()));
     Set<NodeId> forPendingTasks = CapacityPlanner.nodesForPendingTasks(swarm, now);
@@ -195,11 +203,16 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
   }
 
   /**
-   * Simulates a scale-down of this group. Nodes that already leave are part of it. The limit on
+   * Describes a scale-down of this group. Nodes that already leave are part of it. The limit on
    * removals is lifted, because the caller decides how many nodes to remove.
    */
-  private static CapacityPlan plan(
-      String group, List<Group.Member> workers, SwarmState swarm, int count, Instant now) {
+  private static ClusterSnapshot snapshot(
+      String group,
+      List<Group.Member> workers,
+      SwarmState swarm,
+      UsePolicy use,
+      int count,
+      Instant now) {
     Set<InstanceId> counted =
         workers.stream()
             .filter(Group.Member::countsInDesiredCapacity)
@@ -245,13 +258,12 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
             0,
             Optional.empty(),
             List.of());
-    return CapacityPlanner.planRequest(
-        new ClusterSnapshot(
-            now,
-            swarm,
-            List.of(simulated),
-            new CapacitySettings(policy, Map.of(), false, Duration.ZERO, UsePolicy.DEFAULT, false),
-            ScalingRestrictions.NONE));
+    return new ClusterSnapshot(
+        now,
+        swarm,
+        List.of(simulated),
+        new CapacitySettings(policy, Map.of(), false, Duration.ZERO, use, false),
+        ScalingRestrictions.NONE);
   }
 
   private static boolean isWorker(Node node) {

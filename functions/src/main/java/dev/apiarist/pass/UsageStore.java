@@ -40,6 +40,13 @@ public record UsageStore(ClusterClients clients) {
     return clients.usage().isEmpty() ? Usage.NONE : read(history(), swarm, policy);
   }
 
+  /** Like {@link #read}, also in a function that has no permission to read the reports. */
+  public Usage readPeaks(SwarmState swarm, UsePolicy policy) {
+    return clients.usage().isPresent()
+        ? read(swarm, policy)
+        : history().usage(new UsageReading(Map.of(), swarm, now()), policy);
+  }
+
   /** If the reports cannot be read, only the peaks are known. */
   public Usage read(UsageHistory history, SwarmState swarm, UsePolicy policy) {
     try {

@@ -16,6 +16,7 @@ import dev.apiarist.pass.StoredPrice;
 import dev.apiarist.request.ScaleRequest.Nodes;
 import dev.apiarist.request.ScaleResult.Kind;
 import dev.apiarist.request.ScalingPolicy.Windows;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.LeaseKeys;
@@ -32,7 +33,11 @@ import java.util.stream.Collectors;
  * the function is killed halfway and the sender retries.
  */
 record NodeScaler(
-    String defaultGroup, Windows windows, ClusterClients clients, RequestJournal journal) {
+    String defaultGroup,
+    Windows windows,
+    UsePolicy use,
+    ClusterClients clients,
+    RequestJournal journal) {
   /** An interrupted removal must be finished, under a lock that precedes the group's. */
   private static final ScaleResult REMOVAL_FIRST = ScaleResult.of(Kind.REFUSED, "removal first");
 
@@ -228,7 +233,7 @@ record NodeScaler(
         return ScalingPolicy.nodesChanged(from, to, List.of());
       }
       GroupScaleDown.Removal removal =
-          new GroupScaleDown(clients).removeWorkers(locked, from - to, tasksMustFit);
+          new GroupScaleDown(clients, use).removeWorkers(locked, from - to, tasksMustFit);
       int leaving = removal.leaving().size();
       return leaving == 0
           ? refused(locked.pool(), to, removal.shortfall().orElse(""))

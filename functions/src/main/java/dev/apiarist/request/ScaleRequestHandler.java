@@ -8,6 +8,7 @@ import dev.apiarist.pass.MutualExclusion;
 import dev.apiarist.pass.MutualExclusion.LockHandle;
 import dev.apiarist.request.ScaleRequest.Origin;
 import dev.apiarist.request.ScaleResult.Kind;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
 import java.time.Instant;
@@ -26,6 +27,7 @@ public record ScaleRequestHandler(
     String defaultWorkerGroup,
     ScalingPolicy.Windows windows,
     ScalingPolicy.ServiceDefaults defaults,
+    UsePolicy use,
     ClusterClients clients,
     RequestJournal journal) {
   private static final ScaleResult HANDLED =
@@ -68,7 +70,7 @@ public record ScaleRequestHandler(
     ServiceScaler services = new ServiceScaler(defaults, clients, journal);
     return switch (request) {
       case ScaleRequest.Nodes scaling ->
-          new NodeScaler(defaultWorkerGroup, windows, clients, journal).scale(scaling);
+          new NodeScaler(defaultWorkerGroup, windows, use, clients, journal).scale(scaling);
       case ScaleRequest.Replicas scaling ->
           services.scale(DecisionKind.SCALE_SERVICE, scaling, inputs);
       case ScaleRequest.Replicate scaling ->

@@ -98,7 +98,12 @@ class UnsafeMovesTest {
       assertThat(cluster.plan().unreserved())
           .isEqualTo(
               new UnreservedTasks(
-                  4, 2, 1, List.of(new ServiceId("web"), new ServiceId("cache")), List.of()));
+                  4,
+                  2,
+                  1,
+                  List.of(new ServiceId("web"), new ServiceId("cache")),
+                  List.of(),
+                  false));
     }
 
     @ParameterizedTest

@@ -132,7 +132,7 @@ public final class LifecycleTestCluster extends ControllerTestCluster {
   }
 
   public GroupScaleDown scaleDown() {
-    return new GroupScaleDown(clients);
+    return new GroupScaleDown(clients, snapshot().capacity().use());
   }
 
   /** Removes workers like a scale request. */

@@ -25,6 +25,7 @@ import dev.apiarist.request.ScaleRequest;
 import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.settings.Section;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerLease;
 import dev.apiarist.store.FirstManagerLease;
 import java.time.Duration;
@@ -244,6 +245,7 @@ final class Functions {
             "",
             ScalingPolicy.Windows.NONE,
             settings.section("services", ScalingPolicy.ServiceDefaults::read),
+            UsePolicy.DEFAULT,
             webhook,
             new RequestJournal("demo", webhook, _ -> {}));
     attempt("a request", () -> world.log("answer: " + handler.handle(request).message()));

@@ -364,8 +364,8 @@ class SnapshotReaderTest {
             "max": 10      | "max": 0.5      | groups[0].max must be a whole number, not 0.5
             "max": 10      | "maximum": 10   | groups[0].maximum is not a known key; known keys: [desired, instanceTypes, instances, like, max, maxDollarsPerMonth, min, name, pool, role, template]
             "min": 0       | "min": 11       | groups[0]: min is 11, but max is only 10
-            "groups": [    | "group": [      | group is not a known key; known keys: [groups, nodes, policy, services, takenAt, tasks, volumes]
-            "policy": {    | "Policy": {     | Policy is not a known key; known keys: [groups, nodes, policy, services, takenAt, tasks, volumes]
+            "groups": [    | "group": [      | group is not a known key; known keys: [groups, nodes, policy, services, takenAt, tasks, usage, volumes]
+            "policy": {    | "Policy": {     | Policy is not a known key; known keys: [groups, nodes, policy, services, takenAt, tasks, usage, volumes]
             "policy": {    | "policy": [], "groups": {  | policy must be an object, not []
             "nodes": [     | "nodes": null, "tasks": [  | the snapshot lacks the member nodes
             "nodes": [     | "nodes": {}, "tasks": [    | nodes must be a list, not {}

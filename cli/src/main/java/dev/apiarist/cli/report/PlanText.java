@@ -46,7 +46,7 @@ public final class PlanText {
     this.growth = growth;
     this.chart = new NodeChart(snapshot);
     this.hosts = chart.names();
-    this.unreserved = UnreservedTasks.of(snapshot.swarm());
+    this.unreserved = UnreservedTasks.of(snapshot.swarm(), snapshot.usage());
     this.isForeign =
         !snapshot.groups().isEmpty() && snapshot.groups().stream().allMatch(Group::isForeign);
     for (Service service : snapshot.swarm().services()) {

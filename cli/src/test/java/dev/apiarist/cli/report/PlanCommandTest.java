@@ -140,7 +140,7 @@ class PlanCommandTest {
         List.of(),
         List.of(),
         List.of(replacement),
-        new UnreservedTasks(0, 0, 0, List.of(), List.of()),
+        new UnreservedTasks(0, 0, 0, List.of(), List.of(), false),
         ReliefPlan.NONE);
   }
 

@@ -29,6 +29,7 @@ import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.CapacitySettings;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.snapshot.GroupJson;
 import dev.apiarist.snapshot.SnapshotWriter;
 import dev.apiarist.snapshot.UsageJson;
@@ -95,6 +96,10 @@ public final class ClusterObserver {
     this.usageStore = new UsageStore(clients);
     this.nodeTemplateResolver =
         new NodeTemplateResolver(clients.instances(), tagLabels, clients.volumes().isPresent());
+  }
+
+  public UsePolicy usePolicy() {
+    return capacity.use();
   }
 
   /** The text has no secrets. It is empty unless requested, or if it is too long. */

@@ -241,18 +241,22 @@ public record NodeRemover(
 
     /**
      * Tasks without reservations would move at once, and crowd the present nodes. So a takeover
-     * waits for the nodes that the plan buys for them, but goes on without them too.
+     * waits for the nodes that the plan buys for them, but goes on without them too. An upgrade
+     * waits only for measured tasks.
      */
     private boolean awaitsNewNodes(Removal next) {
       if (removal.step() != Step.PAUSE
-          || removal.cause() != Cause.TAKEOVER
+          || !removal.cause().addsNodes()
+          || state.usePolicy().maxPercent().isEmpty()
           || next.moves().isEmpty()) {
         return false;
       }
       boolean isLaunching = state.groups().stream().anyMatch(Group::awaitsWorkers);
       Duration longest = isLaunching ? RemovalDecision.LONGEST_EXTENSION : TIME_TO_PLAN;
       return clients.now().isBefore(removal.since().plus(longest))
-          && !UnreservedTasks.of(state.swarmState()).isEmpty();
+          && (next.moves().stream().anyMatch(it -> state.usage().isMeasured(it.service()))
+              || (removal.cause() == Cause.TAKEOVER
+                  && !UnreservedTasks.of(state.swarmState(), state.usage()).isEmpty()));
     }
 
     /** The termination hook takes over, also if somebody else has terminated the instance. */

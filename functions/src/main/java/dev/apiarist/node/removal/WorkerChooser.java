@@ -177,7 +177,14 @@ public record WorkerChooser(ClusterClients clients) {
     SwarmState swarm = state.swarm().state();
     List<Group.Member> members = locked.group().members().stream().filter(which).toList();
     RemovalOrder order =
-        RemovalOrder.of(locked.group().shortName(), members, swarm, count, clients.now());
+        RemovalOrder.of(
+            locked.group().shortName(),
+            members,
+            swarm,
+            state.usage(),
+            state.usePolicy(),
+            count,
+            clients.now());
     Predicate<Node> mustWait =
         it ->
             it.state() == Node.State.UNKNOWN

@@ -22,6 +22,7 @@ import dev.apiarist.request.ScaleRequest;
 import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.request.ServiceScaler;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.PauseParameter;
@@ -135,6 +136,7 @@ class ServiceAutoscalerTest {
             "",
             ScalingPolicy.Windows.NONE,
             defaults,
+            UsePolicy.DEFAULT,
             clients,
             new RequestJournal("demo", clients, _ -> {}))
         .handle(

@@ -1,0 +1,178 @@
+package dev.apiarist.autoscaling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.autoscaling.CapacityPlan.CapacityIncrease;
+import dev.apiarist.autoscaling.CapacityPlan.Rejection;
+import dev.apiarist.cluster.ClusterSnapshot;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Usage;
+import dev.apiarist.fake.TestCluster;
+import dev.apiarist.snapshot.SnapshotReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Each node has 2 CPUs and 4 GiB. Only the node a can leave. */
+class PlanByUseTest {
+  private final TestCluster cluster = new TestCluster().policy("{\"scaleDown\": \"on\"}");
+  private final Map<ServiceId, Usage.Peak> peaks = new HashMap<>();
+  private final Map<NodeId, Resources> overhead = new HashMap<>();
+  private final Map<NodeId, Usage.NodeUse> nodes = new HashMap<>();
+
+  private void reserve(double cpus, double gib) {
+    cluster.nodes("a", "b").group("g", 0, 9, "a");
+    cluster.service("web", cpus, gib).running("web", "a");
+    cluster.service("db", cpus, gib).running("db", "b");
+  }
+
+  private void use(String service, long milliCpus, long mib, boolean isSettled) {
+    peaks.put(
+        new ServiceId(service), new Usage.Peak(Resources.ofMilliAndMib(milliCpus, mib), isSettled));
+  }
+
+  private void eachUses(long milliCpus, long mib) {
+    use("web", milliCpus, mib, true);
+    use("db", milliCpus, mib, true);
+  }
+
+  private Usage usage() {
+    return new Usage(
+        false, nodes, Map.of(), peaks, overhead, Map.of(), Map.of(), Usage.Curves.NONE);
+  }
+
+  private CapacityPlan plan() {
+    return CapacityPlanner.plan(cluster.snapshot().with(usage()), CapacityPlanner.DEFAULT_RUNS);
+  }
+
+  private static String whyItStays(CapacityPlan plan) {
+    return plan.rejections().stream()
+        .filter(it -> it.node().isPresent())
+        .map(Rejection::why)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void removesANodeWithoutReservationsWhoseUseFitsElsewhere() {
+    reserve(0, 0);
+    eachUses(800, 500);
+
+    assertThat(plan().scaleDown()).hasSize(1);
+    assertThat(plan().unreserved().isEmpty()).isTrue();
+  }
+
+  @Test
+  void saysHowFullTheReceiverWouldBe() {
+    reserve(0, 0);
+    eachUses(930, 500);
+
+    assertThat(whyItStays(plan())).isEqualTo("its tasks would fill host-b to 93 % of its CPU");
+  }
+
+  @Test
+  void countsWhatANodeUsesOutsideItsTasks() {
+    reserve(0, 0);
+    eachUses(100, 1024);
+    overhead.put(new NodeId("b"), Resources.ofMilliAndMib(0, 1536));
+
+    assertThat(whyItStays(plan())).isEqualTo("its tasks would fill host-b to 88 % of its memory");
+  }
+
+  @Test
+  void waitsUntilAServiceHasBeenMeasuredForAnHour() {
+    reserve(0, 0);
+    eachUses(100, 100);
+    use("web", 100, 100, false);
+
+    assertThat(whyItStays(plan())).startsWith("web has not been measured for a whole hour");
+    assertThat(plan().unreserved().text()).endsWith("does not know yet what it needs");
+  }
+
+  @Test
+  void fillsANodeWithReservationsThatAreUnmeasuredOrUnused() {
+    reserve(1, 2);
+    assertThat(plan().scaleDown()).hasSize(1);
+
+    eachUses(300, 500);
+    assertThat(plan().scaleDown()).hasSize(1);
+  }
+
+  @Test
+  void judgesByUseAboveTheReservationsUnlessTheLimitIsOff() {
+    reserve(0.1, 0.1);
+    eachUses(850, 100);
+    assertThat(plan().scaleDown()).isEmpty();
+
+    cluster.policy("{\"scaleDown\": \"on\", \"maxUse\": \"90%\"}");
+    assertThat(plan().scaleDown()).hasSize(1);
+
+    eachUses(1500, 100);
+    cluster.policy("{\"scaleDown\": \"on\", \"maxUse\": \"off\"}");
+    assertThat(plan().scaleDown()).hasSize(1);
+  }
+
+  @Test
+  void movesNothingToANodeThatHasJustBecomeHot() {
+    reserve(0, 0);
+    eachUses(100, 100);
+    nodes.put(new NodeId("b"), hot(1850));
+
+    assertThat(whyItStays(plan())).isEqualTo("its tasks would fill host-b to 98 % of its CPU");
+  }
+
+  @Test
+  void keepsAFullNodeBecauseItHidesItsDemand() {
+    reserve(0, 0);
+    eachUses(100, 100);
+    nodes.put(new NodeId("a"), hot(2000));
+
+    assertThat(whyItStays(plan())).startsWith("host-a is full");
+  }
+
+  private Usage.NodeUse hot(long milliCpus) {
+    return new Usage.NodeUse(
+        Resources.ofMilliAndMib(milliCpus, 500),
+        Optional.of(cluster.clock.instant()),
+        Optional.empty());
+  }
+
+  @Test
+  void aRequestIsJudgedByMeasuredUseOnly() {
+    reserve(0, 0);
+    assertThat(CapacityPlanner.planRequest(cluster.snapshot()).scaleDown()).hasSize(1);
+
+    eachUses(930, 500);
+    assertThat(whyItStays(CapacityPlanner.planRequest(cluster.snapshot().with(usage()))))
+        .endsWith("93 % of its CPU");
+  }
+
+  @Test
+  void aTakeoverBuysByUse() throws IOException {
+    ClusterSnapshot snapshot;
+    try (InputStream in = getClass().getResourceAsStream("untidy/takeover.json")) {
+      snapshot = SnapshotReader.read(Objects.requireNonNull(in));
+    }
+    List<String> bought = new ArrayList<>();
+    for (long milliCpus : List.of(10, 100, 200)) {
+      snapshot.swarm().services().forEach(it -> use(it.id().value(), milliCpus, 10, true));
+      CapacityPlanner.plan(snapshot.with(usage()), CapacityPlanner.DEFAULT_RUNS).scaleUp().stream()
+          .map(CapacityIncrease::what)
+          .forEach(it -> bought.add(milliCpus + ": " + it));
+    }
+
+    // 67 tasks, 1.6 usable CPUs on each node, and one node exists.
+    assertThat(bought)
+        .containsExactly(
+            "100: group web: 4 nodes of the group's own type",
+            "200: group web: 8 nodes of the group's own type");
+  }
+}
