@@ -5,6 +5,7 @@ import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
@@ -24,6 +25,7 @@ record Audit(World world) implements Call.Interceptor {
       case "removeNode" -> removeNode(call);
       case "beginSurge", "endSurge" -> changeService(call, call.argument(Service.class).id());
       case "forceUpdate" -> changeService(call, call.argument(ServiceId.class));
+      case "relieve" -> relieve(call);
       case "changeReplicas" -> changeReplicas(call);
       case "setDesiredCapacity" -> setDesiredCapacity(call);
       case "terminate", "terminateAndDecrement" -> terminate(call);
@@ -84,6 +86,18 @@ record Audit(World world) implements Call.Interceptor {
               + id
               + surge.map(it -> " " + it.replicas() + "+" + it.extra()).orElse(""));
       world.services.check(call.name(), Optional.empty(), before, extra);
+    }
+    return result;
+  }
+
+  private @Nullable Object relieve(Call call) {
+    Workload workload = world.workloads.of(call.argument(Service.class).id());
+    ServiceChecks.Before before = world.services.before();
+    long changes = world.swarm.changes();
+    Object result = call.proceed();
+    if (world.swarm.changes() != changes) {
+      world.act("relieve " + workload);
+      world.relief.restarted(workload, call.argument(Relief.Last.class).move(), before);
     }
     return result;
   }

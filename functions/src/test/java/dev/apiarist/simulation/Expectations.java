@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * expect launches=1 terminations=0 increases=1    of workers, during the history
  * expect managers=3 elections=0                   in Raft now, and during the history
  * expect outdated=0 foreign=0                     nodes
+ * expect hot=0 restarts=2                         nodes now, and tasks that relief has restarted
  * expect upgrade=done takeover=stopped
  * expect at=600 journal="is not needed" once="cannot run" noJournal="is draining"
  * </pre>
@@ -79,6 +80,8 @@ final class Expectations {
               .map(it -> it.size.name())
               .sorted()
               .collect(Collectors.joining(","));
+      case "hot" -> world.relief.hot().size();
+      case "restarts" -> world.relief.restarts;
       case "increases" -> world.capacity.increases;
       case "managers" -> world.machines.stream().filter(Machine::isRaftMember).count();
       case "elections" -> world.heartbeats.elections;

@@ -54,6 +54,9 @@ enum Invariant {
   /** The controller does not reverse a request for replicas, unless the load needs that. */
   REQUEST_UNDONE,
 
+  /** Relief comes to rest, and restarts a single replica at most once an hour. */
+  RELIEF_REPEATS,
+
   // ---- At rest
 
   /** Apiarist stops changing the cluster within ten hours, and 2,000 changes, of the last fault. */
@@ -65,7 +68,7 @@ enum Invariant {
   /** A service that scales by its labels has the replicas that its load needs. */
   DEMAND,
   SURGE_LEFT,
-  /** Every node has its usual availability, and no removal is left. */
+  /** Every node has its usual availability, and no removal or relief is left. */
   LEFT_PAUSED,
   /** The swarm lists no node whose instance has ended, or whose engine does not answer. */
   DEAD_NODE,

@@ -54,7 +54,7 @@ enum Kind {
   /** What must be true {@code at} a time, or else at the end. See {@link Expectations}. */
   EXPECT(
       "at group nodes types service running fewest launches terminations increases managers elections"
-          + " outdated foreign upgrade takeover journal once noJournal"),
+          + " outdated foreign hot restarts upgrade takeover journal once noJournal"),
 
   /** {@code docker service scale}, which keeps the labels. */
   SCALE("service to"),

@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ParameterStore;
 import dev.apiarist.cluster.Pause;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmClient;
@@ -80,6 +81,12 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             "cluster measured; group name=web min=2; service name=a useCpu=1000;"
                 + " service name=b useCpu=1000; bounds at=3000 group=web min=1; expect at=4500 service=a running=1",
             on("read", PlantedBug::understateUse)),
+        plant(
+            Invariant.RELIEF_REPEATS,
+            "a relief does not count itself",
+            "cluster measured relieve; group name=web sizes; service name=app useMemory=500;"
+                + " use at=0 service=app memory=3200; use at=1500 service=app memory=7000",
+            on("relieve", PlantedBug::forgetRelief)),
         plant(
             Invariant.SECOND_SWARM,
             "every manager is taken for the first",
@@ -463,6 +470,12 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
           return new UsageReports.Report(report.at(), Uses.IDLE, containers, report.killed());
         });
     return all;
+  }
+
+  private static @Nullable Object forgetRelief(Call call) {
+    Relief.Last last = call.argument(Relief.Last.class);
+    return call.instead(
+        "relieve", call.argument(Service.class), new Relief.Last(last.at(), 0, last.move()));
   }
 
   private static Call.Interceptor on(String method, Call.Interceptor handler) {

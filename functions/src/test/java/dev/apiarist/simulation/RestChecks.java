@@ -3,6 +3,7 @@ package dev.apiarist.simulation;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.LoadBalancer;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.controller.takeover.Takeover;
@@ -109,6 +110,9 @@ record RestChecks(World world) {
           Invariant.LEFT_PAUSED,
           "label",
           machine + " keeps " + node.nodeLabels.get(LabelKeys.REMOVAL));
+    } else if (node.nodeLabels.containsKey(Relief.LABEL)) {
+      report(
+          Invariant.LEFT_PAUSED, "relief", machine + " keeps " + node.nodeLabels.get(Relief.LABEL));
     }
   }
 

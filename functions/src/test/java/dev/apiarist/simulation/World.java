@@ -54,6 +54,7 @@ final class World extends EnrollTestCluster {
   final Functions functions;
   final ServiceChecks services;
   final ScalingChecks scaling = new ScalingChecks(this);
+  final ReliefChecks relief = new ReliefChecks(this);
   final RemovalChecks removals;
   final CapacityChecks capacity;
   final GateChecks gate;
@@ -195,6 +196,7 @@ final class World extends EnrollTestCluster {
     functions.deliver();
     removals.checkQuorum();
     services.step();
+    relief.step();
     expectations.step();
   }
 
