@@ -98,6 +98,7 @@ final class NodeLoads {
     context.swarm.nodes().stream()
         .filter(node -> isHot(node, context, usage))
         .map(this::describe)
+        .filter(it -> !hasLostItsLoad(it))
         .sorted(
             Comparator.comparingDouble((Hot it) -> -it.share(it.use))
                 .thenComparing(it -> it.node.id().value()))
@@ -115,6 +116,20 @@ final class NodeLoads {
                     hasLasted(it.cpuHotSince(), CPU_HOT_FOR, context)
                         || hasLasted(it.memoryHotSince(), MEMORY_HOT_FOR, context))
             .isPresent();
+  }
+
+  /** Tasks may have left since the report. */
+  private boolean hasLostItsLoad(Hot hot) {
+    List<Task> tasks = byNode.getOrDefault(hot.node.id(), List.of());
+    Resources overhead = usage.overhead().get(hot.node.id());
+    return overhead != null
+        && tasks.stream().allMatch(it -> usage.of(it).isPresent())
+        && hot.share(
+                tasks.stream()
+                    .flatMap(it -> usage.of(it).stream())
+                    .map(Usage.TaskUse::current)
+                    .reduce(overhead, Resources::plus))
+            < HOT;
   }
 
   static boolean hasLasted(Optional<Instant> since, Duration window, PlanningContext context) {

@@ -96,6 +96,11 @@ public record Relief(
                 Integer.parseInt(label.get("started"))));
   }
 
+  /** Returns how many moves have begun after the next wave. Each is twice as large as the last. */
+  public static int afterWave(int started, int moves) {
+    return Math.min(moves, 2 * started + 1);
+  }
+
   public static boolean isUnderWay(List<Node> nodes) {
     return nodes.stream().anyMatch(node -> node.nodeLabels().containsKey(LABEL));
   }

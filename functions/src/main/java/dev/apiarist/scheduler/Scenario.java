@@ -194,8 +194,8 @@ public final class Scenario {
   }
 
   /**
-   * Simulates forced updates of replicated services, while some nodes are paused. Each element is
-   * one run, and is simulated when it is read.
+   * Simulates a relief's forced updates of replicated services, while some nodes are paused. Each
+   * element is one run, and is simulated when it is read.
    *
    * @return where all tasks of the services end up; empty if one of them finds no node
    */

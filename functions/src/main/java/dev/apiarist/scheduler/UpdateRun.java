@@ -1,6 +1,7 @@
 package dev.apiarist.scheduler;
 
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.scheduler.SimulationBase.PreassignedTask;
@@ -33,8 +34,7 @@ final class UpdateRun {
   /** Returns where the tasks of the services end up; empty if one of them finds no node. */
   Optional<Placement> run(List<Service> services) {
     Map<ServiceId, Map<NodeId, Integer>> tasks = new LinkedHashMap<>();
-    for (int position : state.shuffled(services.size())) {
-      Service service = services.get(position);
+    for (Service service : order(services)) {
       IndexedRequirements task = state.base.index.requirements(service.currentRevision());
       int[] counts = state.activeTasksPerNode(task);
       int[] old =
@@ -53,6 +53,18 @@ final class UpdateRun {
       tasks.put(service.id(), nodes);
     }
     return Optional.of(new Placement(tasks));
+  }
+
+  /** The waves of a relief follow each other, but the updates of one wave run at the same time. */
+  private List<Service> order(List<Service> services) {
+    List<Service> order = new ArrayList<>();
+    while (order.size() < services.size()) {
+      int first = order.size();
+      for (int position : state.shuffled(Relief.afterWave(first, services.size()) - first)) {
+        order.add(services.get(first + position));
+      }
+    }
+    return order;
   }
 
   /** A task that stops first no longer counts, but holds its resources until it has ended. */

@@ -263,7 +263,7 @@ public record NodeReliever(ClusterClients clients, Duration watch) {
 
     /** The label goes first. A move that a killed controller has not begun is left out. */
     private Optional<String> startNext() {
-      int started = Math.min(relief.moves().size(), 2 * relief.started() + 1);
+      int started = Relief.afterWave(relief.started(), relief.moves().size());
       List<Relief.Move> next = relief.moves().subList(relief.started(), started);
       int tasks =
           next.stream()
