@@ -7,3 +7,4 @@ use at=0 service=a cpu=1000
 use at=0 service=b cpu=850
 availability at=300 when=paused after=10 to=drain
 expect once="its relief ends early"
+expect noJournal="is not used by replicated tasks"

@@ -8,5 +8,5 @@ use at=0 service=report cpu=950
 expect at=1200 group=web nodes=2 hot=0 restarts=2
 use at=3000 service=shop cpu=100
 use at=3000 service=report cpu=100
-expect group=web nodes=1 launches=1 restarts=2
+expect at=11000 group=web nodes=1 launches=1 restarts=2
 expect service=shop fewest=2

@@ -16,4 +16,4 @@ service name=s10 useCpu=600 useMemory=100
 service name=s11 useCpu=500 useMemory=100
 service name=s12 useCpu=900 useMemory=100
 service name=s13 useCpu=700 useMemory=100
-expect at=600 hot=0
+expect at=0 group=web nodes=7 hot=0 restarts=11

@@ -1,0 +1,76 @@
+package dev.apiarist.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Relief;
+import dev.apiarist.cluster.SwarmClient.NodeChange;
+import dev.apiarist.fake.FunctionKilledError;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** A relief keeps all its state in Swarm, so only its writes to Swarm divide it into steps. */
+class ReliefInterruptionTest {
+  private static final Story STORY =
+      Story.parse(
+          """
+          cluster measured relieve managers=1
+          group name=web min=2 max=2
+          group name=spare min=1 max=1
+          service name=a group=web replicas=2 local useCpu=1400
+          service name=b useCpu=10
+          service name=c useCpu=10
+          service name=d useCpu=10
+          service name=e useCpu=10
+          service name=f useCpu=10
+          service name=g useCpu=10
+          service name=h useCpu=10
+          use at=0 service=a cpu=1500
+          use at=0 service=b cpu=200
+          use at=0 service=c cpu=200
+          use at=0 service=d cpu=200
+          use at=0 service=e cpu=200
+          use at=0 service=f cpu=200
+          use at=0 service=g cpu=200
+          use at=0 service=h cpu=200
+          """);
+
+  @Test
+  void leavesNoNodePausedOrHotWhereverTheControllerIsKilled() {
+    int write = 0;
+    while (isKilledBefore(write)) {
+      write++;
+    }
+    assertThat(write).as("the writes of a relief with two nodes and two waves").isGreaterThan(8);
+  }
+
+  private static boolean isKilledBefore(int write) {
+    AtomicInteger writes = new AtomicInteger();
+    World world =
+        new World(
+            STORY,
+            call -> {
+              if (call.caller() == Call.Caller.CONTROLLER
+                  && isOfRelief(call)
+                  && writes.getAndIncrement() == write) {
+                throw new FunctionKilledError(call.name());
+              }
+              return call.proceed();
+            });
+
+    world.runUntil(World.HISTORY + 1500);
+
+    assertThat(world.violations.list()).as("%s", world.trace).isEmpty();
+    assertThat(world.relief.hot()).as("%s", world.trace).isEmpty();
+    assertThat(Relief.isUnderWay(world.swarm.view().nodes())).isFalse();
+    assertThat(world.machines.stream().filter(Machine::isOwnWorker))
+        .allMatch(it -> it.is(Node.Availability.ACTIVE));
+    return writes.get() > write;
+  }
+
+  private static boolean isOfRelief(Call call) {
+    return call.name().equals("relieve")
+        || (call.name().equals("changeNode")
+            && call.argument(NodeChange.class).toString().contains(Relief.LABEL));
+  }
+}
