@@ -20,6 +20,7 @@ public final class ShopApp {
       cluster: shop
       groups:
         web: {min: 1, max: 4}
+      capacity: {relieve: on}
       """;
 
   private ShopApp() {}
