@@ -1,9 +1,15 @@
 package dev.apiarist.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cli.maintain.PauseSwitch;
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.UsageReports;
+import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,6 +76,31 @@ class SharedCloudTest {
             return cloud.cluster().swarm().nodes().stream()
                 .allMatch(node -> node.instance().filter(reporting::contains).isPresent());
           });
+    }
+  }
+
+  @Nested
+  @Order(3)
+  class APause {
+    @Test
+    void refusesFewerReplicasUntilTheOperatorResumes() {
+      withoutServices().deploy("paused", 2);
+      WebhookApi api = WebhookApi.of(cloud);
+      String fewer = "/v1/scale-service?service=paused&scale=down";
+      PauseSwitch commands = PauseSwitch.of(cloud.forCommands());
+
+      commands.pause(new Pause("alice", Optional.empty()));
+      try {
+        assertThat(api.send("POST", fewer, "").statusCode()).isEqualTo(409);
+        assertThat(api.send("GET", "/v1/status", "").body()).contains("is paused by alice");
+      } finally {
+        commands.resume("bob");
+      }
+
+      assertThat(api.send("POST", fewer, "").body()).contains("from 2 to 1 replicas");
+      cloud.await(
+          "both entries",
+          () -> cloud.journal("pause", "cluster", Decision.Outcome.DONE).size() == 2);
     }
   }
 

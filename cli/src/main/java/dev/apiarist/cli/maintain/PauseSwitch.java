@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Begins and ends a pause, with the operator's own AWS credentials. No token can do that. */
 public record PauseSwitch(
     ParameterStore parameters, Journal journal, InstantSource clock, PrintStream out) {
-  static PauseSwitch of(Cluster cluster) {
+  public static PauseSwitch of(Cluster cluster) {
     return new PauseSwitch(
         cluster.parameters(),
         cluster.aws().journal(cluster.names().table()),
