@@ -141,6 +141,8 @@ public final class LocalCloud implements AutoCloseable {
     closing.push(dynamoDb);
     nodeEndpoint.add(pessimistic(dynamoDb, clock));
     nodeEndpoint.add(pessimistic(new Sts(), clock));
+    Sqs sqs = new Sqs(ACCOUNT, REGION, nodeEndpoint.uri(), clock);
+    nodeEndpoint.add(pessimistic(sqs, clock));
     S3 s3 = new S3(identities, clock);
     nodeEndpoint.addHandler(s3::page);
     LocalEventBus events = new LocalEventBus(ACCOUNT, REGION, clock, eventFaults);
@@ -176,7 +178,7 @@ public final class LocalCloud implements AutoCloseable {
             identities,
             rolePolicies,
             resourcePolicies,
-            new Sqs(ACCOUNT, REGION, clock),
+            sqs,
             new Ssm(place.arn("ssm", "parameter"), identities, clock),
             dynamoDb,
             s3,

@@ -27,11 +27,17 @@ public final class Sqs implements AwsService {
 
   private final String account;
   private final String region;
+  private final URI forTasks;
   private final InstantSource clock;
   private final Map<String, Queue> queues = new ConcurrentSkipListMap<>();
 
-  /** Creates SQS for an account. */
-  public Sqs(String account, String region, InstantSource clock) {
+  /**
+   * Creates SQS for an account.
+   *
+   * @param forTasks an endpoint that tasks can reach too, for the URLs that users get
+   */
+  public Sqs(String account, String region, URI forTasks, InstantSource clock) {
+    this.forTasks = forTasks;
     this.region = region;
     this.clock = clock;
     this.account = account;
@@ -63,8 +69,7 @@ public final class Sqs implements AwsService {
   public AwsResponse handle(AwsRequest request) {
     return switch (request.operation()) {
       case "CreateQueue" -> create(request);
-      case "GetQueueUrl" ->
-          url(request, queue(required(request.json(Set.of("QueueName")), "QueueName")));
+      case "GetQueueUrl" -> url(queue(required(request.json(Set.of("QueueName")), "QueueName")));
       case "GetQueueAttributes" -> attributes(request);
       case "SendMessage" -> send(request);
       case "ReceiveMessage" -> receive(request);
@@ -102,12 +107,11 @@ public final class Sqs implements AwsService {
           "A queue already exists with the same name and a different value for attribute"
               + " VisibilityTimeout");
     }
-    return url(request, queue);
+    return url(queue);
   }
 
-  private AwsResponse url(AwsRequest request, Queue queue) {
-    URI endpoint = URI.create("http://" + request.http().header("host").orElseThrow());
-    return AwsResponse.json(Map.of("QueueUrl", url(endpoint, queue.name())));
+  private AwsResponse url(Queue queue) {
+    return AwsResponse.json(Map.of("QueueUrl", url(forTasks, queue.name())));
   }
 
   /** Without names, SQS returns no attributes. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.apiarist.local.iam.Credentials;
 import dev.apiarist.local.sqs.Sqs;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -22,7 +23,9 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
 
 class AwsEndpointTest {
   private final TestEndpoint endpoint =
-      new TestEndpoint(new Sqs("000000000000", "us-east-1", InstantSource.system()));
+      new TestEndpoint(
+          new Sqs(
+              "000000000000", "us-east-1", URI.create("http://127.0.0.1"), InstantSource.system()));
 
   @AfterEach
   void close() {

@@ -42,7 +42,8 @@ class LocalPortsTest extends AwsPortsContract {
   private final AtomicInteger tables = new AtomicInteger();
   private final MutableClock clock = new MutableClock();
   private final DynamoDb database = DynamoDb.start();
-  private final Sqs queues = new Sqs(ACCOUNT, "us-east-1", InstantSource.system());
+  private final Sqs queues =
+      new Sqs(ACCOUNT, "us-east-1", URI.create("http://127.0.0.1"), InstantSource.system());
   private final Identities identities = new Identities(ACCOUNT, new RolePolicies());
   private final Ssm parameters =
       new Ssm("arn:aws:ssm:us-east-1:" + ACCOUNT + ":parameter", identities, clock);

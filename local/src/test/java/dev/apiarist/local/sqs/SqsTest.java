@@ -8,6 +8,7 @@ import dev.apiarist.cluster.LoadReading;
 import dev.apiarist.cluster.LoadSource;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.local.aws.TestEndpoint;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ import software.amazon.awssdk.services.sqs.model.QueueNameExistsException;
 
 class SqsTest {
   private final MutableClock clock = new MutableClock();
-  private final Sqs service = new Sqs("000000000000", "us-east-1", clock);
+  private final Sqs service =
+      new Sqs("000000000000", "us-east-1", URI.create("http://127.0.0.1"), clock);
   private final TestEndpoint endpoint = new TestEndpoint(service);
   private final SqsClient sqs = endpoint.client(SqsClient.builder());
   private final String url = service.url(endpoint.uri(), "steps");
