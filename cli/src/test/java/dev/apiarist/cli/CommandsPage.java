@@ -1,5 +1,6 @@
 package dev.apiarist.cli;
 
+import dev.apiarist.cli.access.StatsOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +70,9 @@ final class CommandsPage {
   /** The top of the page explains {@code --help} and the arguments that choose a cluster. */
   private static void addRow(CommandSpec spec, ArgSpec argument, String name, List<String> rows) {
     boolean choosesCluster =
-        spec.mixins().values().stream().anyMatch(mixin -> mixin.args().contains(argument));
+        spec.mixins().values().stream()
+            .filter(mixin -> !(mixin.userObject() instanceof StatsOption))
+            .anyMatch(mixin -> mixin.args().contains(argument));
     if (!argument.hidden() && !argument.inherited() && !choosesCluster) {
       String meaning = withLinks(String.join(" ", argument.description()));
       rows.add("| `" + name.replace("|", "\\|") + "` | " + meaning + " |");

@@ -37,6 +37,7 @@ public final class Cluster {
   private final Map<String, String> shell;
   private final Checkout checkout = Checkout.here();
   private @Nullable AwsClients aws;
+  private Snapshots.UsageSource usage = Snapshots.UsageSource.NONE;
 
   Cluster(Place place, String name, Map<String, String> shell) {
     this.place = place;
@@ -62,6 +63,18 @@ public final class Cluster {
     Cluster cluster = onAws(name, Map.of());
     cluster.aws = account;
     return cluster;
+  }
+
+  /** Returns this foreign swarm with a source for its use. */
+  Cluster with(Snapshots.UsageSource source) {
+    if (place != Place.DOCKER) {
+      throw new CommandException(
+          "--stats-from is for the swarm of a Docker context. Apiarist's nodes report their use"
+              + " themselves: leave out the option");
+    }
+    Cluster measured = new Cluster(place, name, shell);
+    measured.usage = source;
+    return measured;
   }
 
   /** Empty for a cluster that only its webhook or the Docker context identifies. */
@@ -166,7 +179,8 @@ public final class Cluster {
       return ClusterReports.of(this::webhook);
     }
     SwarmClient managers = DockerCommandTransport.connect();
-    return () -> ClusterReports.read(managers);
+    return () ->
+        ClusterReports.read(managers, usage, Instant.now().truncatedTo(ChronoUnit.SECONDS));
   }
 
   public ClusterSnapshot snapshot() {
@@ -177,7 +191,7 @@ public final class Cluster {
   public String snapshotText() {
     if (place == Place.DOCKER) {
       return Snapshots.take(
-          DockerCommandTransport.connect(), Instant.now().truncatedTo(ChronoUnit.SECONDS));
+          DockerCommandTransport.connect(), usage, Instant.now().truncatedTo(ChronoUnit.SECONDS));
     }
     try (WebhookClient webhook = webhook()) {
       return Snapshots.take(webhook);

@@ -50,13 +50,19 @@ public interface ClusterReports {
 
   /** Reads a swarm that Apiarist does not run. */
   static Map<String, @Nullable Object> read(SwarmClient managers) {
-    return read(managers, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    return read(
+        managers, Snapshots.UsageSource.NONE, Instant.now().truncatedTo(ChronoUnit.SECONDS));
   }
 
   static Map<String, @Nullable Object> read(SwarmClient managers, Instant now) {
+    return read(managers, Snapshots.UsageSource.NONE, now);
+  }
+
+  static Map<String, @Nullable Object> read(
+      SwarmClient managers, Snapshots.UsageSource usage, Instant now) {
     SnapshotWriter writer = new SnapshotWriter(Long.MAX_VALUE);
     SwarmState swarm = managers.history(writer::reset);
-    String text = Snapshots.write(writer, swarm, now);
+    String text = Snapshots.write(writer, swarm, usage, now);
     ClusterSnapshot snapshot = Snapshots.parse(text);
     // Problems also depend on what a snapshot leaves out, such as health checks.
     ClusterStatus status =

@@ -3,11 +3,13 @@ package dev.apiarist.cli.access;
 import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
 import dev.apiarist.snapshot.GroupJson;
 import dev.apiarist.snapshot.SnapshotReader;
 import dev.apiarist.snapshot.SnapshotWriter;
+import dev.apiarist.snapshot.UsageJson;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -28,6 +30,14 @@ import org.jspecify.annotations.Nullable;
 public final class Snapshots {
   private Snapshots() {}
 
+  /** Measures the use of a swarm that Apiarist does not run. */
+  @FunctionalInterface
+  public interface UsageSource {
+    UsageSource NONE = (_, _) -> Usage.NONE;
+
+    Usage read(SwarmState swarm, Instant now);
+  }
+
   /** Takes a snapshot of a running cluster, with one line for each node, service and task. */
   public static String take(WebhookClient webhook) {
     return webhook.snapshot().entrySet().stream()
@@ -41,16 +51,24 @@ public final class Snapshots {
    * @throws CommandException with the message of the docker command
    */
   public static String take(SwarmClient managers, Instant now) {
+    return take(managers, UsageSource.NONE, now);
+  }
+
+  static String take(SwarmClient managers, UsageSource usage, Instant now) {
     SnapshotWriter writer = new SnapshotWriter(Long.MAX_VALUE);
-    return write(writer, managers.history(writer::reset), now);
+    return write(writer, managers.history(writer::reset), usage, now);
   }
 
   /** Completes a snapshot whose writer has received the swarm. */
-  static String write(SnapshotWriter writer, SwarmState swarm, Instant now) {
+  static String write(SnapshotWriter writer, SwarmState swarm, UsageSource source, Instant now) {
     Map<String, String> others = new LinkedHashMap<>();
     others.put("takenAt", Json.write(now.toString()));
     others.put("groups", GroupJson.writeAll(InferredGroups.of(swarm)));
     others.put("policy", "{}");
+    Usage usage = source.read(swarm, now);
+    if (!usage.equals(Usage.NONE)) {
+      others.put("usage", UsageJson.write(usage));
+    }
     return writer.build(others).orElseThrow() + "\n";
   }
 

@@ -4,6 +4,7 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.ClusterReports;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.StatsOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Option;
     })
 public final class ConsoleCommand implements Callable<Integer> {
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
+  @Mixin private StatsOption stats = new StatsOption();
 
   @Option(
       names = "--port",
@@ -52,6 +54,7 @@ public final class ConsoleCommand implements Callable<Integer> {
 
   private ClusterReports reports() {
     if (snapshot != null) {
+      stats.refuseForFile();
       if (!options.name().isEmpty()) {
         throw new CommandException(
             "--snapshot shows a file, not the cluster %s: leave out one of them"
@@ -60,7 +63,7 @@ public final class ConsoleCommand implements Callable<Integer> {
       Map<String, @Nullable Object> saved = ClusterReports.read(snapshot);
       return () -> saved;
     }
-    Cluster cluster = options.swarm();
+    Cluster cluster = stats.applyTo(options.swarm());
     // A local cloud that does not answer ends the command, as an unknown cluster on AWS does.
     cluster.local();
     return cluster.reports();

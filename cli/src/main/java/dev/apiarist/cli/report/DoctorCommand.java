@@ -2,6 +2,7 @@ package dev.apiarist.cli.report;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
+import dev.apiarist.cli.access.StatsOption;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.Json;
 import java.time.Instant;
@@ -24,10 +25,11 @@ import picocli.CommandLine.Mixin;
     })
 public final class DoctorCommand implements Callable<Integer> {
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
+  @Mixin private StatsOption stats = new StatsOption();
 
   @Override
   public Integer call() {
-    Cluster cluster = options.swarm();
+    Cluster cluster = stats.applyTo(options.swarm());
     Map<String, @Nullable Object> reports = cluster.reports().read();
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
     String problems = StatusText.problems(status);

@@ -9,6 +9,7 @@ import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Snapshots;
+import dev.apiarist.cli.access.StatsOption;
 import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Instances;
@@ -50,6 +51,7 @@ public final class PlanCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
+  @Mixin private StatsOption stats = new StatsOption();
 
   @Option(
       names = "--snapshot",
@@ -104,9 +106,12 @@ public final class PlanCommand implements Callable<Integer> {
 
   /** The plan as text or JSON. */
   public String render() {
+    if (snapshot != null) {
+      stats.refuseForFile();
+    }
     ClusterSnapshot cluster =
         snapshot == null
-            ? options.swarm().snapshot()
+            ? stats.applyTo(options.swarm()).snapshot()
             : Snapshots.read(snapshot, SnapshotReader::read);
     try {
       if (onlyAdvice) {

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.report;
 
 import dev.apiarist.cli.access.ClusterOptions;
+import dev.apiarist.cli.access.StatsOption;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,10 +22,11 @@ import picocli.CommandLine.Mixin;
     })
 public final class SnapshotCommand implements Callable<Integer> {
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
+  @Mixin private StatsOption stats = new StatsOption();
 
   @Override
   public Integer call() {
-    System.out.print(options.swarm().snapshotText());
+    System.out.print(stats.applyTo(options.swarm()).snapshotText());
     System.out.flush();
     return 0;
   }
