@@ -265,7 +265,7 @@ final class ReliefPlanner {
             () ->
                 search.candidates(hot).stream()
                     .max(Comparator.comparingDouble(it -> search.share(it, hot)))
-                    .map(it -> lackOfRoom(it, hot))
+                    .map(this::lackOfRoom)
                     .orElseGet(() -> largestThatStays(hot)));
   }
 
@@ -283,7 +283,7 @@ final class ReliefPlanner {
                 "look for containers and processes on the node, or " + LARGER));
   }
 
-  private Obstacle lackOfRoom(Service service, Hot hot) {
+  private Obstacle lackOfRoom(Service service) {
     if (trial.isExhausted()) {
       return new Obstacle("the search for room has stopped at its limit", "add nodes");
     }
@@ -305,9 +305,7 @@ final class ReliefPlanner {
             .toList();
     if (largeEnough.isEmpty()) {
       return new Obstacle(
-          "a task of %s uses %s, and would make a new node hot too"
-              .formatted(
-                  service.name(), hot.describe(loads.useOfOne(service.id(), hot.node().id()))),
+          "a task of " + service.name() + " would make a new node hot too",
           "limit it, give the service more replicas, or " + LARGER);
     }
     return largeEnough.stream()

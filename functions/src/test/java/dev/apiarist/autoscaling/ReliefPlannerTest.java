@@ -286,7 +286,7 @@ class ReliefPlannerTest {
       run("a", 8, "n1");
       run("b", 0.3, "n1");
 
-      assertThat(cause()).startsWith("a task of a uses 96 % of its CPU, and would make a new node");
+      assertThat(cause()).startsWith("a task of a would make a new node");
     }
 
     @Test

@@ -217,9 +217,29 @@ class UsageRecorderTest {
                     .contains("earlier version", "./apiarist upgrade"));
   }
 
+  @Test
+  void aNodeThatStaysHotWithoutACureIsAProblem() {
+    cluster.swarm.scale(WEB, 1);
+    use(5, 1900, 200);
+    assertThat(problems(worker.id().value())).isEmpty();
+
+    use(1, 1900, 200);
+
+    assertThat(problems(worker.id().value()))
+        .containsExactly(
+            new ClusterStatus.Problem(
+                worker.id().value(),
+                "it uses 98 % of its CPU, but a task of web would make a new node hot too",
+                "limit it, give the service more replicas, or choose larger instances"));
+  }
+
   private List<ClusterStatus.Problem> problems() {
+    return problems("use");
+  }
+
+  private List<ClusterStatus.Problem> problems(String subject) {
     return ClusterStatus.read(cluster.clients(), observer).problems().stream()
-        .filter(it -> it.subject().equals("use"))
+        .filter(it -> it.subject().equals(subject))
         .toList();
   }
 }
