@@ -93,6 +93,8 @@ class MonitoringTest {
         }
       }
     }
+    // These need the nodes' reports, which are off here. UseMetricsTest checks them.
+    queries.removeIf(it -> it.matches("apiarist_(group|service)_(used_|highest_|memory_kills).*"));
     assertThat(queries).hasSizeGreaterThan(10);
     return queries;
   }

@@ -20,6 +20,9 @@ import dev.apiarist.pass.UsageStore;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +93,20 @@ class UseMetricsTest {
             "apiarist_service_reserved_cpus{service=\"web\"} 1.0",
             "apiarist_service_memory_kills{service=\"web\"} 0")
         .noneMatch(it -> it.matches("apiarist_service_(used|memory_kills).*mail.*"));
+  }
+
+  @Test
+  void theDashboardsAskOnlyForGroupAndServiceMetricsThatExist() throws IOException {
+    Path folder = Path.of("../stacks/monitoring/grafana/dashboards");
+    String dashboards =
+        Files.readString(folder.resolve("groups.json"))
+            + Files.readString(folder.resolve("services.json"));
+    cluster.service("blog", it -> it.replicas(1));
+    String metrics = new MetricsEndpoint(clients, observer).handle().body();
+
+    assertThat(Pattern.compile("apiarist_(group|service)_\\w+").matcher(dashboards).results())
+        .isNotEmpty()
+        .allSatisfy(name -> assertThat(metrics).contains("\n" + name.group() + "{"));
   }
 
   @Test
