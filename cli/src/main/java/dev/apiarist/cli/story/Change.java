@@ -59,6 +59,7 @@ public record Change(List<String> about, String verb, String rest, String why, b
         }
       }
     }
+    HotNodes.read(answers).forEach(changes::add);
     answers.plan.each("scaleUp").forEach(it -> changes.add(growth(answers, it)));
     for (Departure it : departures) {
       if (!answers.isForeign

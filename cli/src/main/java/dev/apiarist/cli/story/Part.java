@@ -47,7 +47,7 @@ public record Part(
                 nodes.stream()
                     .filter(it -> List.of(it.id(), it.instance(), it.name()).contains(name))
                     .findFirst()
-                    .map(Part::node))
+                    .map(it -> node(cluster, it)))
         .or(
             () ->
                 cluster.services.stream()
@@ -81,13 +81,17 @@ public record Part(
                     List.of()));
   }
 
-  private static Part node(NodeView node) {
+  private static Part node(Overview cluster, NodeView node) {
+    Stream<Saying> hot =
+        HotNodes.read(cluster.answers)
+            .filter(it -> it.about().contains(node.name()))
+            .map(it -> new Saying("It is hot", it.why()));
     return new Part(
         node.isManager() ? "manager" : "node",
         node.name(),
         node.name(),
         Words.or(node.instance(), node.hostname()),
-        node.says(),
+        Stream.concat(hot, node.says().stream()).toList(),
         node.facts(),
         count(node.count(), "task"),
         node.tasks().entrySet().stream()

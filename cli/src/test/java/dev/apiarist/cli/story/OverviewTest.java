@@ -29,6 +29,28 @@ class OverviewTest {
       """;
 
   @Test
+  void tellsOfEachHotNodeItsCureOrWhyItHasNone() {
+    Overview hot =
+        Clusters.read(
+            """
+            {"status": {"cluster": "shop", "services": [{"service": "api"}],
+               "nodes": [{"node": "n1", "hostname": "ip-1"}, {"node": "n2", "hostname": "ip-2"}]},
+             "plan": {"plan": {"relief": {"adviceOnly": true, "buy": {"from": 2, "to": 3},
+               "hot": [{"node": "n1", "what": "it uses 97 % of its CPU"},
+                 {"node": "n2", "what": "it uses 95 % of its memory", "cause": "db has a local volume"}],
+               "restarts": [{"service": "api", "from": "n1"}]}}}}
+            """);
+
+    assertThat(Clusters.lines(hot.doing))
+        .containsExactly(
+            "ip-1 runs hot | it uses 97 % of its CPU; with capacity.relieve: on, Apiarist adds 1"
+                + " node, then restarts api",
+            "ip-2 runs hot | it uses 95 % of its memory; db has a local volume");
+    assertThat(Clusters.says(hot, "ip-2"))
+        .containsExactly("It is hot | it uses 95 % of its memory; db has a local volume");
+  }
+
+  @Test
   void saysWhichTasksAreWaitingAndWhy() {
     assertThat(new Overview(busy()).waiting)
         .extracting(Waiting::service, Waiting::count, Waiting::isHopeless, Waiting::why)
