@@ -117,7 +117,8 @@ async function ofCall(call, account) {
  */
 async function resources(service, { operation, input }, account) {
   const { resourceTypes } = await iamActionDetails(service, operation);
-  if (!resourceTypes.length) return [{ arn: '*', name: '*' }];
+  // The optional resource of GetMetricData is a dataset for PromQL. Classic metrics have no ARN.
+  if (!resourceTypes.length || operation === 'GetMetricData') return [{ arn: '*', name: '*' }];
   /** @type {Record<string, string>} */
   const variables = {
     Partition: 'aws',
