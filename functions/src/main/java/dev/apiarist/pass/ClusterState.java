@@ -86,7 +86,6 @@ public final class ClusterState {
   private List<PendingLifecycleAction> pendingActions = List.of();
   private Function<Group, Optional<NodeTemplate>> nextNode = Group::template;
   private Usage usage = Usage.NONE;
-  private UsePolicy usePolicy = UsePolicy.DEFAULT;
   private boolean managersChanged;
   private CapacitySettings settings = CapacitySettings.DEFAULT;
   private boolean nodesTrusted;
@@ -318,7 +317,7 @@ public final class ClusterState {
         clients.now(),
         history,
         groups.stream().map(group -> group.with(nextNode.apply(group), history.nodes())).toList(),
-        CapacitySettings.DEFAULT.with(usePolicy),
+        CapacitySettings.DEFAULT.with(usePolicy()),
         ScalingRestrictions.NONE,
         usage);
   }
@@ -333,11 +332,7 @@ public final class ClusterState {
   }
 
   public UsePolicy usePolicy() {
-    return usePolicy;
-  }
-
-  public void usePolicy(UsePolicy configured) {
-    usePolicy = configured;
+    return settings.use();
   }
 
   /** Returns whether changes may begin now. The pause is as old as the nodes of this pass. */
