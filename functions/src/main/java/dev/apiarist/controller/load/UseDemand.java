@@ -83,6 +83,11 @@ public record UseDemand(ClusterClients clients, ClusterState state) {
                 amount(target.perTask().doubleValue(), target),
                 target.percent());
     return whyIncomplete(service, measured.size())
+        .or(
+            () ->
+                target.resource() == UseTarget.Resource.CPU
+                    ? whyThrottled(measured)
+                    : Optional.empty())
         .map(why -> ReplicaDemand.atLeast(tasks, why + "; " + reason))
         .orElseGet(() -> ReplicaDemand.measured(tasks, reason));
   }
@@ -99,6 +104,14 @@ public record UseDemand(ClusterClients clients, ClusterState state) {
     return unknown > 0
         ? Optional.of("the use of %d of its tasks is unknown".formatted(unknown))
         : Optional.empty();
+  }
+
+  private Optional<String> whyThrottled(List<Task> tasks) {
+    return tasks.stream()
+        .flatMap(task -> task.node().flatMap(state::node).stream())
+        .filter(state.usage()::isFull)
+        .findFirst()
+        .map(node -> "its node %s is full, so its tasks may need more".formatted(node.name()));
   }
 
   private boolean isStarting(Task task, UseTarget target) {
