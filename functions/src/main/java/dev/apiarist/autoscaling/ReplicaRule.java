@@ -76,6 +76,8 @@ public record ReplicaRule(int min, int max, Duration downAfter, int downBy) {
       reason = highest.reason() + (asked > max ? "; scaleMax allows no more" : "");
     } else if (to == needed) {
       reason = "scaleMin allows no fewer; " + incomplete.orElse(highest).reason();
+    } else if (to > replicas) {
+      reason = "it needed them recently, and they come back after a deployment";
     } else if (incomplete.isPresent()) {
       reason = "it does not scale down while " + incomplete.get().reason();
     } else if (to > peak.replicas()) {

@@ -99,6 +99,7 @@ class ReplicaRuleTest {
     replicas = 1;
 
     assertThat(minute(missing("its tasks are starting"))).isEqualTo(15);
+    assertThat(reason).contains("come back after a deployment");
   }
 
   @Test
