@@ -1,5 +1,6 @@
 package dev.apiarist.simulation;
 
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.fake.MutableClock;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -108,9 +109,12 @@ final class Demand {
     return Math.clamp(highest, Math.min(min(), max()), max());
   }
 
-  /** Returns the CPU that all its tasks use together, in thousandths. */
-  double milliCpus(long reserved) {
-    return load() * (reserved > 0 ? reserved : 1000) * CPU_PERCENT / 100;
+  /** The running tasks share the load. Each can use its reservation, or else one CPU. */
+  Resources useOfOneTask(Workload workload) {
+    long reserved = workload.service().currentRevision().template().reservation().milliCpus();
+    double share = load() * CPU_PERCENT / 100 / Math.max(1, workload.running().size());
+    return Resources.ofMilliAndMib(
+        Math.round(Math.min(1, share) * (reserved > 0 ? reserved : 1000)), 64);
   }
 
   /** A little below the whole number, as real loads never hit it. */
@@ -118,8 +122,12 @@ final class Demand {
     return Math.max(0, tasks.floorEntry(world.now).getValue() - 0.2);
   }
 
-  void step() {
-    if (isSilent()) {
+  void step(Workload workload) {
+    if (isSilent() && isBy("cpu")) {
+      workload.running().stream()
+          .map(task -> world.machines.of(task.node().orElseThrow()))
+          .forEach(machine -> world.uses.spoil(machine, "missing", silentUntil));
+    } else if (isSilent()) {
       world.loads.remove(line.text("name"));
     } else {
       world.loads.set(line.text("name"), Math.rint(load() * PER_TASK));

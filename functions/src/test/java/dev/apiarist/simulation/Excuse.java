@@ -41,6 +41,7 @@ enum Excuse {
   CUT_OFF("data.md", "**A node that is cut off** loses the volume by force"),
   NOT_DURING_UPDATE(
       "scaling-services.md", "**A service is not scaled** while its update is running or paused."),
+  FULL_NODE("scaling-services.md", "A full node hides how much CPU its tasks need"),
   MISSING_DATA("scaling-services.md", "**Missing data** never scales a service down."),
   AT_MAXIMUM("planning.md", "No group grows above its `max`."),
   AT_CEILING("costs.md", "Apiarist buys no node that takes the group above $500 a month."),

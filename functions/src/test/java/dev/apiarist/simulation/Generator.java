@@ -49,7 +49,7 @@ final class Generator {
     Generator scaled = new Generator(Long.rotateLeft(seed, 24) ^ 0x5ca1e);
     if (scaled.chance(25)) {
       scaled.groups.addAll(generator.groups);
-      scaled.scaledService(hours > 0 ? hours * 3600 : 1800);
+      scaled.scaledService(hours > 0 ? hours * 3600 : 1800, hasForeignNodes);
     }
     Story story = Story.parse(generator.text.toString() + untidy.text + scaled.text);
     Generator gated = new Generator(Long.rotateLeft(seed, 40) ^ 0x6a7e);
@@ -91,8 +91,9 @@ final class Generator {
   }
 
   /** A service that scales by its labels, with changes of load and deployments at the peak. */
-  private void scaledService(int seconds) {
-    String source = pick("queue", "queue", "metric", "schedule");
+  private void scaledService(int seconds, boolean hasForeignNodes) {
+    // Foreign nodes do not report their use.
+    String source = pick("queue", hasForeignNodes ? "queue" : "cpu", "metric", "schedule");
     int load = source.equals("schedule") ? between(3, 9) : between(0, 4);
     line("service name=auto scaleBy=%s load=%d".formatted(source, load));
     text.append(" min=").append(pick(0, 0, 1, 2)).append(" max=").append(pick(4, 8, 12));

@@ -234,6 +234,7 @@ final class Machines {
         Map<String, String> labels =
             new TreeMap<>(NodeLabels.facts(machine.pool.view().own(), machine.instance));
         labels.put(LabelKeys.NODE_SCRIPT, Integer.toString(OutOfDateNodes.SCRIPT_VERSION));
+        labels.put(LabelKeys.USAGE, "true");
         join(machine, machine.pool.role, labels);
         machine.enrollsAt = world.now + 3;
       }

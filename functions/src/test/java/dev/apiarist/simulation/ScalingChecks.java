@@ -68,7 +68,19 @@ final class ScalingChecks {
           "%s has %d replicas and needs %d: %s"
               .formatted(workload, replicas, needed, workload.describe()),
           Excuse.NOT_DURING_UPDATE.when(workload.service().isUpdating()),
-          Excuse.MISSING_DATA.when(demand.isBy("cpu") && workload.running().isEmpty()));
+          Excuse.MISSING_DATA.when(demand.isBy("cpu") && workload.running().isEmpty()),
+          Excuse.AT_MAXIMUM.when(
+              demand.isBy("cpu")
+                  && replicas < needed
+                  && workload.tasks().stream()
+                      .anyMatch(it -> world.services.lacksRoomForGood(workload, it))),
+          Excuse.FULL_NODE.when(
+              demand.isBy("cpu")
+                  && workload.running().stream()
+                      .anyMatch(
+                          it ->
+                              world.uses.percent(world.machines.of(it.node().orElseThrow()))
+                                  >= 98)));
     }
   }
 }

@@ -35,7 +35,10 @@ final class Uses {
 
   Uses(World world) {
     this.world = world;
-    world.measuresUsage = world.story.cluster().has("measured");
+    world.measuresUsage =
+        world.story.cluster().has("measured")
+            || world.story.all(Kind.SERVICE).stream()
+                .anyMatch(it -> it.text("scaleBy").equals("cpu"));
   }
 
   /**

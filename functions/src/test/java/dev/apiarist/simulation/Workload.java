@@ -94,6 +94,7 @@ final class Workload {
   }
 
   void create() {
+    demand.filter(it -> it.isBy("cpu")).ifPresent(it -> use = _ -> it.useOfOneTask(this));
     ServiceDraft draft =
         new ServiceDraft(id, id.value())
             .createdAt(world.clock.instant())

@@ -58,7 +58,7 @@ final class Workloads implements Agent {
         continue;
       }
       workload.ties.step();
-      workload.demand.ifPresent(Demand::step);
+      workload.demand.ifPresent(demand -> demand.step(workload));
       if (workload.service().updateStatus() == Service.UpdateStatus.IN_PROGRESS) {
         workload.updatingAt = world.now;
       }
