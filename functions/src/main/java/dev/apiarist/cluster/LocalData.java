@@ -17,7 +17,8 @@ public record LocalData(ServiceId service, int replicas) {
   private static final Pattern ENTRY = Pattern.compile("(\\S+):(\\d{1,9})");
 
   public static List<LocalData> of(Node node) {
-    return parse(node.nodeLabels().getOrDefault(LabelKeys.DATA, ""));
+    String value = node.nodeLabels().get(LabelKeys.DATA);
+    return value == null ? List.of() : parse(value);
   }
 
   /** Reads the value of the label. */

@@ -810,9 +810,12 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
 
   /** Counts the running tasks of a service, without those that are shutting down. */
   public long serving(ServiceId service) {
-    return tasks().stream()
-        .filter(task -> task.isRunning() && task.service().equals(service))
-        .count();
+    // The simulation asks each second.
+    long count = 0;
+    for (FakeTask task : store.tasks) {
+      count += task.view().isRunning() && task.view().service().equals(service) ? 1 : 0;
+    }
+    return count;
   }
 
   /** Returns how many nodes have ever joined. */

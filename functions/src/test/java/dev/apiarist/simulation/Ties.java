@@ -83,7 +83,8 @@ final class Ties {
               && world.faults.outageUntil() < world.now - seconds
               && machine.isUp(world.now);
       // Right after a scale-down, the tasks that will stop still run.
-      int replicas = Math.max(workload.wanted, line.has("global") ? 0 : workload.running().size());
+      int running = line.has("global") ? 0 : (int) world.swarm.serving(workload.id);
+      int replicas = Math.max(workload.wanted, running);
       files.merge(
           machine,
           new Files(replicas, isSeen),
