@@ -144,6 +144,18 @@ class NodeRemovalTest {
   }
 
   @Test
+  void aTaskThatEndsRightAfterThePauseIsWatchedOnItsNextNode() {
+    Surplus group = new Surplus(1).worksOnlyOnItsNode().runUntil(Step.PAUSE);
+    group.cluster.clock.advance(Duration.ofSeconds(1));
+    group.cluster.swarm.complete(group.service);
+    group.cluster.swarm.tick();
+
+    group.runUntil(Step.ROLLBACK);
+
+    group.assertFailures().singleElement().matches(it -> it.reason().endsWith(ERROR));
+  }
+
+  @Test
   void theTasksOfANodeThatIsPausedForARollbackDoNotMove() {
     LifecycleTestCluster cluster = withOtherNodePaused().cluster;
     Service web =
