@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code apiarist-usage} on made-up files of the kernel. {@code UsageTest} has real ones. */
+/** Runs {@code apiarist-usage} on made-up files of the kernel. */
 @Execution(ExecutionMode.CONCURRENT)
 class UsageProgramTest {
   private static final String PROGRAM = "usr/local/sbin/apiarist-usage";

@@ -10,6 +10,7 @@ import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.docker.DockerSwarmClientFactory;
 import dev.apiarist.json.Json;
+import dev.apiarist.local.engine.Command;
 import dev.apiarist.snapshot.SnapshotReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -168,6 +169,23 @@ class DockerCommandTransportTest {
         PlanText.of(snapshot, CapacityPlanner.plan(snapshot, CapacityPlanner.DEFAULT_RUNS));
 
     assertThat(plan).contains("1 more worker like ", ": no room for 1 task of web");
+  }
+
+  @Test
+  void addsTheMeasuredUseToSnapshotsAndReports() {
+    Snapshots.UsageSource idle =
+        new MomentaryUsage(new DockerStats("{name}", _ -> new Command.Result(0, "", "")), _ -> {});
+
+    assertThat(read(Snapshots.take(managers(), idle, NOW)).usage().nodes()).isNotEmpty();
+    assertThat(
+            Json.at(
+                ClusterReports.read(managers(), idle, NOW),
+                "plan",
+                "snapshot",
+                "usage",
+                "momentary"))
+        .isEqualTo(true);
+    assertThat(take()).doesNotContain("\"usage\"");
   }
 
   @Test

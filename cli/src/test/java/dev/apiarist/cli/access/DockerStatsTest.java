@@ -2,6 +2,7 @@ package dev.apiarist.cli.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -136,6 +137,12 @@ class DockerStatsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> source("ssh://admin@manager"))
         .withMessageContaining("{address} or {name}");
+  }
+
+  @Test
+  void isRefusedForAClusterWhoseNodesReport() {
+    assertThatThrownBy(() -> Cluster.onAws("shop", Map.of()).with(source("{name}")))
+        .hasMessageContaining("--stats-from is for the swarm of a Docker context");
   }
 
   private MomentaryUsage source(String target) {
