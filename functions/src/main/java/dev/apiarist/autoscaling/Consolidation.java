@@ -332,15 +332,20 @@ final class Consolidation {
                   .map(this::needed)
                   .or(() -> crowded(moved, result))
                   .map(Obstacle::new)
-                  .or(() -> unsafeMove(result, leaving, by)));
+                  .or(() -> unsafeMove(changed, runs, result, leaving, by)));
         };
     Trial first = run.apply(new SimulationRuns(1, context.runs.seed()));
     return first.obstacle.isPresent() ? first : run.apply(context.runs);
   }
 
   private Optional<Obstacle> unsafeMove(
-      SimulationResult result, List<Candidate> leaving, Optional<GroupForecast> by) {
-    return new MoveCheck(context, leaving, by, isOwnChoice).find(result, unchanged);
+      Scenario changed,
+      SimulationRuns runs,
+      SimulationResult result,
+      List<Candidate> leaving,
+      Optional<GroupForecast> by) {
+    MoveCheck check = new MoveCheck(context, leaving, by, isOwnChoice);
+    return check.find(result, unchanged).or(() -> check.findAfterSurges(changed, runs, result));
   }
 
   private Optional<TaskGroupResult> lacking(SimulationResult result) {

@@ -7,8 +7,10 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationResult.Placement;
+import dev.apiarist.scheduler.SimulationRuns;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -98,6 +100,53 @@ final class MoveCheck {
       }
     }
     return hiddenDemand();
+  }
+
+  /**
+   * Returns an overload by the tasks that may outlast a surge. The drain makes Swarm replace the
+   * old tasks too, on further nodes, and the end of the surge often stops the additional ones.
+   */
+  Optional<Obstacle> findAfterSurges(
+      Scenario changed, SimulationRuns runs, SimulationResult first) {
+    Map<TaskSpecRevision, Integer> additional = new LinkedHashMap<>();
+    moves.forEach(
+        (id, nodes) ->
+            context
+                .service(id)
+                .filter(it -> context.usage.isMeasured(id) && it.allowsAdditionalTasks())
+                .ifPresent(
+                    it ->
+                        additional.put(
+                            it.currentRevision(),
+                            nodes.stream()
+                                .mapToInt(node -> node.moves().getOrDefault(id, 0))
+                                .sum())));
+    if (loads.isEmpty() || additional.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Placement> both = changed.withPendingTasks(additional).run(runs).placements();
+    for (int i = 0; i < Math.min(both.size(), first.placements().size()); i++) {
+      Map<ServiceId, Map<NodeId, Integer>> kept =
+          new LinkedHashMap<>(first.placements().get(i).tasks());
+      Set<NodeId> receivers = new LinkedHashSet<>();
+      for (TaskSpecRevision revision : additional.keySet()) {
+        Map<NodeId, Integer> second =
+            new LinkedHashMap<>(both.get(i).tasks().getOrDefault(revision.service(), Map.of()));
+        kept.getOrDefault(revision.service(), Map.of())
+            .forEach(
+                (node, count) ->
+                    second.computeIfPresent(node, (_, all) -> all > count ? all - count : null));
+        kept.put(revision.service(), second);
+        receivers.addAll(second.keySet());
+      }
+      Placement placement = new Placement(kept);
+      Optional<Obstacle> obstacle =
+          receivers.stream().flatMap(it -> overload(node(it), placement).stream()).findFirst();
+      if (obstacle.isPresent()) {
+        return obstacle;
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<Obstacle> hiddenDemand() {
