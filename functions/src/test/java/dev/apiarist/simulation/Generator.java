@@ -52,8 +52,45 @@ final class Generator {
       scaled.scaledService(hours > 0 ? hours * 3600 : 1800, hasForeignNodes);
     }
     Story story = Story.parse(generator.text.toString() + untidy.text + scaled.text);
+    Generator used = new Generator(Long.rotateLeft(seed, 16) ^ 0x05ed);
+    story = used.chance(15) ? used.withUse(story, hours) : story;
     Generator gated = new Generator(Long.rotateLeft(seed, 40) ^ 0x6a7e);
     return gated.chance(30) ? gated.withGate(story, hours) : story;
+  }
+
+  /** Lets nodes report, and adds services whose use changes after they have been measured. */
+  private Story withUse(Story story, int hours) {
+    List<Line> lines = new ArrayList<>();
+    for (Line line : story.lines()) {
+      lines.add(
+          switch (line.kind()) {
+            case CLUSTER -> line.with("measured", "");
+            case SERVICE ->
+                line.has("global") || line.has("scaleBy")
+                    ? line
+                    : line.with("useCpu", pick(10, 50, 200, 400))
+                        .with("useMemory", pick(20, 100, 400));
+            default -> line;
+          });
+    }
+    int seconds = Math.max(3000, hours * 3600);
+    for (int i = between(1, 2); i > 0; i--) {
+      line(
+          "service name=used%d replicas=%d useCpu=%d useMemory=%d"
+              .formatted(i, between(1, 4), pick(100, 300, 700), pick(100, 900)));
+      maybe(30, "cpu=50 memory=64");
+      for (int at : random.ints(1 + hours, 1500, seconds).sorted().toArray()) {
+        line(
+            "use at=%d service=used%d cpu=%d memory=%d"
+                .formatted(at, i, pick(20, 300, 900), pick(100, 1200)));
+      }
+    }
+    for (int at : random.ints(between(0, 2 + hours), 0, seconds).sorted().toArray()) {
+      line("reports at=%d node=%d for=%d".formatted(at, random.nextInt(12), pick(100, 400, 1500)));
+      text.append(" are=").append(pick("missing", "stale", "huge", "foreign"));
+    }
+    text.toString().lines().filter(it -> !it.isEmpty()).map(Line::parse).forEach(lines::add);
+    return new Story(lines);
   }
 
   /** Adds pauses, windows, automatic upgrades and ceilings. */
