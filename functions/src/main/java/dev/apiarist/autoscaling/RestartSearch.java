@@ -33,12 +33,23 @@ final class RestartSearch {
   /** A service that uses less than this share of the mean on its node is not worth a restart. */
   private static final double NEGLIGIBLE = 0.1;
 
+  /**
+   * A trial takes longer the more nodes there are. So a search gives up after this many failures
+   * times nodes, which leaves time for the next one, with new nodes.
+   */
+  private static final int MAX_FAILURES = 5_000;
+
+  /** For the same reason, a relief takes no further service beyond this many tasks times nodes. */
+  private static final int MAX_TASKS = 25_000;
+
   private final PlanningContext context;
   private final NodeLoads loads;
   private final RestartTrial trial;
 
   /** The services that may leave each hot node, the best first. Only nodes that they can cure. */
   private final Map<Hot, List<Service>> candidates = new LinkedHashMap<>();
+
+  private int failures;
 
   /** Safe updates, and the nodes that they need. */
   record Option(Result result, Optional<Purchase> purchase) {
@@ -96,6 +107,7 @@ final class RestartSearch {
   /** Returns the moves that help most, with these new nodes. */
   Result choose(Optional<Purchase> purchase) {
     Result chosen = Result.NOTHING;
+    failures = 0;
     for (Hot hot : candidates.keySet()) {
       if (chosen.choices().stream().map(Choice::from).distinct().count() < MAX_HOT_NODES) {
         chosen = choose(hot, chosen, purchase);
@@ -108,8 +120,7 @@ final class RestartSearch {
     Result chosen = before;
     List<Service> possible = new ArrayList<>(candidates(hot));
     for (Service service : candidates(hot)) {
-      if (load(hot, chosen) <= context.capacity.use().maxShare()
-          || chosen.choices().size() == MAX_SERVICES) {
+      if (load(hot, chosen) <= context.capacity.use().maxShare() || isLimited(chosen)) {
         break;
       }
       if (chosen.choices().stream().noneMatch(it -> it.service().id().equals(service.id()))) {
@@ -121,10 +132,20 @@ final class RestartSearch {
         chosen = more.orElse(chosen);
         if (more.isEmpty()) {
           possible.remove(service);
+          failures++;
         }
       }
     }
     return areEnough(possible, hot) ? chosen : before;
+  }
+
+  private boolean isLimited(Result chosen) {
+    int nodes = context.swarm.nodes().size();
+    int tasks =
+        chosen.choices().stream().map(Choice::service).mapToInt(RestartTrial::replicas).sum();
+    return chosen.choices().size() == MAX_SERVICES
+        || failures * nodes >= MAX_FAILURES
+        || tasks * nodes >= MAX_TASKS;
   }
 
   /**
@@ -176,7 +197,9 @@ final class RestartSearch {
       Result result = choose(Optional.of(new Purchase(group, most)));
       if (excess(result) < excess(without) && excess(result) <= excess(best.result)) {
         Option option = fewest(group, most, result);
-        if (excess(result) < excess(best.result) || option.cost() < best.cost()) {
+        // A search that has stopped has not found the fewest.
+        if (!trial.isExhausted()
+            && (excess(result) < excess(best.result) || option.cost() < best.cost())) {
           best = option;
         }
       }

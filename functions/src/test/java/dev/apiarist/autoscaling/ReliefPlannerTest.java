@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -237,6 +238,20 @@ class ReliefPlannerTest {
           "restarts":[{"service":"a","from":"n1","count":1,"to":["web+1"]}],\
           "paused":["n1"],"adviceOnly":false,"buy":{"group":"web","from":1,"to":2,\
           "why":"no room for tasks of the hot node host-n1"}}""");
+    }
+
+    @Test
+    void findsThePurchaseAmongManyBusyNodes() {
+      String[] nodes = IntStream.range(0, 400).mapToObj(it -> "n" + it).toArray(String[]::new);
+      cluster.nodes(nodes).group("web", 0, 500, nodes);
+      for (int node = 0; node < nodes.length; node++) {
+        for (int task = 0; task < (node < 100 ? 5 : 1); task++) {
+          run("s" + node + "-" + task, node < 100 ? 0.38 : 1.7, nodes[node]);
+        }
+      }
+
+      // A new node with one task would tie with more busy nodes than can be paused.
+      assertThat(purchase()).isEqualTo("group web from 400 to 410");
     }
 
     @Test
