@@ -54,6 +54,7 @@ final class Generator {
     Story story = Story.parse(generator.text.toString() + untidy.text + scaled.text);
     Generator used = new Generator(Long.rotateLeft(seed, 16) ^ 0x05ed);
     story = used.chance(15) ? used.withUse(story, hours) : story;
+    story = HotServices.add(story, seed);
     Generator gated = new Generator(Long.rotateLeft(seed, 40) ^ 0x6a7e);
     return gated.chance(30) ? gated.withGate(story, hours) : story;
   }
