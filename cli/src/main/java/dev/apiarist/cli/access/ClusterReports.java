@@ -69,7 +69,8 @@ public interface ClusterReports {
         ClusterStatus.of(
             managers,
             new ClusterSnapshot(
-                now, swarm, snapshot.groups(), snapshot.capacity(), snapshot.restrictions()));
+                    now, swarm, snapshot.groups(), snapshot.capacity(), snapshot.restrictions())
+                .with(snapshot.usage()));
     return Json.object(
         "status", new StatusReport("", "", List.of()).write(status, now),
         "plan", plan(snapshot, Json.parseObject(text)));

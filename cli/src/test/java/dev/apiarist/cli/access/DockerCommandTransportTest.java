@@ -185,6 +185,8 @@ class DockerCommandTransportTest {
                 "usage",
                 "momentary"))
         .isEqualTo(true);
+    assertThat(Json.write(ClusterReports.read(managers(), idle, NOW).get("status")))
+        .contains("\"momentary\":true");
     assertThat(take()).doesNotContain("\"usage\"");
   }
 
