@@ -30,7 +30,10 @@ read_container() {
   read -r -d '' lines <"$1/memory.stat"
   # With cgroup v1 the last pair is the total with child groups.
   [[ $lines =~ .*[^a-z]inactive_file\ ([0-9]+).[a-z_]*active_file\ ([0-9]+) ]] || return
-  cache=${BASH_REMATCH[2]} memory=$((memory - BASH_REMATCH[1] - cache))
+  cache=${BASH_REMATCH[2]} memory=$((memory - BASH_REMATCH[1]))
+  # Cached file names and inodes. Only cgroup v2 tells them from the kernel's other memory.
+  [[ ! $lines =~ slab_reclaimable\ ([0-9]+) ]] || cache=$((cache + BASH_REMATCH[1]))
+  memory=$((memory - cache))
   ((memory > 0)) || memory=0
 } 2>/dev/null
 
@@ -62,7 +65,7 @@ list_kills() {
 # measure: sets $report to the use since the last call. Times are hundredths of a second.
 measure() {
   local now elapsed folder id cpu memory cache top=$cgroups all_cpu=0 all_memory=0
-  local total available user nice system irq softirq steal
+  local total available limit user nice system irq softirq steal
   local -A counters=()
   read -r now _ <"$root/proc/uptime"
   now=$((10#${now/./})) report=''
@@ -83,6 +86,11 @@ measure() {
   counters[time]=$now counters[node]=$((user + nice + system + irq + softirq + steal))
   if [[ -z $percent ]]; then
     { read -r _ total _ && read -r _ && read -r _ available _; } <"$root/proc/meminfo"
+    # A manager's containers are killed at the limit of their slice (node.sh), whatever else is free.
+    if [[ -e $cgroups/apps.slice/memory.max ]] && read -r limit <"$cgroups/apps.slice/memory.max" && [[ $limit != max ]]; then
+      limit=$((limit > all_memory ? (limit - all_memory) >> 10 : 0))
+      ((available < limit)) || available=$limit
+    fi
     all_cpu=$((1000 * (counters[node] - ${before[node]:-0}) / elapsed)) all_memory=$(((total - available) << 10))
   fi
   report="$((all_cpu > 0 ? all_cpu : 0)) $((all_memory >> 20))$report"

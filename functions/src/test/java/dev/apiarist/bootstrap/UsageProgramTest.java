@@ -70,6 +70,34 @@ class UsageProgramTest {
   }
 
   @Test
+  void countsTheKernelsCacheOfFileNamesAsCache() throws IOException {
+    for (int uptime : List.of(100, 130)) {
+      nextReading(uptime, 0);
+      container(2, "docker/" + WEB + REST, 0);
+      write(
+          "sys/fs/cgroup/docker/" + WEB + REST + "/memory.stat",
+          "anon 1\ninactive_file 0\nactive_file 0\nslab_reclaimable %d\nslab_unreclaimable %d"
+              .formatted(150 * MIB, 9 * MIB));
+    }
+
+    assertThat(reports()).containsExactly("0 1024;" + WEB + " 0 50 150");
+  }
+
+  /** The node has 4096 MiB, of which it uses 1024. Its container needs 100. */
+  @ParameterizedTest
+  @CsvSource({"125829120, 4076", "3489660928, 1024", "max, 1024"})
+  void countsMemoryAsUsedThatTheContainersOfAManagerCannotGet(String limit, int used)
+      throws IOException {
+    for (int uptime : List.of(100, 130)) {
+      nextReading(uptime, 0);
+      container(2, "apps.slice/docker-" + WEB + REST + ".scope", 0);
+      write("sys/fs/cgroup/apps.slice/memory.max", limit);
+    }
+
+    assertThat(reports()).containsExactly("0 " + used + ";" + WEB + " 0 100 60");
+  }
+
+  @Test
   void leavesOutAContainerUntilItHasTwoReadings() throws IOException {
     for (int seconds : List.of(-1, 9, 12, 1, -1)) {
       nextReading(130 + 30 * reading, 0);
