@@ -63,7 +63,7 @@ public final class SnapshotWriter implements BiConsumer<String, @Nullable Object
 
   /** Adds the members that do not come from the engine. Empty when the snapshot is too long. */
   public Optional<String> build(Map<String, String> members) {
-    if (length > maxLength) {
+    if (length + members.values().stream().mapToLong(String::length).sum() > maxLength) {
       return Optional.empty();
     }
     lists.put("nodes", nodes.stream().map(it -> Json.write(redactor.redactNode(it))).toList());

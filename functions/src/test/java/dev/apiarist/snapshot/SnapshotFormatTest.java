@@ -57,6 +57,14 @@ class SnapshotFormatTest {
   }
 
   @Test
+  void theUseCountsTowardsItsLength() {
+    SnapshotWriter writer = new SnapshotWriter(100);
+
+    assertThat(writer.build(Map.of("usage", "{}"))).isPresent();
+    assertThat(writer.build(Map.of("usage", Json.write("1".repeat(100))))).isEmpty();
+  }
+
+  @Test
   void hasNoPasswords() {
     SnapshotWriter writer = new SnapshotWriter(Long.MAX_VALUE);
     Map<String, String> labels = Map.of("apiarist.scaleMax", "3", "apiarist.users.1", "a:secret");
