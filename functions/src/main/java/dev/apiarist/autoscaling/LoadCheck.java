@@ -35,7 +35,8 @@ final class LoadCheck {
 
   /**
    * @param leaving the nodes whose tasks the placements contain
-   * @param isOwnChoice false if the user has asked for fewer nodes; only measured use counts then
+   * @param isOwnChoice false if the user has asked for fewer nodes; only the peaks count then, also
+   *     those of less than an hour
    */
   private LoadCheck(
       PlanningContext context, Resource resource, Collection<NodeId> leaving, boolean isOwnChoice) {
@@ -97,19 +98,23 @@ final class LoadCheck {
         .map(need -> unknownNeed(need.task().service(), node))
         .or(
             () ->
-                needs.stream().anyMatch(it -> it.basis() == Basis.MEASURED)
+                needs.stream().anyMatch(this::isSeen)
                     ? Optional.of(tooFull(node, load))
                     : Optional.empty());
   }
 
+  /** Whether an amount rests on use, and not on a reservation or an assumption. */
+  private boolean isSeen(Need need) {
+    return isOwnChoice ? need.basis() == Basis.MEASURED : amount(need) > 0;
+  }
+
   private long amount(Need need) {
-    return isOwnChoice || need.basis() == Basis.MEASURED ? need.amount() : 0;
+    return isOwnChoice ? need.amount() : context.needs().peak(need.task().service(), resource);
   }
 
   private long ofNewTask(ServiceId service) {
-    return isOwnChoice || context.usage.isMeasured(service)
-        ? context.needs().ofNewTask(service, resource)
-        : 0;
+    TaskNeeds all = context.needs();
+    return isOwnChoice ? all.ofNewTask(service, resource) : all.peak(service, resource);
   }
 
   private Obstacle tooFull(Node node, long load) {

@@ -126,7 +126,8 @@ final class TaskNeeds {
     return context.usage.isMeasured(service);
   }
 
-  private long peak(ServiceId service, Resource resource) {
+  /** Returns the most that a task of a service was seen to use; 0 if none was seen. */
+  long peak(ServiceId service, Resource resource) {
     return context.usage.peak(service).map(it -> resource.of(it.use())).orElse(0L);
   }
 

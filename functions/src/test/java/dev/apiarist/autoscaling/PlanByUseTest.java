@@ -156,6 +156,19 @@ class PlanByUseTest {
   }
 
   @Test
+  void aRequestAlsoCountsThePeaksOfLessThanAnHour() {
+    reserve(0, 0);
+    use("web", 100, 100, false);
+    use("db", 930, 500, false);
+    assertThat(CapacityPlanner.planRequest(cluster.snapshot().with(usage())).scaleDown())
+        .hasSize(1);
+
+    use("web", 930, 500, false);
+    assertThat(whyItStays(CapacityPlanner.planRequest(cluster.snapshot().with(usage()))))
+        .endsWith("93 % of its CPU");
+  }
+
+  @Test
   void aTakeoverBuysByUse() throws IOException {
     ClusterSnapshot snapshot;
     try (InputStream in = getClass().getResourceAsStream("untidy/takeover.json")) {
