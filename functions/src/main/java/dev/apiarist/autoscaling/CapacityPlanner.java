@@ -1,5 +1,6 @@
 package dev.apiarist.autoscaling;
 
+import dev.apiarist.autoscaling.CapacityPlan.CapacityIncrease;
 import dev.apiarist.autoscaling.CapacityPlan.NodeReplacement;
 import dev.apiarist.autoscaling.CapacityPlan.PendingTask;
 import dev.apiarist.autoscaling.CapacityPlan.Rejection;
@@ -95,7 +96,7 @@ public final class CapacityPlanner {
     return new CapacityPlan(
         simulation,
         pendingTasks.tasks(),
-        pendingTasks.growth(),
+        growth(context, pendingTasks),
         consolidation.map(Consolidation::removals).orElse(List.of()),
         snapshot.capacity().releaseStuckTasks()
             ? new StuckTaskDetector(context, baseline, refused).find()
@@ -104,6 +105,14 @@ public final class CapacityPlanner {
         replacements(context, consolidation),
         context.unreserved,
         relief.plan());
+  }
+
+  private static List<CapacityIncrease> growth(
+      PlanningContext context, PendingTaskPlanner pendingTasks) {
+    List<CapacityIncrease> growth = pendingTasks.growth();
+    return growth.isEmpty()
+        ? TakeoverLoad.purchase(context, pendingTasks.scaleUp()).stream().toList()
+        : growth;
   }
 
   private static boolean needsMoreRuns(SimulationResult result) {

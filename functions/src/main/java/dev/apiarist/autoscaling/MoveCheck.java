@@ -108,27 +108,50 @@ final class MoveCheck {
    */
   Optional<Obstacle> findAfterSurges(
       Scenario changed, SimulationRuns runs, SimulationResult first) {
+    Map<ServiceId, Integer> counts = new LinkedHashMap<>();
+    chosen
+        .reversed()
+        .forEach(it -> it.moves().forEach((id, n) -> counts.merge(id, n, Integer::sum)));
+    if (loads.isEmpty()) {
+      return Optional.empty();
+    }
+    for (Placement placement : afterSurges(context, counts, changed, runs, first)) {
+      Optional<Obstacle> obstacle =
+          counts.keySet().stream()
+              .filter(context.usage::isMeasured)
+              .flatMap(it -> placement.nodes(it).stream())
+              .distinct()
+              .flatMap(it -> overload(node(it), placement).stream())
+              .findFirst();
+      if (obstacle.isPresent()) {
+        return obstacle;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the placements in which measured services keep the tasks that the drain starts. */
+  static List<Placement> afterSurges(
+      PlanningContext context,
+      Map<ServiceId, Integer> moves,
+      Scenario changed,
+      SimulationRuns runs,
+      SimulationResult first) {
     Map<TaskSpecRevision, Integer> additional = new LinkedHashMap<>();
     moves.forEach(
-        (id, nodes) ->
+        (id, count) ->
             context
                 .service(id)
                 .filter(it -> context.usage.isMeasured(id) && it.allowsAdditionalTasks())
-                .ifPresent(
-                    it ->
-                        additional.put(
-                            it.currentRevision(),
-                            nodes.stream()
-                                .mapToInt(node -> node.moves().getOrDefault(id, 0))
-                                .sum())));
-    if (loads.isEmpty() || additional.isEmpty()) {
-      return Optional.empty();
+                .ifPresent(it -> additional.put(it.currentRevision(), count)));
+    if (additional.isEmpty()) {
+      return List.of();
     }
+    List<Placement> placements = new ArrayList<>();
     List<Placement> both = changed.withPendingTasks(additional).run(runs).placements();
     for (int i = 0; i < Math.min(both.size(), first.placements().size()); i++) {
       Map<ServiceId, Map<NodeId, Integer>> kept =
           new LinkedHashMap<>(first.placements().get(i).tasks());
-      Set<NodeId> receivers = new LinkedHashSet<>();
       for (TaskSpecRevision revision : additional.keySet()) {
         Map<NodeId, Integer> second =
             new LinkedHashMap<>(both.get(i).tasks().getOrDefault(revision.service(), Map.of()));
@@ -137,16 +160,10 @@ final class MoveCheck {
                 (node, count) ->
                     second.computeIfPresent(node, (_, all) -> all > count ? all - count : null));
         kept.put(revision.service(), second);
-        receivers.addAll(second.keySet());
       }
-      Placement placement = new Placement(kept);
-      Optional<Obstacle> obstacle =
-          receivers.stream().flatMap(it -> overload(node(it), placement).stream()).findFirst();
-      if (obstacle.isPresent()) {
-        return obstacle;
-      }
+      placements.add(new Placement(kept));
     }
-    return Optional.empty();
+    return placements;
   }
 
   private Optional<Obstacle> hiddenDemand() {

@@ -297,6 +297,10 @@ final class PlanningContext {
 
   /** Simulates the drain of the leaving nodes and of others. Surges already have new tasks. */
   SimulationResult afterRemovals(Set<NodeId> others) {
+    return drained(others).run(runs);
+  }
+
+  Scenario drained(Set<NodeId> others) {
     Set<NodeId> gone = new HashSet<>(others);
     swarm.nodes().stream().filter(Removal::isLeaving).forEach(it -> gone.add(it.id()));
     SwarmState state =
@@ -308,7 +312,7 @@ final class PlanningContext {
     for (NodeId node : gone) {
       scenario = scenario.withoutNode(node);
     }
-    return scenario.run(runs);
+    return scenario;
   }
 
   /** The takeover of an earlier version has only cordoned its node. */

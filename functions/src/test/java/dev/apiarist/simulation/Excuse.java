@@ -66,6 +66,7 @@ enum Excuse {
       "rescheduling.md",
       "After a rollback, Apiarist keeps the node that came back. It also keeps every other node that runs the service whose move failed."),
   OUT_OF_TIME("rescheduling.md", "The time ran out, for example for lack of room."),
+  WOULD_OVERLOAD("moving.md", "If that does not help within 15 minutes, the node comes back."),
   OPERATOR("rescheduling.md", "You changed the node's availability. The node keeps your choice."),
   EARLIER_REVISION(
       "planning.md",

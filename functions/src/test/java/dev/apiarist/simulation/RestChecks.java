@@ -203,6 +203,11 @@ record RestChecks(World world) {
       Excuse.CAME_BACK.when(hasStopped && anyCameBack && machine.ranFaultyAt >= since),
       Excuse.EARLIER_REVISION.when(hasStopped && machine.ranEarlierRevisionAt >= since),
       Excuse.OPERATOR.when(machine.chosenByOperator.isPresent()),
+      Excuse.WOULD_OVERLOAD.when(
+          hasStopped
+              && !machine.isOwn()
+              && machine.cameBackAt >= since
+              && world.uses.couldOverloadAnother(machine)),
       Excuse.OUT_OF_TIME.when(
           hasStopped && machine.cameBackAt >= since && world.machines.lackedRoomAt >= since),
       Excuse.OUT_OF_TIME.when(hasStopped && machine.outlastedAt >= since),

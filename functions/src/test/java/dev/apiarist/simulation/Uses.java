@@ -173,6 +173,24 @@ final class Uses {
                     it + " needs " + percent(it) + " % with the tasks of " + machine));
   }
 
+  /** Whether another node would exceed {@code maxUse} with all the tasks of a machine. */
+  boolean couldOverloadAnother(Machine machine) {
+    double most = UsePolicy.DEFAULT.maxShare();
+    return world.measuresUsage
+        && world.machines.stream()
+            .filter(it -> !it.equals(machine) && it.node.isPresent())
+            .anyMatch(
+                other -> {
+                  Resources both =
+                      demand(
+                          running().stream()
+                              .filter(it -> machine.has(it) || other.has(it))
+                              .toList());
+                  return both.nanoCpus() > most * size(other).nanoCpus()
+                      || both.memoryBytes() > most * size(other).memoryBytes();
+                });
+  }
+
   /** Returns the higher share of a machine's CPU and memory that its tasks demand. */
   long percent(Machine machine) {
     Resources demand = demand(machine);

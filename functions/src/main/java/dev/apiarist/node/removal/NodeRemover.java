@@ -1,5 +1,6 @@
 package dev.apiarist.node.removal;
 
+import dev.apiarist.autoscaling.TakeoverLoad;
 import dev.apiarist.autoscaling.UnreservedTasks;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Group;
@@ -211,6 +212,15 @@ public record NodeRemover(
         report("waiting for new nodes, as some tasks lack reservations");
         return;
       }
+      Optional<String> overload = ends ? Optional.empty() : overload();
+      if (overload.isPresent()) {
+        // The plan buys nodes if that helps, and the load may fall.
+        if (clients.now().isBefore(removal.since().plus(RemovalDecision.LONGEST_EXTENSION))) {
+          report(overload.get());
+          return;
+        }
+        decision = RemovalDecision.refuse(known, overload.get(), clients.now());
+      }
       switch (decision) {
         case RemovalDecision.Wait(Removal next, String why, List<Service> surges) -> {
           if (next.stepSince().plus(SLOW).isBefore(clients.now())) {
@@ -257,6 +267,12 @@ public record NodeRemover(
           && (next.moves().stream().anyMatch(it -> state.usage().isMeasured(it.service()))
               || (removal.cause() == Cause.TAKEOVER
                   && !UnreservedTasks.of(state.swarmState(), state.usage()).isEmpty()));
+    }
+
+    private Optional<String> overload() {
+      return removal.step() == Step.PAUSE && removal.cause() == Cause.TAKEOVER
+          ? TakeoverLoad.overload(state.takeoverSnapshot())
+          : Optional.empty();
     }
 
     /** The termination hook takes over, also if somebody else has terminated the instance. */

@@ -90,6 +90,12 @@ sealed interface RemovalDecision {
     return end(facts, now).orElseGet(() -> step(facts, now));
   }
 
+  /** Brings a node back whose tasks have not moved, because they would overload another one. */
+  static RemovalDecision refuse(Facts facts, String overload, Instant now) {
+    String why = overload + ". Allow more or larger nodes, or raise capacity.maxUse";
+    return new RollBack(delay(facts, Optional.empty(), why, now), true);
+  }
+
   /** Finds the reasons that end a removal in every step. */
   private static Optional<RemovalDecision> end(Facts facts, Instant now) {
     if (facts.node.availability() != facts.removal.expectedAvailability()) {
