@@ -73,6 +73,17 @@ public final class UsageHistory {
         && UsageTrack.hourOf(lastReading(), policy) != UsageTrack.hourOf(now, policy);
   }
 
+  /** Whether the same nodes are hot or silent in both histories, and the same tasks were killed. */
+  public boolean hasSameEvents(UsageHistory other) {
+    return missing.equals(other.missing) && kills.equals(other.kills) && hot().equals(other.hot());
+  }
+
+  private Map<NodeId, List<Optional<Instant>>> hot() {
+    Map<NodeId, List<Optional<Instant>>> times = new HashMap<>();
+    nodes.forEach((id, it) -> times.put(id, List.of(it.cpuHot, it.memoryHot)));
+    return times;
+  }
+
   /** Whether {@link #add} needs the tasks that have ended, to find the services of new kills. */
   public boolean hasNewKills(UsageReading reading) {
     return reading.killed.keySet().stream().anyMatch(it -> !newKills(reading, it).isEmpty());

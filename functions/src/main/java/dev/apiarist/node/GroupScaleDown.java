@@ -63,12 +63,13 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
     // The tasks of others may move to the nodes of a size that is at its minimum.
     List<Group.Member> candidates =
         pool.members().stream().filter(it -> minimumOfSize.apply(it.instance()).isEmpty()).toList();
+    UsageStore store = new UsageStore(clients);
     RemovalOrder order =
         RemovalOrder.of(
             pool.name(),
             candidates,
             swarm,
-            new UsageStore(clients).readPeaks(swarm, use),
+            store.read(store.history(), swarm, use),
             use,
             count,
             clients.now());

@@ -1,5 +1,7 @@
 package dev.apiarist.pass;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
@@ -13,18 +15,25 @@ import dev.apiarist.json.Json;
 import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.DeflaterInputStream;
+import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the history of use. DynamoDB charges for a write by its size, so the short history is
- * written once a minute, and the curves once an hour. Each has a list of its own.
+ * Stores the history of use. DynamoDB charges for a write by its size, so all is compressed, and
+ * the curves, which change only once an hour, have a list of their own.
  */
 public record UsageStore(ClusterClients clients) {
   static final Kind<Map<String, @Nullable Object>> RECENT =
@@ -35,24 +44,16 @@ public record UsageStore(ClusterClients clients) {
   /** An item of DynamoDB holds 400 KB. */
   private static final int PART_LENGTH = 300_000;
 
-  /** Returns the current use, without curves, and stores nothing. */
-  public Usage read(SwarmState swarm, UsePolicy policy) {
-    return clients.usage().isEmpty() ? Usage.NONE : read(history(), swarm, policy);
-  }
-
-  /** Like {@link #read}, also in a function that has no permission to read the reports. */
-  public Usage readPeaks(SwarmState swarm, UsePolicy policy) {
-    return clients.usage().isPresent()
-        ? read(swarm, policy)
-        : history().usage(new UsageReading(Map.of(), swarm, now()), policy);
-  }
-
-  /** If the reports cannot be read, only the peaks are known. */
+  /**
+   * Returns the current use, without curves. Only the peaks are known if the reports cannot be
+   * read, as in a function without the permission.
+   */
   public Usage read(UsageHistory history, SwarmState swarm, UsePolicy policy) {
+    UsageReading none = new UsageReading(Map.of(), swarm, now());
     try {
-      return history.usage(reading(swarm), policy);
+      return history.usage(clients.usage().isPresent() ? reading(swarm) : none, policy);
     } catch (DependencyException unreadable) {
-      return history.usage(new UsageReading(Map.of(), swarm, now()), policy);
+      return history.usage(none, policy);
     }
   }
 
@@ -78,10 +79,14 @@ public record UsageStore(ClusterClients clients) {
     Curves curves = new Curves(new HashMap<>(), new HashMap<>());
     for (String line : lines(HOURS)) {
       String[] words = line.split(" ", 3);
-      switch (words[0]) {
-        case "s" -> curves.services().put(new ServiceId(words[1]), Hour.parse(words[2]));
-        case "n" -> curves.nodes().put(new NodeId(words[1]), Hour.parse(words[2]));
-        default -> {}
+      try {
+        switch (words[0]) {
+          case "s" -> curves.services().put(new ServiceId(words[1]), Hour.parse(words[2]));
+          case "n" -> curves.nodes().put(new NodeId(words[1]), Hour.parse(words[2]));
+          default -> {}
+        }
+      } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
+        // Another version may have written it. Its curve begins again.
       }
     }
     return curves;
@@ -107,7 +112,9 @@ public record UsageStore(ClusterClients clients) {
     ControllerMemory memory = clients.memory();
     for (int i = parts.size() - 1; i >= 0; i--) {
       memory.renew(
-          kind, "" + i, Json.object("parts", parts.size(), "lines", parts.get(i).toString()));
+          kind,
+          "" + i,
+          Json.object("parts", parts.size(), "deflated", deflate(parts.get(i).toString())));
     }
   }
 
@@ -118,8 +125,26 @@ public record UsageStore(ClusterClients clients) {
     for (int i = 0; i < parts; i++) {
       Map<String, @Nullable Object> part = memory.get(kind, "" + i).orElse(Map.of());
       parts = i == 0 ? Json.longAt(part, 0, "parts") : parts;
-      Json.textAt(part, "", "lines").lines().forEach(lines::add);
+      inflate(Json.textAt(part, "", "deflated")).lines().forEach(lines::add);
     }
     return lines;
+  }
+
+  private static String deflate(String text) {
+    try (InputStream in = new DeflaterInputStream(new ByteArrayInputStream(text.getBytes(UTF_8)))) {
+      return Base64.getEncoder().encodeToString(in.readAllBytes());
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  /** A part that is missing or damaged is empty. */
+  private static String inflate(String text) {
+    try (InputStream in =
+        new InflaterInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
+      return new String(in.readAllBytes(), UTF_8);
+    } catch (IOException | IllegalArgumentException _) {
+      return "";
+    }
   }
 }

@@ -55,8 +55,11 @@ class SavedFactsTest {
           Map.entry(
               "REQUESTED_REPLICAS",
               "{\"at\":\"2026-12-24T09:00:00Z\",\"version\":7,\"replicas\":4}"),
-          Map.entry("USE", "{\"parts\":1,\"lines\":\"m n1 1798102800 false\\n\"}"),
-          Map.entry("USE_HOURS", "{\"parts\":1,\"lines\":\"s web 29968380,250,410\\n\"}"),
+          Map.entry(
+              "USE", "{\"parts\":1,\"deflated\":\"eJzLVcgzVDA0t7QwNDCyMDBQSEvMKU7lAgA88AWG\"}"),
+          Map.entry(
+              "USE_HOURS",
+              "{\"parts\":1,\"deflated\":\"eJwrVihPTVIwsrQ0szC2MNAxMjXQMTE04AIAR2IFLQ==\"}"),
           Map.entry("ROUTER_RATES", "{\"at\":\"2026-12-24T09:00:00Z\",\"rates\":{\"web\":2.5}}"),
           Map.entry("VOLUME_WANTED", "{}"),
           Map.entry("VOLUME_RECORD", "{\"value\":\"vol-1\"}"),

@@ -2,8 +2,12 @@ package dev.apiarist.controller;
 
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
@@ -16,6 +20,7 @@ import dev.apiarist.cluster.UsageReports.Report;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.UsageRecorder;
 import dev.apiarist.fake.TestCluster;
+import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.settings.CapacitySettings;
@@ -23,12 +28,18 @@ import dev.apiarist.snapshot.SnapshotReader;
 import dev.apiarist.snapshot.UsageJson;
 import dev.apiarist.status.ClusterStatus;
 import java.io.ByteArrayInputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -65,8 +76,12 @@ class UsageRecorderTest {
 
   /** Each pass has a new recorder, so all that it knows comes from the store. */
   private Usage pass() {
+    return pass(new UsageRecorder(cluster.clients()));
+  }
+
+  private Usage pass(UsageRecorder recorder) {
     ClusterState state = new ClusterState(cluster.clients(), new HashMap<>(), true);
-    new UsageRecorder(cluster.clients()).run(state);
+    recorder.run(state);
     return state.usage();
   }
 
@@ -197,6 +212,119 @@ class UsageRecorderTest {
     assertThat(store.history().write()).isEqualTo(lines);
     store.save(UsageHistory.parse(List.of("s broken", lines.getFirst())));
     assertThat(store.history().write()).containsExactly(lines.getFirst());
+  }
+
+  private void nextReport(long milliCpus) {
+    cluster.clock.advance(ofMinutes(1));
+    Resources node = Resources.ofMilliAndMib(milliCpus + 50, 600);
+    report(cluster.clock.instant(), node, web(milliCpus, 200), Set.of());
+  }
+
+  /** Returns clients whose calls about the curves fail. */
+  private ClusterClients withThrottledCurves() {
+    return cluster.clients(
+        new TestCluster.Wrapper() {
+          @Override
+          public <T> T wrap(Class<T> port, T target) {
+            InvocationHandler handler =
+                (_, method, arguments) -> {
+                  if (arguments != null && "use-hours".equals(arguments[0])) {
+                    throw new DependencyException(ErrorCode.THROTTLED, "slow down");
+                  }
+                  return method.invoke(target, arguments);
+                };
+            return port.cast(
+                Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
+          }
+        });
+  }
+
+  @Test
+  void measuringAndPlansGoOnWhileTheCurvesFail() {
+    use(1, 100, 200);
+    cluster.clock.advance(ofMinutes(59));
+    nextReport(100);
+    ClusterClients clients = withThrottledCurves();
+
+    assertThatThrownBy(() -> pass(new UsageRecorder(clients))).hasMessageContaining("slow down");
+
+    assertThat(new UsageStore(clients).history().lastReading()).isEqualTo(cluster.clock.instant());
+    assertThat(
+            new ClusterObserver(clients, CapacitySettings.DEFAULT, TestCluster.LABELS)
+                .observe(cluster.swarm)
+                .snapshot()
+                .usage()
+                .peaks())
+        .containsKey(WEB);
+  }
+
+  @Test
+  void skipsACurveThatItCannotRead() {
+    UsageStore store = new UsageStore(cluster.clients());
+    List<Usage.Hour> good = List.of(new Usage.Hour(Instant.EPOCH, 1, 1));
+    List<Usage.Hour> bad = List.of(new Usage.Hour(Instant.EPOCH, -1, 1));
+
+    store.save(new Usage.Curves(Map.of(WEB, good, new ServiceId("bad"), bad), Map.of()));
+
+    assertThat(store.curves().services()).isEqualTo(Map.of(WEB, good));
+  }
+
+  @Test
+  void aWarmFunctionStoresEveryThirdReadingAndEachThatIsNews() {
+    UsageRecorder recorder = new UsageRecorder(cluster.clients());
+    List<Boolean> stored = new ArrayList<>();
+    for (long milliCpus : List.of(100, 200, 300, 400, 1900, 1900, 100)) {
+      nextReport(milliCpus);
+      pass(recorder);
+      Instant last = new UsageStore(cluster.clients()).history().lastReading();
+      stored.add(last.equals(cluster.clock.instant()));
+    }
+
+    assertThat(stored).containsExactly(true, false, false, true, true, false, true);
+  }
+
+  /** The figures of docs/costs.md. DynamoDB charges for each KB of a write. */
+  @Test
+  void thirtyServicesTakeThreeKilobytesAndTheirWeekTwentyFive() {
+    Random random = new Random(1);
+    Map<ServiceId, List<Usage.Hour>> curves = new HashMap<>();
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      String id = new BigInteger(129, random).toString(36);
+      int cpu = 20 + random.nextInt(400);
+      int mib = 50 + random.nextInt(900);
+      IntSupplier some = () -> cpu + random.nextInt(cpu);
+      lines.add(
+          "s %s 1798102800,%d/%s/5400,%d,%d,%d,60/1800,%d,%d,%d,30"
+              .formatted(
+                  id,
+                  60 * random.nextInt(50_000),
+                  IntStream.generate(some).limit(5).mapToObj(it -> "" + it).collect(joining(",")),
+                  some.getAsInt(),
+                  mib,
+                  61 * some.getAsInt(),
+                  some.getAsInt(),
+                  mib + 3,
+                  31 * some.getAsInt()));
+      curves.put(
+          new ServiceId(id),
+          IntStream.range(0, 168)
+              .mapToObj(hour -> Instant.ofEpochSecond(1798102800L + 3600L * hour))
+              .map(start -> new Usage.Hour(start, some.getAsInt(), mib + random.nextInt(mib / 10)))
+              .toList());
+    }
+    UsageStore store = new UsageStore(cluster.clients());
+
+    store.save(UsageHistory.parse(lines));
+    store.save(new Usage.Curves(curves, Map.of()));
+
+    assertThat(store.history().write()).hasSize(30);
+    assertThat(storedLength("use")).as("with room for a node").isLessThan(3 * 1024 - 400);
+    assertThat(storedLength("use-hours")).isLessThan(25 * 1024);
+  }
+
+  private int storedLength(String list) {
+    return String.join("", cluster.leases.notes(list, cluster.clock.instant()).values()).length();
   }
 
   @Test

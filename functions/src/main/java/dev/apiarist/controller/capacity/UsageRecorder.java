@@ -12,9 +12,14 @@ import java.util.Map;
 
 /** Reads the nodes' reports once a minute, keeps their history, and gives each pass the use. */
 public final class UsageRecorder {
+  /** Writes are what measuring costs. A function that ends loses the readings in between. */
+  private static final int READINGS_PER_WRITE = 3;
+
   private final ClusterClients clients;
   private final UsageStore store;
   private UsageHistory history = UsageHistory.EMPTY;
+  private UsageHistory stored = UsageHistory.EMPTY;
+  private int readingsUntilWrite;
   private Usage usage = Usage.NONE;
   private Instant readAt = Instant.EPOCH;
 
@@ -46,7 +51,9 @@ public final class UsageRecorder {
     usage = Usage.NONE;
     // Another instance of the function may have taken the reading in between.
     if (UsageHistory.isDue(readAt.plus(policy.interval().dividedBy(2)), now, policy)) {
-      history = store.history();
+      stored = store.history();
+      history = history.lastReading().isAfter(stored.lastReading()) ? history : stored;
+      readingsUntilWrite = 0;
     }
     // If the reports cannot be read, the peaks still hold until the next try.
     usage = history.usage(new UsageReading(Map.of(), state.swarmState(), now), policy);
@@ -58,16 +65,25 @@ public final class UsageRecorder {
       usage = before.usage(reading, policy);
       return;
     }
-    if (before.isHourOver(now, policy)) {
-      store.save(before.extend(store.curves(), state.swarmState(), now));
+    try {
+      if (before.isHourOver(now, policy)) {
+        store.save(before.extend(store.curves(), state.swarmState(), now));
+      }
+    } finally {
+      // The history holds two hours, so the next hour repairs the curves.
+      add(before.hasNewKills(reading) ? store.reading(state.swarm().history()) : reading, policy);
     }
-    if (before.hasNewKills(reading)) {
-      reading = store.reading(state.swarm().history());
-    }
-    history = before.add(reading, policy);
+  }
+
+  private void add(UsageReading reading, UsePolicy policy) {
+    history = history.add(reading, policy);
     usage = history.usage(reading, policy);
-    if (!history.write().equals(before.write())) {
+    readingsUntilWrite = Math.max(0, readingsUntilWrite - 1);
+    if ((readingsUntilWrite == 0 || !history.hasSameEvents(stored))
+        && !history.write().equals(stored.write())) {
       store.save(history);
+      stored = history;
+      readingsUntilWrite = READINGS_PER_WRITE;
     }
   }
 }
