@@ -35,8 +35,11 @@ public final class CapacityPlanJson {
 
   /** Adds the member {@code advice}, if there is any: see {@link AdviceJson}. */
   public static String withAdvice(CapacityPlan plan, ClusterSnapshot snapshot) {
+    return withAdvice(plan, AdviceJson.write(snapshot));
+  }
+
+  public static String withAdvice(CapacityPlan plan, Map<String, @Nullable Object> advice) {
     Map<String, @Nullable Object> tree = tree(plan);
-    Map<String, @Nullable Object> advice = AdviceJson.write(snapshot);
     if (!advice.isEmpty()) {
       tree.put("advice", advice);
     }

@@ -64,7 +64,7 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
                           "The snapshot is too large for a response. Run ./apiarist snapshot"
                               + " without WEBHOOK_URL where docker is connected to a manager"));
       return HttpResponse.json(
-          "{\"plan\":%s,\n\"snapshot\":%s}\n".formatted(observation.plan(orders), text));
+          "{\"plan\":%s,\n\"snapshot\":%s}\n".formatted(observer.plan(observation, orders), text));
     } catch (DependencyException failed) {
       return HttpResponse.nok(500, "Unable to plan: " + failed.getMessage());
     }

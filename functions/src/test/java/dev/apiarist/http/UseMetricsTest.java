@@ -2,6 +2,7 @@ package dev.apiarist.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.autoscaling.RecentAdvice;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.NodeId;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -130,8 +132,29 @@ class UseMetricsTest {
     saveHours(1, 72);
 
     assertThat(
-            List.of(observer.plan(cluster.swarm, 1), observer.observeText(cluster.swarm).plan(1)))
+            List.of(
+                observer.plan(cluster.swarm, 1),
+                observer.plan(observer.observeText(cluster.swarm), 1)))
         .allSatisfy(it -> assertThat(it).contains("--reserve-cpu 0.3 --reserve-memory 480M web"));
+  }
+
+  @Test
+  void theAdviceIsKeptUntilItIsOldOrTheSwarmChanges() {
+    saveHours(1, 80);
+    RecentAdvice recent = new RecentAdvice();
+    Supplier<Object> advice = () -> recent.of(observer.observe(cluster.swarm).snapshot());
+    Object first = advice.get();
+    assertThat(first).asString().contains("savedNodes");
+
+    cluster.clock.advance(Duration.ofSeconds(10));
+    assertThat(advice.get()).isSameAs(first);
+
+    cluster.nodes("n9");
+    Object second = advice.get();
+    assertThat(second).isNotSameAs(first);
+
+    cluster.clock.advance(Duration.ofMinutes(5));
+    assertThat(advice.get()).isNotSameAs(second);
   }
 
   private void saveHours(int newest, int oldest) {

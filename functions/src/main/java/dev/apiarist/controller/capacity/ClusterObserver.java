@@ -5,6 +5,7 @@ import dev.apiarist.autoscaling.CapacityPlanJson;
 import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.autoscaling.ConfirmedPlan;
 import dev.apiarist.autoscaling.NodeImages;
+import dev.apiarist.autoscaling.RecentAdvice;
 import dev.apiarist.autoscaling.UnallocatedTasks;
 import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.DependencyException;
@@ -74,6 +75,7 @@ public final class ClusterObserver {
   private final ClusterClients clients;
   private final CapacitySettings capacity;
   private final UsageStore usageStore;
+  private final RecentAdvice advice = new RecentAdvice();
   private final NodeTemplateResolver nodeTemplateResolver;
 
   /** Their type, zone and launch time never change, so a warm function reads each once. */
@@ -137,18 +139,21 @@ public final class ClusterObserver {
           .flatMap(described -> NodeImages.of(snapshot, described).stream())
           .toList();
     }
+  }
 
-    /** Returns the plan as JSON. A saved copy of the snapshot gives the same plan. */
-    public String plan(int orders) {
-      return CapacityPlanJson.withAdvice(CapacityPlanner.plan(snapshot, runs(orders)), snapshot);
-    }
+  /** Returns the plan as JSON. A saved copy of the snapshot gives the same plan. */
+  public String plan(Observation observed, int orders) {
+    return json(CapacityPlanner.plan(observed.snapshot, runs(orders)), observed.snapshot);
   }
 
   /** Returns the plan as JSON. Reads tasks that have ended only if the plan moves tasks. */
   public String plan(SwarmClient swarm, int orders) {
     ClusterSnapshot snapshot = observe(swarm).snapshot();
-    return CapacityPlanJson.withAdvice(
-        ConfirmedPlan.toShow(snapshot, swarm::history, runs(orders)), snapshot);
+    return json(ConfirmedPlan.toShow(snapshot, swarm::history, runs(orders)), snapshot);
+  }
+
+  private String json(CapacityPlan plan, ClusterSnapshot snapshot) {
+    return CapacityPlanJson.withAdvice(plan, advice.of(snapshot));
   }
 
   private static SimulationRuns runs(int orders) {
@@ -194,12 +199,12 @@ public final class ClusterObserver {
 
   /** Reads everything except the groups, a pause and tasks that have ended. */
   public Observation observe(SwarmClient swarm, List<Group> groups) {
-    return observe(groups, swarm.state());
+    return withoutCurves(groups, swarm.state());
   }
 
   /** Reads everything, including tasks that have ended. This is slow on large swarms. */
   Observation observeHistory(SwarmClient swarm) {
-    return observe(clients.groups().groups(), swarm.history());
+    return withoutCurves(clients.groups().groups(), swarm.history());
   }
 
   /** Reads everything, including tasks that have ended, and keeps the text of the snapshot. */
@@ -217,19 +222,22 @@ public final class ClusterObserver {
 
   /** Uses the state that a pass of the controller has already read. */
   Observation observe(ClusterState state) {
-    return observe(
+    return assemble(
         state.groups(), state.swarmState(), state.memory(), state.view().pause(), state.usage());
   }
 
-  private Observation observe(List<Group> groups, SwarmState state) {
-    Usage usage = usageStore.read(state, capacity.use());
-    return observe(groups, state, clients.memory(), Optional.empty(), usage);
+  private Observation withoutCurves(List<Group> groups, SwarmState state) {
+    Usage usage =
+        clients.usage().isEmpty()
+            ? Usage.NONE
+            : usageStore.read(usageStore.history(), state, capacity.use());
+    return assemble(groups, state, clients.memory(), Optional.empty(), usage);
   }
 
   /** Read the groups first, so that the swarm has the node of every instance in service. */
   public Observation observe(
       List<Group> groups, SwarmState state, ControllerMemory memory, Optional<Pause> pause) {
-    return observe(groups, state, memory, pause, usageWithCurves(state));
+    return assemble(groups, state, memory, pause, usageWithCurves(state));
   }
 
   private Usage usageWithCurves(SwarmState state) {
@@ -237,17 +245,26 @@ public final class ClusterObserver {
       return Usage.NONE;
     }
     UsageHistory history = usageStore.history();
-    StoredCurves stored = storedCurves;
-    if (stored == null || stored.readWith.isHourOver(history.lastReading(), capacity.use())) {
-      stored = new StoredCurves(history, usageStore.curves());
-      storedCurves = history.lastReading().equals(Instant.EPOCH) ? null : stored;
-    }
     return usageStore
         .read(history, state, capacity.use())
-        .with(history.extend(stored.curves, state, clients.now()));
+        .with(history.extend(curves(history), state, clients.now()));
   }
 
-  private Observation observe(
+  /** No decision needs the curves, so a plan goes on without them. */
+  private Usage.Curves curves(UsageHistory history) {
+    StoredCurves stored = storedCurves;
+    if (stored == null || stored.readWith.isHourOver(history.lastReading(), capacity.use())) {
+      try {
+        stored = new StoredCurves(history, usageStore.curves());
+      } catch (DependencyException unreadable) {
+        return Usage.Curves.NONE;
+      }
+      storedCurves = history.lastReading().equals(Instant.EPOCH) ? null : stored;
+    }
+    return stored.curves;
+  }
+
+  private Observation assemble(
       List<Group> groups,
       SwarmState state,
       ControllerMemory memory,
