@@ -289,7 +289,7 @@ final class NodeLoads {
 
   /** Returns the share of a node that a load takes, in the resource where it is highest. */
   static double shareOf(Node node, Resources load) {
-    return Math.max(shareOf(node, load, Resource.CPU), shareOf(node, load, Resource.MEMORY));
+    return load.shareOf(node.resources());
   }
 
   private static double shareOf(Node node, Resources load, Resource resource) {

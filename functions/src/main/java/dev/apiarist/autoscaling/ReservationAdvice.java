@@ -123,7 +123,7 @@ public final class ReservationAdvice {
     double dollars = 0;
     for (Task task : own) {
       Resources size = node(task).resources();
-      double share = share(reserved, size) - share(advised, size);
+      double share = reserved.shareOf(size) - advised.shareOf(size);
       freed += share;
       dollars += share * monthlyPrices.getOrDefault(nodeOf(task), Double.NaN);
     }
@@ -153,11 +153,7 @@ public final class ReservationAdvice {
     return own.stream()
         .flatMap(task -> usage.of(task).stream())
         .map(Usage.TaskUse::current)
-        .reduce(
-            (one, other) ->
-                new Resources(
-                    Math.max(one.nanoCpus(), other.nanoCpus()),
-                    Math.max(one.memoryBytes(), other.memoryBytes())));
+        .reduce(Resources::max);
   }
 
   private long amount(Service service, List<Task> own, Resources use, Resource resource) {
@@ -204,13 +200,6 @@ public final class ReservationAdvice {
     long room = (service.isGlobal() ? rooms.min() : rooms.max()).orElseThrow();
     long limit = resource.of(service.currentRevision().template().limit());
     return limit > 0 ? Math.min(limit, room) : room;
-  }
-
-  /** The scarcer resource decides how many tasks fit on a node. */
-  private static double share(Resources task, Resources node) {
-    return Math.max(
-        (double) task.nanoCpus() / (double) Math.max(1, node.nanoCpus()),
-        (double) task.memoryBytes() / (double) Math.max(1, node.memoryBytes()));
   }
 
   private Node node(Task task) {

@@ -1,6 +1,7 @@
 package dev.apiarist.autoscaling;
 
 import dev.apiarist.cluster.Resources;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -19,10 +20,8 @@ public final class ResourceText {
         resources.generic().stream()
             .map(it -> it.amount() + " " + it.kind())
             .collect(Collectors.joining(", "));
-    String cpus = cpus(resources.nanoCpus());
     String others =
-        Stream.of(
-                cpus + (cpus.equals("1") ? " CPU" : " CPUs"), gib(resources.memoryBytes()) + " GiB")
+        Stream.of(cpusWithUnit(cpus(resources.nanoCpus())), gib(resources.memoryBytes()) + " GiB")
             .filter(text -> !text.startsWith("0 "))
             .collect(Collectors.joining(" and "));
     return others + (others.isEmpty() || generic.isEmpty() ? "" : " with ") + generic;
@@ -30,6 +29,10 @@ public final class ResourceText {
 
   public static String cpus(long nanoCpus) {
     return format("%.3f", nanoCpus / CPU);
+  }
+
+  public static String cpusWithUnit(String amount) {
+    return amount + (amount.equals("1") ? " CPU" : " CPUs");
   }
 
   public static String gib(long memoryBytes) {
@@ -44,6 +47,12 @@ public final class ResourceText {
   /** Formats a number with its noun, such as {@code 1 task} or {@code 3 tasks}. */
   public static String count(int number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /** Lists the first names, and says how many others there are. */
+  public static String some(List<String> names, int limit) {
+    return names.stream().limit(limit).collect(Collectors.joining(", "))
+        + (names.size() > limit ? " and " + (names.size() - limit) + " more" : "");
   }
 
   /** Formats a cost after some words, such as {@code , saves $24 a month}; empty if unknown. */

@@ -41,6 +41,13 @@ public record Resources(long nanoCpus, long memoryBytes, List<Generic> generic) 
         Math.max(nanoCpus, other.nanoCpus), Math.max(memoryBytes, other.memoryBytes));
   }
 
+  /** Returns how much of a node this takes, in CPU or memory, whichever is more. */
+  public double shareOf(Resources node) {
+    return Math.max(
+        (double) nanoCpus / (double) Math.max(1, node.nanoCpus),
+        (double) memoryBytes / (double) Math.max(1, node.memoryBytes));
+  }
+
   /** The scheduler skips the resource filter for a task with an empty reservation. */
   public boolean isEmpty() {
     return nanoCpus == 0 && memoryBytes == 0 && generic.isEmpty();

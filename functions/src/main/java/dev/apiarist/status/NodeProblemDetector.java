@@ -1,6 +1,7 @@
 package dev.apiarist.status;
 
 import dev.apiarist.autoscaling.RemovalCheck;
+import dev.apiarist.autoscaling.ResourceText;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
@@ -66,9 +67,7 @@ final class NodeProblemDetector {
   }
 
   private static String some(List<String> names) {
-    List<String> first = names.stream().sorted().limit(MAX_NAMES).toList();
-    return String.join(", ", first)
-        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+    return ResourceText.some(names.stream().sorted().toList(), MAX_NAMES);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.apiarist.cli.story;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.apiarist.autoscaling.ResourceText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -48,8 +49,8 @@ final class Words {
   }
 
   static String cpusWithUnit(long nanoCpus) {
-    String amount = decimal((double) nanoCpus / 1e9, nanoCpus < 10_000_000 ? 3 : 2);
-    return amount + (amount.equals("1") ? " CPU" : " CPUs");
+    return ResourceText.cpusWithUnit(
+        decimal((double) nanoCpus / 1e9, nanoCpus < 10_000_000 ? 3 : 2));
   }
 
   static String memory(long bytes) {
@@ -71,8 +72,7 @@ final class Words {
 
   /** The first names, and how many others there are. */
   static String some(List<String> names) {
-    return names.stream().limit(3).collect(joining(", "))
-        + when(names.size() > 3, " and " + (names.size() - 3) + " more");
+    return ResourceText.some(names, 3);
   }
 
   static String when(boolean condition, String text) {
