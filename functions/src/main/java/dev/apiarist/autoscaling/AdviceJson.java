@@ -2,9 +2,11 @@ package dev.apiarist.autoscaling;
 
 import static dev.apiarist.autoscaling.ReservationAdvice.MIB;
 import static dev.apiarist.autoscaling.ResourceText.count;
+import static dev.apiarist.autoscaling.ResourceText.cpusWithUnit;
 
 import dev.apiarist.autoscaling.ReservationAdvice.Fit;
 import dev.apiarist.cluster.ClusterSnapshot;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
@@ -28,6 +30,8 @@ public final class AdviceJson {
   private static final Pattern PLAIN_KEY =
       Pattern.compile("(?i)(?!(y|n|yes|no|on|off|true|false|null)$)[a-z][\\w.-]*");
 
+  private static final Pattern BURSTABLE = Pattern.compile("t\\d.*");
+
   private static final long GIB = 1024 * MIB;
 
   private AdviceJson() {}
@@ -39,7 +43,9 @@ public final class AdviceJson {
     if (!advice.isEmpty()) {
       AdviceEffect effect = AdviceEffect.of(snapshot, advice);
       boolean isMomentary = snapshot.usage().isMomentary();
-      tree.put("summary", summary(advice.size(), effect, isMomentary));
+      tree.put(
+          "summary",
+          summary(advice.size(), effect, isMomentary) + credits(snapshot, advice, effect));
       tree.put("momentary", isMomentary);
       tree.put("savedNodes", effect.savedNodes());
       effect.savedDollars().ifPresent(it -> tree.put("dollarsPerMonth", it));
@@ -77,6 +83,20 @@ public final class AdviceJson {
             : ". Tasks of %s would find no node"
                 .formatted(
                     stuck.size() > 3 ? count(stuck.size(), "service") : String.join(", ", stuck)));
+  }
+
+  /** Fewer nodes are busier, and burstable types bill the CPU above their baseline. */
+  private static String credits(ClusterSnapshot snapshot, List<Fit> advice, AdviceEffect effect) {
+    boolean saves =
+        effect.savedDollars().orElse(0L) > 0
+            || advice.stream().anyMatch(it -> it.dollarsPerMonth().orElse(0L) > 0);
+    return snapshot.groups().stream()
+        .filter(group -> saves && group.role() == Node.Role.WORKER && !group.members().isEmpty())
+        .flatMap(group -> group.instanceTypes().stream())
+        .filter(BURSTABLE.asMatchPredicate())
+        .findFirst()
+        .map(". Savings leave out the CPU credits that busy %s nodes cost"::formatted)
+        .orElse("");
   }
 
   private static Map<String, @Nullable Object> service(Fit fit) {
@@ -147,10 +167,6 @@ public final class AdviceJson {
   private static String each(Resources it, String cpus, String memory) {
     return (it.nanoCpus() > 0 ? cpus.replace("%s", cpus(it.nanoCpus())) : "")
         + (it.memoryBytes() > 0 ? memory.replace("%s", memory(it.memoryBytes())) : "");
-  }
-
-  private static String cpusWithUnit(String amount) {
-    return amount + (amount.equals("1") ? " CPU" : " CPUs");
   }
 
   private static String cpus(long nanoCpus) {

@@ -34,6 +34,7 @@ class ReservationAdviceTest {
   @Test
   void givesLinesForTheStackFileAndWhatTheySave() {
     String[] nodes = nodes(4, 10);
+    cluster.asg.setInstanceTypes(cluster.asg.view().getFirst().name(), List.of("c7g.large"));
     cluster.service(
         "my_shop_web",
         it -> it.template(reserving(1, 2)).labels(Map.of(StackDeployment.NAMESPACE, "my_shop")));
@@ -59,6 +60,17 @@ class ReservationAdviceTest {
         .isEqualTo(
             "The reservations of 1 service do not fit the use. With the advised ones, the swarm needs 2 fewer"
                 + " nodes, which saves $146 a month");
+  }
+
+  @Test
+  void saysThatBurstableNodesSaveLess() {
+    cluster.size("all.2x4", 5, "t4g.medium", 0.1, "n0", "n1");
+    cluster.service("web", 2, 1).running("web", "n0", "n1");
+    used("web", 72, 300, 100);
+
+    assertThat(advice().get("summary"))
+        .asString()
+        .endsWith(". Savings leave out the CPU credits that busy t4g.medium nodes cost");
   }
 
   @Test
