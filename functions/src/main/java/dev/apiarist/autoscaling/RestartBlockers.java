@@ -11,6 +11,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.settings.UsePolicy.Relieve;
 import java.time.Duration;
@@ -29,6 +30,8 @@ import java.util.Set;
 final class RestartBlockers {
   /** The hot node stays paused for the whole update. */
   private static final int MAX_REPLICAS = 50;
+
+  private static final Duration MAX_WAITING_TIME = Duration.ofHours(1);
 
   /** In a row. The replicas of a full node may need another move when their need shows. */
   private static final int MAX_RELIEFS = 3;
@@ -64,6 +67,7 @@ final class RestartBlockers {
         _ ->
             kind(service)
                 .or(() -> keepsNode(service))
+                .or(() -> updateConfig(service))
                 .or(() -> state(service))
                 .or(() -> gate(service)));
   }
@@ -99,6 +103,29 @@ final class RestartBlockers {
     }
     return service.replicas().orElse(0) > MAX_REPLICAS
         ? because(service, "has more than " + MAX_REPLICAS + " tasks to restart", reserve(service))
+        : Optional.empty();
+  }
+
+  private static Optional<Obstacle> updateConfig(Service service) {
+    UpdateConfig config = service.updateConfig();
+    int replicas = service.replicas().orElse(0);
+    if (replicas > 1 && !service.startsFirst() && config.replacesAllAtOnce(replicas)) {
+      return because(
+          service,
+          "would stop all its replicas at once",
+          "in its update_config, set parallelism: 1 or order: start-first");
+    }
+    if (replicas > 1 && config.goesOnAfterFailure(replicas)) {
+      return because(
+          service,
+          "would go on restarting after a failed task",
+          "in its update_config, set failure_action: pause and max_failure_ratio: 0");
+    }
+    return config.waitingTime(replicas).compareTo(MAX_WAITING_TIME) > 0
+        ? because(
+            service,
+            "would take more than an hour to restart",
+            "in its update_config, shorten delay or monitor")
         : Optional.empty();
   }
 

@@ -32,7 +32,6 @@ import java.util.Set;
  * @param currentRevision the revision of its next task
  * @param templateHash differs between task templates. Unlike a revision, it is the same in each
  *     read
- * @param updateMonitor how long Swarm watches each new task of an update
  */
 public record Service(
     ServiceId id,
@@ -60,7 +59,7 @@ public record Service(
     Set<TaskTemplate.HostPort> publishedPorts,
     TaskSpecRevision currentRevision,
     String templateHash,
-    Duration updateMonitor) {
+    UpdateConfig updateConfig) {
   public Service {
     labels = Map.copyOf(labels);
     previousLocalVolumes = Set.copyOf(previousLocalVolumes);
@@ -104,7 +103,7 @@ public record Service(
         publishedPorts,
         next,
         templateHash,
-        updateMonitor);
+        updateConfig);
   }
 
   public List<String> constraints() {

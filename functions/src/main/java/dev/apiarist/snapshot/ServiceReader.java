@@ -8,6 +8,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,7 +75,7 @@ record ServiceReader(
     Set<TaskTemplate.HostPort> publishedPorts =
         HostPortReader.readFixedPorts(Json.listAt(spec, "EndpointSpec", "Ports"));
     String templateHash = templateHash(tree);
-    Duration updateMonitor = Duration.ofNanos(Json.longAt(spec, 0, "UpdateConfig", "Monitor"));
+    UpdateConfig updateConfig = readUpdateConfig(Json.objectAt(spec, "UpdateConfig"));
     return new ServiceReader(
         id,
         number,
@@ -108,7 +109,7 @@ record ServiceReader(
                 publishedPorts,
                 current,
                 templateHash,
-                updateMonitor));
+                updateConfig));
   }
 
   static String templateHash(@Nullable Object service) {
@@ -162,6 +163,15 @@ record ServiceReader(
       case "paused", "rollback_paused" -> Service.UpdateStatus.PAUSED;
       default -> Service.UpdateStatus.IN_PROGRESS;
     };
+  }
+
+  private static UpdateConfig readUpdateConfig(Object config) {
+    float ratio = Json.at(config, "MaxFailureRatio") instanceof Number it ? it.floatValue() : 0;
+    return new UpdateConfig(
+        Math.clamp(Json.longAt(config, 1, "Parallelism"), 0, Integer.MAX_VALUE),
+        Duration.ofNanos(Json.longAt(config, 0, "Delay")),
+        Duration.ofNanos(Json.longAt(config, 0, "Monitor")),
+        Json.textAt(config, "", "FailureAction").equals("continue") ? 1 : ratio);
   }
 
   private static RestartPolicy readRestartPolicy(Object policy) {

@@ -34,7 +34,8 @@ final class SnapshotFormat {
   private static final String SERVICE =
       """
       {"Name": "", "Labels": {"*": ""}, "TaskTemplate": %s, "EndpointSpec": %s,
-       "UpdateConfig": {"Order": "", "Monitor": 0},
+       "UpdateConfig": {"Order": "", "Monitor": 0, "Parallelism": 0, "Delay": 0,
+         "FailureAction": "", "MaxFailureRatio": 0.1},
        "Mode": {"Replicated": {"Replicas": 0}, "Global": {}, "ReplicatedJob": {}, "GlobalJob": {}}}
       """
           .formatted(TASK, PORTS);

@@ -56,23 +56,31 @@ final class RollingUpdate {
   }
 
   private void replaceNext(List<List<FakeTask>> slots) {
+    long delay = service.view.updateConfig().delay().toSeconds();
     for (List<FakeTask> slot : slots) {
       if (slot.size() > 1 || isOutdated(slot.getFirst())) {
         store.setStatus(service, Service.UpdateStatus.IN_PROGRESS);
         Optional<FakeTask> current = slot.stream().filter(it -> !isOutdated(it)).findFirst();
         if (current.isEmpty()) {
-          replace(slot);
+          if (delay == 0 || hasWaited(delay)) {
+            replace(slot);
+          } else {
+            store.needsOrchestrator = true;
+          }
           return;
         }
         stop(slot.stream().filter(it -> !it.equals(current.get())).toList());
       }
     }
-    if (created.isEmpty()
-        || store.tick - service.settings.monitor() >= created.getLast().runningSince) {
+    if (hasWaited(delay + Math.max(service.settings.monitor(), delay))) {
       finish(Service.UpdateStatus.COMPLETED);
     } else {
       store.needsOrchestrator = true;
     }
+  }
+
+  private boolean hasWaited(long ticks) {
+    return created.isEmpty() || store.tick - ticks >= created.getLast().runningSince;
   }
 
   private void replace(List<FakeTask> slot) {

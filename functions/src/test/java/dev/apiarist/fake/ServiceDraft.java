@@ -5,6 +5,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UpdateConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,9 +44,9 @@ public final class ServiceDraft {
   /** Tells revisions apart that have the same template. */
   private long releases;
 
-  /** Starts with a replicated service without a number of replicas. */
-  private Duration updateMonitor = Duration.ZERO;
+  private UpdateConfig updateConfig = new UpdateConfig(1, Duration.ZERO, Duration.ZERO, 0);
 
+  /** Starts with a replicated service without a number of replicas. */
   public ServiceDraft(ServiceId id, String name) {
     this.id = id;
     this.name = name;
@@ -68,7 +69,7 @@ public final class ServiceDraft {
     restarts = old.restartPolicy();
     startsFirst = old.startsFirst();
     stopGracePeriod = old.stopGracePeriod();
-    updateMonitor = old.updateMonitor();
+    updateConfig = old.updateConfig();
     previousLocalVolumes = old.previousLocalVolumes();
     memoryLimit = old.hasMemoryLimit();
     healthCheck = old.hasHealthCheck();
@@ -155,8 +156,8 @@ public final class ServiceDraft {
     return this;
   }
 
-  public ServiceDraft updateMonitor(Duration value) {
-    updateMonitor = value;
+  public ServiceDraft updateConfig(UpdateConfig value) {
+    updateConfig = value;
     return this;
   }
 
@@ -255,6 +256,6 @@ public final class ServiceDraft {
         published,
         new TaskSpecRevision(id, template.hashCode() + releases, template),
         Long.toHexString(template.hashCode() + releases),
-        updateMonitor);
+        updateConfig);
   }
 }

@@ -50,7 +50,7 @@ enum Kind {
    */
   SERVICE(
       "name replicas global job cpu memory group perNode port local block reschedule startFirst"
-          + " rollback monitor start stop crashes completes bind onManagers pin node scaleBy min max load from until useCpu useMemory"),
+          + " rollback monitor delay start stop crashes completes bind onManagers pin node scaleBy min max load from until useCpu useMemory"),
   /** What must be true {@code at} a time, or else at the end. See {@link Expectations}. */
   EXPECT(
       "at group nodes types service running fewest launches terminations increases managers elections"

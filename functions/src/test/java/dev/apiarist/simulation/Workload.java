@@ -7,6 +7,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.fake.ServiceSettings;
 import java.time.Duration;
@@ -99,7 +100,12 @@ final class Workload {
         new ServiceDraft(id, id.value())
             .createdAt(world.clock.instant())
             .image("image")
-            .updateMonitor(Duration.ofSeconds(line.number("monitor", 5)))
+            .updateConfig(
+                new UpdateConfig(
+                    1,
+                    Duration.ofSeconds(line.number("delay", 0)),
+                    Duration.ofSeconds(line.number("monitor", 5)),
+                    0))
             .labels(labelsInStackFile())
             .template(template())
             .stopGracePeriod(Duration.ofSeconds(Math.max(10, line.number("stop", 0))));

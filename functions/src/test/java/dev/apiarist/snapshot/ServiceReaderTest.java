@@ -3,6 +3,7 @@ package dev.apiarist.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +22,8 @@ class ServiceReaderTest {
         Json.parseObject(
             """
             {"ID": "s",
-             "Spec": {"UpdateConfig": {"Order": "start-first"},
+             "Spec": {"UpdateConfig": {"Order": "start-first", "Parallelism": 2, "Delay": 9000000000,
+                 "FailureAction": "pause", "MaxFailureRatio": 0.25},
                "TaskTemplate": {"ContainerSpec": {"StopGracePeriod": 120000000000}}},
              "PreviousSpec": {"TaskTemplate": {"ContainerSpec": {"Mounts": [
                {"Type": "volume", "Source": "data"}, {"Type": "bind", "Source": "/etc"}]}}}}
@@ -30,6 +32,8 @@ class ServiceReaderTest {
     Service service = SwarmReader.readService(tree);
 
     assertThat(service.startsFirst()).isTrue();
+    assertThat(service.updateConfig())
+        .isEqualTo(new UpdateConfig(2, Duration.ofSeconds(9), Duration.ZERO, 0.25f));
     assertThat(service.stopGracePeriod()).isEqualTo(Duration.ofMinutes(2));
     assertThat(service.previousLocalVolumes()).containsExactly("data");
     assertThat(SwarmReader.readService(new SnapshotRedactor().redactService(tree)))
@@ -52,7 +56,7 @@ class ServiceReaderTest {
 
     Service service = read.apply(1, "A=1");
 
-    assertThat(service.updateMonitor()).isEqualTo(Duration.ofSeconds(90));
+    assertThat(service.updateConfig().monitor()).isEqualTo(Duration.ofSeconds(90));
     assertThat(service.templateHash())
         .isEqualTo(read.apply(2, "A=1").templateHash())
         .isNotEqualTo(read.apply(1, "A=2").templateHash());
@@ -63,6 +67,7 @@ class ServiceReaderTest {
     Service service = SwarmReader.readService(Map.of("ID", "s"));
 
     assertThat(service.startsFirst()).isFalse();
+    assertThat(service.updateConfig().parallelism()).isOne();
     assertThat(service.stopGracePeriod()).isEqualTo(Duration.ofSeconds(10));
   }
 

@@ -101,7 +101,8 @@ record ServiceWatch(
   /** Returns how long a new task must run. */
   Duration length() {
     Duration monitor =
-        Collections.min(List.of(service.updateMonitor(), NodeLifecyclePolicy.LONGEST_WATCH));
+        Collections.min(
+            List.of(service.updateConfig().monitor(), NodeLifecyclePolicy.LONGEST_WATCH));
     return Collections.max(List.of(shortest, monitor));
   }
 
