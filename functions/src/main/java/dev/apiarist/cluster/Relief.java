@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state of a relief: forced updates that move tasks off hot nodes. It is stored in the label
@@ -16,9 +17,15 @@ import java.util.Optional;
  * @param pauses whether the relief has paused this node
  * @param moves empty except on the leading node, which gets its label last
  * @param started how many of the moves may have begun
+ * @param receivers the nodes that are expected to get the moved tasks
  */
 public record Relief(
-    Instant since, Instant deadline, boolean pauses, List<Move> moves, int started) {
+    Instant since,
+    Instant deadline,
+    boolean pauses,
+    List<Move> moves,
+    int started,
+    List<NodeId> receivers) {
   public static final String LABEL = LabelKeys.PREFIX + "relief";
 
   /**
@@ -75,6 +82,7 @@ public record Relief(
 
   public Relief {
     moves = List.copyOf(moves);
+    receivers = List.copyOf(receivers);
     if (started < 0 || started > moves.size()) {
       throw new IllegalArgumentException(started + " of " + moves.size() + " moves have begun");
     }
@@ -89,11 +97,13 @@ public record Relief(
                 label.time("since"),
                 label.time("deadline"),
                 Boolean.parseBoolean(label.get("pauses")),
-                Arrays.stream(label.get("services").split(",", -1))
-                    .filter(it -> !it.isEmpty())
-                    .map(Move::parse)
-                    .toList(),
-                Integer.parseInt(label.get("started"))));
+                items(label.get("services")).map(Move::parse).toList(),
+                Integer.parseInt(label.get("started")),
+                items(label.get("to")).map(NodeId::new).toList()));
+  }
+
+  private static Stream<String> items(String list) {
+    return Arrays.stream(list.split(",", -1)).filter(it -> !it.isEmpty());
   }
 
   /** Returns how many moves have begun after the next wave. Each is twice as large as the last. */
@@ -114,8 +124,13 @@ public record Relief(
   }
 
   public String labelValue() {
-    return "since=%s deadline=%s pauses=%s started=%d services=%s"
+    return "since=%s deadline=%s pauses=%s started=%d services=%s to=%s"
         .formatted(
-            since, deadline, pauses, started, moves.stream().map(Move::text).collect(joining(",")));
+            since,
+            deadline,
+            pauses,
+            started,
+            moves.stream().map(Move::text).collect(joining(",")),
+            receivers.stream().map(NodeId::value).collect(joining(",")));
   }
 }

@@ -2,10 +2,14 @@ package dev.apiarist.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.fake.FunctionKilledError;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +46,33 @@ class ReliefInterruptionTest {
       write++;
     }
     assertThat(write).as("the writes of a relief with two nodes and two waves").isGreaterThan(8);
+  }
+
+  @Test
+  void activatesItsNodesWhenEveryStepFails() {
+    AtomicInteger failures = new AtomicInteger();
+    World world =
+        new World(
+            STORY,
+            call -> {
+              if (call.name().equals("tasksOf")) {
+                failures.incrementAndGet();
+                throw new DependencyException(ErrorCode.REFUSED, "too many tasks");
+              }
+              return call.proceed();
+            });
+    while (failures.get() == 0 && world.now < World.HISTORY + 900) {
+      world.runUntil(world.now + 10);
+    }
+    List<Node> paused = world.swarm.view().nodes().stream().filter(Relief::hasPaused).toList();
+    assertThat(paused).isNotEmpty();
+    Instant began = world.clock.instant();
+
+    world.runUntil(world.now + 600);
+
+    assertThat(paused)
+        .extracting(it -> world.swarm.node(it.id()))
+        .allMatch(it -> it.isSchedulable() || Relief.of(it).orElseThrow().since().isAfter(began));
   }
 
   private static boolean isKilledBefore(int write) {
