@@ -120,6 +120,12 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             on("get", PlantedBug::hidePause)),
         plant(
             Invariant.GATE,
+            "a relief does not read the pause",
+            "cluster managers=1 measured relieve; group name=web min=1; service name=a; service name=b;"
+                + " pause at=0 for=900; use at=0 service=a cpu=1000; use at=0 service=b cpu=850",
+            on("get", PlantedBug::hidePause)),
+        plant(
+            Invariant.GATE,
             "a group's window is looked up under another name",
             "cluster managers=1; group name=web min=2 advise closedAt=0 closedFor=1200; service name=app replicas=4; bounds at=60 group=web min=1; desired at=90 group=web by=-1",
             misread(Group.class, it -> with(it, "shortName", it.shortName() + "2"))),
