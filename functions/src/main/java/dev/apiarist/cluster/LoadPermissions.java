@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param cloudWatch all metrics, because IAM cannot restrict {@code GetMetricData} to some
  */
 public record LoadPermissions(List<String> queues, boolean cloudWatch) {
-  /** Their ARNs must fit into the policy of the controller's role. */
+  /** Their ARNs must fit into one IAM policy, and their names into a function's environment. */
   private static final int MAX_QUEUES = 25;
 
   /** Reads the section {@code services}. */

@@ -81,7 +81,6 @@ record FunctionPermissions(
                       readState(policyStatements.table()).stream(),
                       changeLoadBalancer(),
                       changeGroupTargets(),
-                      readLoad(),
                       moveVolumes())
                   .flatMap(it -> it)
                   .toList(),
@@ -166,7 +165,7 @@ record FunctionPermissions(
   }
 
   /** Allows reading the queues and metrics that scale services. Metrics have no ARNs. */
-  private Stream<PolicyStatement> readLoad() {
+  List<PolicyStatement> readLoad() {
     LoadPermissions load =
         Section.lenient("", config.settings()).section("services", LoadPermissions::read);
     List<PolicyStatement> statements = new ArrayList<>();
@@ -180,7 +179,7 @@ record FunctionPermissions(
       statements.add(
           PolicyStatements.allow("ReadMetrics", List.of("cloudwatch:GetMetricData"), List.of("*")));
     }
-    return statements.stream();
+    return statements;
   }
 
   private Stream<PolicyStatement> moveVolumes() {

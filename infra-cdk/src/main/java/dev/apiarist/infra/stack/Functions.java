@@ -16,6 +16,7 @@ import software.amazon.awscdk.RemovalPolicy;
 import software.amazon.awscdk.Stack;
 import software.amazon.awscdk.services.iam.AnyPrincipal;
 import software.amazon.awscdk.services.iam.Effect;
+import software.amazon.awscdk.services.iam.ManagedPolicy;
 import software.amazon.awscdk.services.iam.Policy;
 import software.amazon.awscdk.services.iam.PolicyDocument;
 import software.amazon.awscdk.services.iam.PolicyStatement;
@@ -230,13 +231,11 @@ final class Functions extends Construct {
     PolicyStatements policyStatements = new PolicyStatements(Stack.of(this), resourceNames);
     List<PolicyStatement> network =
         kind.inVpc() ? policyStatements.networkInterfaces(kind) : List.<PolicyStatement>of();
+    FunctionPermissions permissions =
+        new FunctionPermissions(
+            policyStatements, config, secretsKey.getKeyArn(), backups.getBucketArn());
     List<PolicyStatement> statements =
-        Stream.of(
-                List.of(policyStatements.ownLogs(kind)),
-                network,
-                new FunctionPermissions(
-                        policyStatements, config, secretsKey.getKeyArn(), backups.getBucketArn())
-                    .of(kind))
+        Stream.of(List.of(policyStatements.ownLogs(kind)), network, permissions.of(kind))
             .flatMap(List::stream)
             .toList();
     Role.Builder role =
@@ -249,6 +248,16 @@ final class Functions extends Construct {
     }
     Role created = role.build();
     NagExemptions.functionRole(created);
+    List<PolicyStatement> load =
+        kind == FunctionKind.CONTROLLER ? permissions.readLoad() : List.of();
+    if (!load.isEmpty()) {
+      // With all features, the controller's inline policies are close to IAM's limit for a role.
+      NagExemptions.functionRole(
+          ManagedPolicy.Builder.create(scope, "ReadLoad")
+              .statements(load)
+              .roles(List.of(created))
+              .build());
+    }
     return created;
   }
 

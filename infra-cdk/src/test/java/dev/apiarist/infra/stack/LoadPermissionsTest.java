@@ -11,9 +11,13 @@ import org.junit.jupiter.api.Test;
 class LoadPermissionsTest {
   private static final String CLUSTER = "cluster: demo\ngroups: {web: {max: 2}}\n";
 
-  private static List<Statement> reads(StackView stack, String function) {
-    return stack.statementsOfFunction("apiarist-demo-" + function).stream()
-        .filter(statement -> statement.sid().matches("Read(Queues|Metrics)"))
+  private static List<StackView.Resource> policies(StackView stack) {
+    return stack.resources().values().stream()
+        .filter(resource -> resource.type().startsWith("AWS::IAM::"))
+        .filter(
+            it ->
+                it.statements().stream()
+                    .anyMatch(each -> each.sid().matches("Read(Queues|Metrics)")))
         .toList();
   }
 
@@ -22,7 +26,13 @@ class LoadPermissionsTest {
     StackView stack =
         Stacks.of(CLUSTER + "services: {queues: [orders, mail.fifo], cloudWatch: true}\n");
 
-    List<Statement> reads = reads(stack, "controller");
+    assertThat(policies(stack))
+        .extracting(StackView.Resource::type)
+        .containsExactly("AWS::IAM::ManagedPolicy");
+    StackView.Resource policy = policies(stack).getFirst();
+    assertThat(policy.list("Roles").stream().map(stack::referenced))
+        .containsExactly(stack.referenced(stack.function("apiarist-demo-controller").at("Role")));
+    List<Statement> reads = policy.statements();
     assertThat(reads)
         .flatExtracting(Statement::actions)
         .containsExactly("sqs:GetQueueAttributes", "cloudwatch:GetMetricData");
@@ -30,8 +40,7 @@ class LoadPermissionsTest {
         .satisfiesExactly(
             arn -> assertThat(arn).contains(":sqs:", ":orders\""),
             arn -> assertThat(arn).contains(":sqs:", ":mail.fifo\""));
-    assertThat(reads(stack, "webhook")).isEmpty();
-    assertThat(reads(Stacks.example(), "controller")).isEmpty();
+    assertThat(policies(Stacks.example())).isEmpty();
   }
 
   @Test

@@ -45,10 +45,13 @@ final class IamTypes {
     return CreatedResource.of(properties.requiredText("PolicyName"));
   }
 
-  /** For people and tools outside of the stack, whose identities the local cloud does not have. */
+  /** Without roles, it is for people and tools whose identities the local cloud does not have. */
   private CreatedResource managedPolicy(Resource resource, Properties properties) {
-    properties.accept("PolicyDocument", "Description", "Path");
-    return CreatedResource.of(global("policy/" + properties.requiredText("ManagedPolicyName")));
+    Map<String, @Nullable Object> document = properties.tree("PolicyDocument");
+    properties.texts("Roles").forEach(role -> services.rolePolicies().attach(role, document));
+    properties.accept("Description", "Path");
+    String name = properties.text("ManagedPolicyName").orElseGet(resource::generatedName);
+    return CreatedResource.of(global("policy/" + name));
   }
 
   private CreatedResource instanceProfile(Resource resource, Properties properties) {
