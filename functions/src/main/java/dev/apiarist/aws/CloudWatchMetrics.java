@@ -23,13 +23,18 @@ record CloudWatchMetrics(AwsRetryClient aws) {
   /** Values arrive up to a few minutes late. An older value says nothing about the present. */
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
+  /** Some metrics have one value in five minutes, with the time at which these began. */
+  private static final Duration SLOW_PERIOD = Duration.ofMinutes(5);
+
+  private static final Duration SLOW_MAX_AGE = Duration.ofMinutes(15);
+
   /** {@code PartialData} means that the next page has more. */
   private static final Set<String> SUCCESS = Set.of("Complete", "PartialData");
 
   Map<LoadSource, LoadReading> read(List<LoadSource.Metric> metrics, Instant now) {
     Instant end = now.truncatedTo(ChronoUnit.MINUTES);
     Map<String, String> request = new HashMap<>();
-    request.put("StartTime", end.minus(MAX_AGE).toString());
+    request.put("StartTime", end.minus(SLOW_MAX_AGE).minus(SLOW_PERIOD).toString());
     request.put("EndTime", end.toString());
     for (int index = 0; index < metrics.size(); index++) {
       addQuery(request, index, metrics.get(index));
@@ -40,7 +45,7 @@ record CloudWatchMetrics(AwsRetryClient aws) {
     for (int index = 0; index < metrics.size(); index++) {
       String id = id(index);
       List<XmlElement> pages = results.stream().filter(it -> it.text("Id").equals(id)).toList();
-      readings.put(metrics.get(index), reading(metrics.get(index), pages));
+      readings.put(metrics.get(index), reading(metrics.get(index), pages, end));
     }
     return readings;
   }
@@ -64,7 +69,11 @@ record CloudWatchMetrics(AwsRetryClient aws) {
     }
   }
 
-  private static LoadReading reading(LoadSource.Metric metric, List<XmlElement> pages) {
+  private static LoadReading reading(
+      LoadSource.Metric metric, List<XmlElement> pages, Instant end) {
+    if (pages.isEmpty()) {
+      return new LoadReading.Missing("CloudWatch gives no result for " + metric.text());
+    }
     NavigableMap<Instant, Double> minutes = new TreeMap<>();
     for (XmlElement page : pages) {
       String status = page.text("StatusCode");
@@ -80,14 +89,22 @@ record CloudWatchMetrics(AwsRetryClient aws) {
         }
       }
     }
-    if (minutes.isEmpty()) {
-      return new LoadReading.Missing(
-          "%s has no value in the last %d minutes with exactly these dimensions"
-              .formatted(metric.text(), MAX_AGE.toMinutes()));
+    if (minutes.isEmpty() || isStale(minutes, end)) {
+      return metric.ifEmpty().isPresent()
+          ? new LoadReading.Value(metric.ifEmpty().getAsDouble())
+          : new LoadReading.Missing(
+              metric.text()
+                  + " has no recent value: check its name and dimensions, or set apiarist.metricIfEmpty=0");
     }
     // Samples still arrive for the newest minute, so its sum would be too low at every reading.
     Map.Entry<Instant, Double> newest = minutes.lastEntry();
     double before = minutes.getOrDefault(newest.getKey().minusSeconds(60), 0.0);
     return new LoadReading.Value(Math.max(newest.getValue(), before));
+  }
+
+  private static boolean isStale(NavigableMap<Instant, Double> minutes, Instant end) {
+    Instant newest = minutes.lastKey();
+    boolean isSlow = newest.minus(SLOW_PERIOD).equals(minutes.lowerKey(newest));
+    return newest.isBefore(end.minus(isSlow ? SLOW_MAX_AGE : MAX_AGE));
   }
 }

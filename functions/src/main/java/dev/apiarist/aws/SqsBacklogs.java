@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 record SqsBacklogs(AwsRetryClient aws, Supplier<String> knownQueue) {
   /**
-   * Without the messages in flight, a service would lose the tasks that work on its last messages.
+   * Without the messages in flight, a service would go to zero while it works on its last messages.
    * Delayed messages are no work yet.
    */
   private static final List<String> COUNTS =

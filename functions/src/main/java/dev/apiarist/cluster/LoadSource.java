@@ -3,6 +3,7 @@ package dev.apiarist.cluster;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,11 +56,25 @@ public sealed interface LoadSource {
    * A statistic of a CloudWatch metric for one minute.
    *
    * @param statistic as CloudWatch spells it
+   * @param ifEmpty the value while CloudWatch has none, as for many metrics of idle resources
    */
-  record Metric(String namespace, String name, String statistic, Map<String, String> dimensions)
+  record Metric(
+      String namespace,
+      String name,
+      String statistic,
+      Map<String, String> dimensions,
+      OptionalDouble ifEmpty)
       implements LoadSource {
     public Metric {
       dimensions = Collections.unmodifiableMap(new TreeMap<>(dimensions));
+    }
+
+    public Metric(String namespace, String name, String statistic, Map<String, String> dimensions) {
+      this(namespace, name, statistic, dimensions, OptionalDouble.empty());
+    }
+
+    public Metric ifEmpty(double value) {
+      return new Metric(namespace, name, statistic, dimensions, OptionalDouble.of(value));
     }
 
     @Override

@@ -53,7 +53,7 @@ public record LoadTarget(LoadSource source, double perTask) {
   }
 
   private static LoadTarget metric(Service service, String value) {
-    LoadSource metric;
+    LoadSource.Metric metric;
     try {
       metric = MetricLabel.parse(value);
     } catch (IllegalArgumentException problem) {
@@ -63,6 +63,13 @@ public record LoadTarget(LoadSource source, double perTask) {
     String problem = "needs apiarist.metricPerTask: the value that one task handles, such as 600";
     String perTask =
         service.label("metricPerTask").orElseThrow(() -> wrong(service, "metric", problem));
+    Optional<String> ifEmpty = service.label("metricIfEmpty").map(String::strip);
+    if (ifEmpty.isPresent()) {
+      if (!ifEmpty.get().matches(NUMBER)) {
+        throw wrong(service, "metricIfEmpty", "must be a number, such as 0");
+      }
+      metric = metric.ifEmpty(Double.parseDouble(ifEmpty.get()));
+    }
     return new LoadTarget(metric, perTask(service, "metricPerTask", perTask));
   }
 

@@ -8,7 +8,7 @@ public final class ServiceLabels {
       List.of(
           """
           scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter schedule
-          queue queuePerTask metric metricPerTask requests
+          queue queuePerTask metric metricPerTask metricIfEmpty requests
           cpu memory reschedule protect evacuate
           evacuating surge relieved previousImage promotedFrom
           port servicePath serviceDomain pathType srcPort reqMode

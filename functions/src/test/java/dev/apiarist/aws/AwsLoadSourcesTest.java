@@ -125,7 +125,7 @@ class AwsLoadSourcesTest {
 
     assertThat(read(JOBS, WAIT)).isEqualTo(Map.of(JOBS, new Value(2), WAIT, new Value(3)));
     assertThat(cloudWatch.received.getFirst().form())
-        .containsEntry("StartTime", "2026-11-21T08:05:00Z")
+        .containsEntry("StartTime", "2026-11-21T07:50:00Z")
         .containsEntry("EndTime", "2026-11-21T08:10:00Z")
         .containsEntry(
             "MetricDataQueries.member.1.MetricStat.Metric.Dimensions.member.1.Value", "big mail")
@@ -133,7 +133,11 @@ class AwsLoadSourcesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Complete, '', has no value", "InternalError, 09=0, InternalError"})
+  @CsvSource({
+    "Complete, '', has no recent value",
+    "Complete, 04=7 03=7, has no recent value",
+    "InternalError, 09=0, InternalError"
+  })
   void takesNoEmptyOrFailedMetricForZero(String status, String points, String reason) {
     cloudWatch.answers(
         200, page(result("m0", status, points) + result("m1", "Complete", "09=3"), ""));
@@ -142,6 +146,27 @@ class AwsLoadSourcesTest {
 
     assertThat(readings.get(JOBS)).isInstanceOf(Missing.class).asString().contains(reason);
     assertThat(readings).containsEntry(WAIT, new Value(3));
+  }
+
+  @Test
+  void acceptsAnOlderValueOfAMetricWithOneValueInFiveMinutes() {
+    String results = result("m0", "Complete", "00=8 55=9").replace("08:55", "07:55");
+    cloudWatch.answers(200, page(results, ""));
+
+    assertThat(read(JOBS)).containsEntry(JOBS, new Value(8));
+  }
+
+  @Test
+  void takesTheLabelsValueForAnEmptyMetricButNotForAFailedOne() {
+    Metric idle = JOBS.ifEmpty(0);
+    Metric failed = WAIT.ifEmpty(0);
+    cloudWatch.answers(
+        200, page(result("m0", "Complete", "04=7") + result("m1", "InternalError", ""), ""));
+
+    Map<LoadSource, LoadReading> readings = read(idle, failed);
+
+    assertThat(readings).containsEntry(idle, new Value(0));
+    assertThat(readings.get(failed)).isInstanceOf(Missing.class);
   }
 
   @Test

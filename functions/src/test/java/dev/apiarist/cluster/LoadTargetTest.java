@@ -137,6 +137,22 @@ class LoadTargetTest {
   }
 
   @Test
+  void readsTheValueOfAnEmptyMetric() {
+    Map<String, String> labels =
+        Map.of(
+            "apiarist.metric",
+            "Shop Jobs Sum",
+            "apiarist.metricPerTask",
+            "1",
+            "apiarist.metricIfEmpty",
+            "0");
+    Service service = new ServiceDraft(new ServiceId("web"), "web").labels(labels).service();
+
+    assertThat(LoadTarget.of(service, "metric").orElseThrow().source())
+        .isEqualTo(new LoadSource.Metric("Shop", "Jobs", "Sum", Map.of()).ifEmpty(0));
+  }
+
+  @Test
   void describesTheLoad() {
     assertThat(target("queue", "orders").describe(58))
         .isEqualTo("the queue orders has 58 messages, 5 for each task");

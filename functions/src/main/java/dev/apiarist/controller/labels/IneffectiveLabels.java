@@ -26,17 +26,18 @@ final class IneffectiveLabels {
 
   /** Labels that only have an effect beside another one. */
   private static final Map<String, String> NEEDED =
-      Map.of(
-          "reqPathReplace", "reqPathSearch",
-          "queuePerTask", "queue",
-          "metricPerTask", "metric",
-          "alertFor", "alertIf",
-          "alertLabels", "alertIf",
-          "alertAnnotations", "alertIf",
-          "alertPersistent", "alertIf",
-          "scrapeInterval", "scrapePort",
-          "scrapeTimeout", "scrapePort",
-          "metricsPath", "scrapePort");
+      Map.ofEntries(
+          Map.entry("reqPathReplace", "reqPathSearch"),
+          Map.entry("queuePerTask", "queue"),
+          Map.entry("metricPerTask", "metric"),
+          Map.entry("metricIfEmpty", "metric"),
+          Map.entry("alertFor", "alertIf"),
+          Map.entry("alertLabels", "alertIf"),
+          Map.entry("alertAnnotations", "alertIf"),
+          Map.entry("alertPersistent", "alertIf"),
+          Map.entry("scrapeInterval", "scrapePort"),
+          Map.entry("scrapeTimeout", "scrapePort"),
+          Map.entry("metricsPath", "scrapePort"));
 
   private IneffectiveLabels() {}
 
