@@ -60,38 +60,38 @@ public record RouterRates(Instant at, Map<String, Double> rates) {
   }
 
   /**
-   * Adds up the rates of all routers. A service is a router if one of its running tasks reports.
-   * Its other running tasks then must report too.
+   * Returns the rates of each router, which are empty if it has not reported. A service is a router
+   * if one of its running tasks reports. Its other running tasks then must report too.
    */
-  static LoadReading sum(LoadSource.Requests source, List<Task> tasks, ControllerMemory memory) {
+  static List<Map<String, Double>> ofRouters(List<Task> tasks, ControllerMemory memory) {
     List<Task> running = tasks.stream().filter(Task::isRunning).toList();
     Set<ServiceId> services =
         running.stream()
-            .filter(task -> rate(source, task, memory).isPresent())
+            .filter(task -> last(task, memory).isPresent())
             .map(Task::service)
             .collect(Collectors.toSet());
-    if (services.isEmpty()) {
+    return running.stream()
+        .filter(task -> services.contains(task.service()))
+        .map(task -> last(task, memory).map(RouterRates::rates).orElse(Map.of()))
+        .toList();
+  }
+
+  private static Optional<RouterRates> last(Task router, ControllerMemory memory) {
+    return router.container().flatMap(id -> memory.get(LAST, UsageReports.shortId(id)));
+  }
+
+  /** Adds up what the routers have measured for a service. */
+  static LoadReading sum(LoadSource.Requests source, List<Map<String, Double>> routers) {
+    long missing = routers.stream().filter(rates -> !rates.containsKey(source.service())).count();
+    if (missing == routers.size()) {
       return new LoadReading.Missing(
           "no router reports its requests. If this lasts, update HAProxy with ./apiarist router");
     }
-    List<Optional<Double>> rates =
-        running.stream()
-            .filter(task -> services.contains(task.service()))
-            .map(task -> rate(source, task, memory))
-            .toList();
-    double sum = rates.stream().mapToDouble(rate -> rate.orElse(0.0)).sum();
-    long missing = rates.stream().filter(Optional::isEmpty).count();
+    double sum =
+        routers.stream().mapToDouble(rates -> rates.getOrDefault(source.service(), 0.0)).sum();
     return missing == 0
         ? new LoadReading.Value(sum)
         : new LoadReading.AtLeast(
-            sum, "reports of %d of %d routers are missing".formatted(missing, rates.size()));
-  }
-
-  private static Optional<Double> rate(
-      LoadSource.Requests source, Task router, ControllerMemory memory) {
-    return router
-        .container()
-        .flatMap(container -> memory.get(LAST, UsageReports.shortId(container)))
-        .map(last -> last.rates.get(source.service()));
+            sum, "reports of %d of %d routers are missing".formatted(missing, routers.size()));
   }
 }

@@ -151,13 +151,7 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
 
   private List<ReplicaDemand> demands(
       ClusterState state, Service service, ScalingLabels labels, ServiceLoads loads) {
-    List<ReplicaDemand> demands = new ArrayList<>();
-    for (ServiceLoads.Load load : loads.of(service)) {
-      demands.add(
-          load.isComplete()
-              ? ReplicaDemand.measured(load.tasks(), load.reason())
-              : ReplicaDemand.atLeast(load.tasks(), load.reason()));
-    }
+    List<ReplicaDemand> demands = new ArrayList<>(loads.of(service));
     labels.schedules().forEach(scheduled -> demands.add(demand(scheduled)));
     labels.wrongSources().forEach(why -> demands.add(ReplicaDemand.missing(why)));
     for (UseTarget target : labels.useTargets()) {

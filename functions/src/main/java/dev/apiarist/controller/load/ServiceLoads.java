@@ -1,5 +1,6 @@
 package dev.apiarist.controller.load;
 
+import dev.apiarist.autoscaling.ReplicaDemand;
 import dev.apiarist.cluster.LoadReading;
 import dev.apiarist.cluster.LoadSource;
 import dev.apiarist.cluster.LoadSources;
@@ -20,16 +21,6 @@ import java.util.function.Consumer;
 
 /** The readings of the labels {@code queue}, {@code metric} and {@code requests} at one time. */
 public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
-  /**
-   * What one label of a service asks for.
-   *
-   * @param label one of {@link LoadTarget#LABELS}
-   * @param tasks the necessary tasks by what is known, not rounded; 0 if nothing is known
-   * @param isComplete if not, the service may need more tasks, so it must not lose any
-   * @param reason such as {@code the queue orders has 58 messages, 5 for each task}
-   */
-  public record Load(String label, double tasks, boolean isComplete, String reason) {}
-
   /** Reads each source once. It does not fail for a source, and makes no call without one. */
   public static ServiceLoads read(
       ClusterClients clients, ClusterState state, Collection<Service> services) {
@@ -41,10 +32,14 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
     }
     Map<LoadSource, LoadReading> readings =
         new HashMap<>(clients.loadSources().read(sources, clients.now()));
-    for (LoadSource source : sources) {
-      if (source instanceof LoadSource.Requests requests) {
-        readings.put(source, RouterRates.sum(requests, state.tasks(), state.memory()));
-      }
+    List<LoadSource.Requests> counted =
+        sources.stream()
+            .filter(LoadSource.Requests.class::isInstance)
+            .map(LoadSource.Requests.class::cast)
+            .toList();
+    if (!counted.isEmpty()) {
+      List<Map<String, Double>> routers = RouterRates.ofRouters(state.tasks(), state.memory());
+      counted.forEach(source -> readings.put(source, RouterRates.sum(source, routers)));
     }
     return new ServiceLoads(readings);
   }
@@ -62,27 +57,27 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
     return problems;
   }
 
-  /** Returns a load for each of the service's labels, also for a wrong one. */
-  public List<Load> of(Service service) {
-    List<Load> loads = new ArrayList<>();
+  /** Returns what each of the service's labels asks for, also a wrong one. */
+  public List<ReplicaDemand> of(Service service) {
+    List<ReplicaDemand> demands = new ArrayList<>();
     for (String label : LoadTarget.LABELS) {
       target(
           service,
           label,
-          target -> loads.add(load(label, target)),
-          problem -> loads.add(new Load(label, 0, false, problem)));
+          target -> demands.add(demand(target)),
+          problem -> demands.add(ReplicaDemand.missing(problem)));
     }
-    return loads;
+    return demands;
   }
 
-  private Load load(String label, LoadTarget target) {
+  private ReplicaDemand demand(LoadTarget target) {
     LoadReading unread = new LoadReading.Missing(target.source().text() + " was not read");
     return switch (readings.getOrDefault(target.source(), unread)) {
       case LoadReading.Value(double amount) ->
-          new Load(label, target.tasks(amount), true, target.describe(amount));
+          ReplicaDemand.measured(target.tasks(amount), target.describe(amount));
       case LoadReading.AtLeast(double amount, String reason) ->
-          new Load(label, target.tasks(amount), false, target.describe(amount) + ", but " + reason);
-      case LoadReading.Missing(String reason) -> new Load(label, 0, false, reason);
+          ReplicaDemand.atLeast(target.tasks(amount), target.describe(amount) + ", but " + reason);
+      case LoadReading.Missing(String reason) -> ReplicaDemand.missing(reason);
     };
   }
 

@@ -2,6 +2,7 @@ package dev.apiarist.controller.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.autoscaling.ReplicaDemand;
 import dev.apiarist.bootstrap.SecretRotation;
 import dev.apiarist.bootstrap.setup.ClusterSetup;
 import dev.apiarist.cluster.LoadReading;
@@ -12,6 +13,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.json.Json;
+import dev.apiarist.pass.ClusterState;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.routing.RouterConfiguration;
 import java.time.Duration;
@@ -70,7 +72,8 @@ class RouterRatesTest {
   }
 
   private LoadReading reading() {
-    return RouterRates.sum(new LoadSource.Requests("web"), tasks(), bench.clients.memory());
+    return RouterRates.sum(
+        new LoadSource.Requests("web"), RouterRates.ofRouters(tasks(), bench.clients.memory()));
   }
 
   private List<String> stored() {
@@ -82,6 +85,17 @@ class RouterRatesTest {
     routers.forEach(router -> report(router, TWO_A_SECOND));
 
     assertThat(reading()).isEqualTo(new LoadReading.Value(4));
+  }
+
+  @Test
+  void becomeTheDemandOfAService() {
+    routers.forEach(router -> report(router, TWO_A_SECOND));
+    bench.rememberManagers();
+    ClusterState state = new ClusterState(bench.clients, new HashMap<>(), true);
+
+    assertThat(ServiceLoads.read(bench.clients, state, List.of(web(ROUTED))).of(web(ROUTED)))
+        .containsExactly(
+            ReplicaDemand.measured(0.08, "the router sends 4 requests a second, 50 for each task"));
   }
 
   @Test
