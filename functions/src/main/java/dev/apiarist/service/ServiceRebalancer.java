@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
@@ -24,7 +25,9 @@ import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +46,7 @@ import java.util.stream.Collectors;
  * Services that use their task slots as names or have placement preferences are updated with their
  * own update settings instead.
  */
-public record ServiceRebalancer(ClusterClients clients) {
+public final class ServiceRebalancer {
   private static final Duration REPEAT_AFTER = Duration.ofHours(2);
 
   private static final int MAX_MOVES = 50;
@@ -103,12 +106,30 @@ public record ServiceRebalancer(ClusterClients clients) {
     }
   }
 
+  /** Windows open and close only between two minutes. */
+  private record GateState(Instant minute, Optional<Pause> pause) {}
+
+  private final ClusterClients clients;
+
+  /** The new nodes whose moves wait. They are decided again when the gate may have changed. */
+  private final Map<String, GateState> postponed = new HashMap<>();
+
+  public ServiceRebalancer(ClusterClients clients) {
+    this.clients = clients;
+  }
+
   public Optional<String> step(ClusterState state) {
     if (Relief.isUnderWay(state.nodes())) {
       return Optional.empty();
     }
     ControllerMemory memory = state.memory();
+    Gate gate = state.gate();
+    GateState current = new GateState(gate.now().truncatedTo(ChronoUnit.MINUTES), gate.pause());
+    postponed.values().removeIf(it -> !it.equals(current));
     for (String joined : memory.subjects(LaunchHandler.JOINED)) {
+      if (postponed.containsKey(joined)) {
+        continue;
+      }
       Optional<Node> node = state.node(new NodeId(joined));
       Optional<String> progress = node.flatMap(newNode -> step(state, newNode));
       if (progress.isPresent()) {
@@ -119,6 +140,7 @@ public record ServiceRebalancer(ClusterClients clients) {
         if (memory.hasLasted(RENEW_AFTER, LaunchHandler.JOINED, joined)) {
           memory.restart(LaunchHandler.JOINED, joined);
         }
+        postponed.put(joined, current);
         continue;
       }
       memory.forget(LaunchHandler.JOINED, joined);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -14,11 +15,14 @@ import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.fake.ServiceDraft;
+import dev.apiarist.node.LaunchHandler;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.PauseParameter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -52,6 +56,38 @@ class ServiceRebalancerTest {
                   + " nodes",
               "9 of its 9 tasks run, so it returns to 6 by stopping 3 on the busiest nodes");
       assertThat(outcomes()).containsExactly(Decision.Outcome.WAITING, Decision.Outcome.DONE);
+    }
+
+    @Test
+    void movesAsSoonAsAPauseEnds() {
+      postponed();
+
+      cluster.parameters.delete(List.of(Pause.PARAMETER));
+      cluster.step();
+
+      assertThat(cluster.swarm.surges()).hasSize(1);
+    }
+
+    @Test
+    void isDecidedOnlyOnceAMinuteWhileItWaits() {
+      cluster.swarm.change(postponed(), it -> it.labels(Map.of()));
+
+      cluster.step();
+      assertThat(cluster.clients().memory().subjects(LaunchHandler.JOINED)).hasSize(1);
+
+      cluster.run(Duration.ofMinutes(1));
+      assertThat(cluster.clients().memory().subjects(LaunchHandler.JOINED)).isEmpty();
+    }
+
+    /** Ends after the first pass of a minute. */
+    private ServiceId postponed() {
+      ServiceId service = spread(6, OPTED_IN, List.of());
+      PauseParameter.write(cluster.parameters, new Pause("alice", Optional.empty()));
+      join();
+      cluster.clock.advance(Duration.ofSeconds(60 - cluster.clock.instant().getEpochSecond() % 60));
+      cluster.step();
+      assertThat(cluster.swarm.surges()).isEmpty();
+      return service;
     }
 
     @Test
