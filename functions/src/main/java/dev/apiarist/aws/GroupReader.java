@@ -49,7 +49,8 @@ final class GroupReader {
             .collect(Collectors.toUnmodifiableSet()),
         instanceTypes(group, all),
         group.availabilityZones(),
-        Optional.empty());
+        Optional.empty(),
+        template(group).map(LaunchTemplateSpecification::version).orElse(""));
   }
 
   /** 0 only while the group is deleted. An operator may have left no room for replacements. */

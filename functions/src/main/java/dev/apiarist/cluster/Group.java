@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * @param zones the Availability Zones of its next instances; empty when they are unknown
  * @param template the expected next node; empty when it is unknown, for example when the group
  *     never had a node and its tags do not describe one
+ * @param launchVersion the version of the launch template for new instances; empty when it is
+ *     unknown
  */
 public record Group(
     GroupName name,
@@ -35,7 +37,8 @@ public record Group(
     Set<String> suspendedProcesses,
     List<String> instanceTypes,
     List<String> zones,
-    Optional<NodeTemplate> template)
+    Optional<NodeTemplate> template,
+    String launchVersion)
     implements Fleet {
   /**
    * The tag with the name in {@code apiarist.yaml} of a group that has several sizes of nodes. Each
@@ -126,7 +129,8 @@ public record Group(
         suspendedProcesses,
         instanceTypes,
         zones,
-        newTemplate);
+        newTemplate,
+        launchVersion);
   }
 
   /**

@@ -248,7 +248,8 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
             Set.of(),
             List.of(),
             List.of(),
-            Optional.empty());
+            Optional.empty(),
+            "");
     GroupPolicy policy =
         new GroupPolicy(
             false,

@@ -172,7 +172,8 @@ class AwsAutoScalingGroupsTest {
                   java.util.Set.of("AZRebalance"),
                   java.util.List.of("t4g.medium"),
                   java.util.List.of("eu-west-1a"),
-                  Optional.empty()));
+                  Optional.empty(),
+                  "7"));
     }
 
     @Test

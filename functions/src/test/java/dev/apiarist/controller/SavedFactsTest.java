@@ -75,7 +75,7 @@ class SavedFactsTest {
           Map.entry("UPGRADE_ATTEMPT", "{}"),
           Map.entry(
               "UPGRADE_FAILURES",
-              "{\"count\":1,\"at\":\"2026-12-24T09:00:00Z\",\"outOfDate\":2,\"request\":\"1\"}"),
+              "{\"count\":1,\"at\":\"2026-12-24T09:00:00Z\",\"deployment\":\"5e1f\",\"request\":\"1\"}"),
           Map.entry("DELAYED_DATA", "{\"label\":\"service-db:1\"}"),
           Map.entry("DESIRED", "{\"desired\":\"3\"}"));
 

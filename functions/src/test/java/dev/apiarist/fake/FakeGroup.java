@@ -72,7 +72,8 @@ final class FakeGroup {
         suspended,
         instanceTypes,
         zones,
-        nextNode);
+        nextNode,
+        template);
   }
 
   void add(Instance instance, String state, Optional<NodeId> node) {

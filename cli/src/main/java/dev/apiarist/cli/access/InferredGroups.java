@@ -142,7 +142,8 @@ public final class InferredGroups {
             Set.of(),
             List.of(),
             List.of(),
-            template));
+            template,
+            ""));
   }
 
   /** Plans need the ID of an instance, but show only nodes. */

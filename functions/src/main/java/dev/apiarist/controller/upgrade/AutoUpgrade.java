@@ -37,7 +37,9 @@ public final class AutoUpgrade {
 
   private static final Duration YEAR = Duration.ofDays(365);
 
-  /** Since when the cluster has had out-of-date nodes. */
+  /**
+   * Since when the cluster has had out-of-date nodes: at all, and with this {@link #deployment}.
+   */
   static final Kind<Instant> OUT_OF_DATE = Kind.since("OUT_OF_DATE", YEAR);
 
   /** An upgrade has been running, and its result is not counted yet. */
@@ -50,20 +52,20 @@ public final class AutoUpgrade {
   /**
    * The upgrades in a row that have left out-of-date nodes in a group.
    *
-   * @param outOfDate how many the last one has left. Only another deployment makes them more
+   * @param deployment the one that they have tried to apply
    */
-  record Failures(long count, Instant at, long outOfDate, String request) {
+  record Failures(long count, Instant at, String deployment, String request) {
     private static Failures read(Map<String, @Nullable Object> tree) {
       return new Failures(
           Json.longAt(tree, 0, "count"),
           Instant.parse(Json.textAt(tree, "", "at")),
-          Json.longAt(tree, 0, "outOfDate"),
+          Json.textAt(tree, "", "deployment"),
           Json.textAt(tree, "", "request"));
     }
 
     private Map<String, @Nullable Object> write() {
       return Json.object(
-          "count", count, "at", at.toString(), "outOfDate", outOfDate, "request", request);
+          "count", count, "at", at.toString(), "deployment", deployment, "request", request);
     }
   }
 
@@ -73,12 +75,18 @@ public final class AutoUpgrade {
   private final Gate gate;
   private final OutOfDateNodes outOfDate;
 
+  /** Changes with the version of any launch template. */
+  private final String deployment;
+
   AutoUpgrade(ClusterClients clients, ClusterState state) {
     this.clients = clients;
     this.state = state;
     this.memory = state.memory();
     this.gate = state.gate();
     this.outOfDate = OutOfDateNodes.of(state.nodes(), clients.usage().isPresent());
+    Map<String, String> versions = new TreeMap<>();
+    state.groups().forEach(it -> versions.put(it.shortName(), it.launchVersion()));
+    this.deployment = Integer.toHexString(versions.toString().hashCode());
   }
 
   /** Whether only the operator starts another upgrade of a group. */
@@ -91,6 +99,7 @@ public final class AutoUpgrade {
 
   void requestIfDue() {
     boolean isOn = gate.settings().autoUpgrade();
+    memory.retain(OUT_OF_DATE, it -> it.equals(ControllerMemory.CLUSTER) || it.equals(deployment));
     if (isOn && Upgrade.running(memory).isPresent()) {
       memory.put(ATTEMPT, ControllerMemory.CLUSTER, true);
       return;
@@ -102,13 +111,18 @@ public final class AutoUpgrade {
     }
     memory.retain(
         FAILURES,
-        name -> old.stream().anyMatch(it -> it.shortName().equals(name) && !isDeployedAgain(it)));
+        name ->
+            old.stream().anyMatch(it -> it.shortName().equals(name))
+                && memory
+                    .get(FAILURES, name)
+                    .filter(it -> it.deployment.equals(deployment))
+                    .isPresent());
     if (old.isEmpty()) {
-      memory.forget(OUT_OF_DATE, ControllerMemory.CLUSTER);
+      memory.retain(OUT_OF_DATE, _ -> false);
       return;
     }
     Instant since = memory.since(OUT_OF_DATE, ControllerMemory.CLUSTER, clients.now());
-    if (since.plus(gate.settings().use().scaled(AFTER_DEPLOYMENT)).isAfter(clients.now())) {
+    if (!isDeploymentOver()) {
       return;
     }
     if (old.stream().anyMatch(group -> takesPart(group, false))) {
@@ -132,6 +146,7 @@ public final class AutoUpgrade {
       return gate.settings().autoUpgrade() && gate.whyWait(group.pool()).isEmpty();
     }
     return gate.settings().autoUpgrade()
+        && isDeploymentOver()
         && mayTry(group)
         && whyWait(group).isEmpty()
         && !awaitsManagers(group);
@@ -164,11 +179,9 @@ public final class AutoUpgrade {
             .count();
   }
 
-  private boolean isDeployedAgain(Group group) {
-    return memory
-        .get(FAILURES, group.shortName())
-        .filter(it -> it.outOfDate < countOld(group))
-        .isPresent();
+  private boolean isDeploymentOver() {
+    return memory.hasLasted(
+        gate.settings().use().scaled(AFTER_DEPLOYMENT), OUT_OF_DATE, deployment);
   }
 
   /** An upgrade that has stopped halfway counts for all groups: they usually share the cause. */
@@ -188,9 +201,7 @@ public final class AutoUpgrade {
         journal().record(Subject.of(group), Outcome.FAILED, why, Map.of());
       }
       memory.put(
-          FAILURES,
-          group.shortName(),
-          new Failures(count, clients.now(), countOld(group), request));
+          FAILURES, group.shortName(), new Failures(count, clients.now(), deployment, request));
     }
   }
 

@@ -75,7 +75,8 @@ class ClusterMetricsTest {
             Set.of(),
             List.of(),
             List.of(),
-            Optional.empty()));
+            Optional.empty(),
+            ""));
   }
 
   /** Adds a node with 4 CPUs and 8 GiB that is Ready and active. */

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeUpgraderTest {
   private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
@@ -91,11 +93,32 @@ class NodeUpgraderTest {
       assertThat(AutoUpgrade.hasGivenUp(memory(), cluster.asg.view(cluster.web))).isTrue();
       assertThat(upgrade().request().previous()).containsOnlyKeys("managers", "web");
 
-      cluster.asg.resize(cluster.web, 0, 8);
-      cluster.workers(1);
       cluster.asg.setTemplateVersion(cluster.web, "3");
       cluster.step();
+      cluster.clock.advance(Duration.ofMinutes(15));
+      cluster.step();
       assertThat(automaticUpgrades()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void replacesNoFurtherNodeByItselfSoonAfterASecondDeployment(int started) {
+      cluster.asg.setTemplateVersion(cluster.managers, "1");
+      cluster.policy("{\"autoUpgrade\": \"on\"}");
+      cluster.restartController();
+      cluster.step();
+      cluster.clock.advance(Duration.ofMinutes(14 + started));
+      cluster.step();
+      assertThat(automaticUpgrades()).isEqualTo(started);
+
+      cluster.asg.setTemplateVersion(cluster.web, "3");
+      cluster.run(Duration.ofMinutes(14));
+      assertThat(members(cluster.web))
+          .filteredOn(oldWorkers::contains)
+          .hasSizeGreaterThanOrEqualTo(4 - started);
+
+      cluster.run(Duration.ofMinutes(20));
+      assertThat(members(cluster.web)).hasSize(4).doesNotContainAnyElementsOf(oldWorkers);
     }
 
     private long automaticUpgrades() {
