@@ -4,6 +4,7 @@ import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
 import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.cluster.Pool;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -65,7 +66,7 @@ record PoolForecast(Pool facts, List<GroupForecast> groups, int size) {
   }
 
   private CostCeiling ceiling() {
-    return new CostCeiling(facts, it -> forecast(it).price());
+    return new CostCeiling(facts, it -> it.template().flatMap(NodeTemplate::highestPerHour));
   }
 
   private ToIntFunction<Group> nodesWith(ToIntFunction<GroupForecast> added) {

@@ -9,8 +9,8 @@ import java.util.function.ToIntFunction;
 
 /**
  * Decides how many nodes a pool may buy within its {@code maxDollarsPerMonth}. Every node counts at
- * its On-Demand price, so the answer does not change with the Spot market. A ceiling removes no
- * node.
+ * the On-Demand price of its dearest type, so the answer does not change with the Spot market. A
+ * ceiling removes no node.
  *
  * @param price returns the dollars for an hour of a size; empty if they are unknown
  */

@@ -11,6 +11,7 @@ import java.util.Set;
  *     memory of the instance type
  * @param topologies its topology segments by CSI plugin, as far as they are known
  * @param dollarsPerHour its On-Demand price, if it is known
+ * @param highestPerHour the price that counts for a {@link CostCeiling}, if it is known
  */
 public record NodeTemplate(
     Resources resources,
@@ -19,7 +20,8 @@ public record NodeTemplate(
     Platform platform,
     Set<Node.Plugin> plugins,
     Map<String, Map<String, String>> topologies,
-    Optional<Double> dollarsPerHour) {
+    Optional<Double> dollarsPerHour,
+    Optional<Double> highestPerHour) {
   /** AWS counts 730 hours a month (https://calculator.aws). */
   public static final int HOURS_PER_MONTH = 730;
 
@@ -36,17 +38,37 @@ public record NodeTemplate(
       Map<String, String> nodeLabels,
       Platform platform,
       Set<Node.Plugin> plugins) {
-    this(resources, engineLabels, nodeLabels, platform, plugins, Map.of(), Optional.empty());
+    this(
+        resources,
+        engineLabels,
+        nodeLabels,
+        platform,
+        plugins,
+        Map.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public NodeTemplate withTopologies(Map<String, Map<String, String>> other) {
     return new NodeTemplate(
-        resources, engineLabels, nodeLabels, platform, plugins, other, dollarsPerHour);
+        resources,
+        engineLabels,
+        nodeLabels,
+        platform,
+        plugins,
+        other,
+        dollarsPerHour,
+        highestPerHour);
   }
 
   public NodeTemplate withPrice(Optional<Double> price) {
     return new NodeTemplate(
-        resources, engineLabels, nodeLabels, platform, plugins, topologies, price);
+        resources, engineLabels, nodeLabels, platform, plugins, topologies, price, price);
+  }
+
+  public NodeTemplate withHighestPrice(Optional<Double> price) {
+    return new NodeTemplate(
+        resources, engineLabels, nodeLabels, platform, plugins, topologies, dollarsPerHour, price);
   }
 
   /** Creates a ready node. Its hostname and address are empty, so no constraint matches them. */

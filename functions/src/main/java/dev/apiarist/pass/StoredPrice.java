@@ -1,11 +1,14 @@
 package dev.apiarist.pass;
 
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Group;
+import dev.apiarist.cluster.Pool;
 import dev.apiarist.json.Json;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +29,26 @@ public record StoredPrice(double dollars, Instant at) {
     return memory.get(KIND, type).map(StoredPrice::dollars).filter(dollars -> dollars > 0);
   }
 
-  /** Returns the first known price of a group's types. Auto Scaling tries them in this order. */
-  public static Optional<Double> of(Group group, ControllerMemory memory) {
-    return group.instanceTypes().stream().flatMap(type -> of(type, memory).stream()).findFirst();
+  /**
+   * Returns the price of a group's dearest type, because Auto Scaling may launch any. It is unknown
+   * until AWS has answered for all. A type that AWS does not sell in the region does not count.
+   */
+  public static Optional<Double> highest(Group group, ControllerMemory memory) {
+    List<String> types = group.instanceTypes();
+    return types.stream()
+            .allMatch(it -> memory.get(KIND, it).filter(StoredPrice::isAnswer).isPresent())
+        ? types.stream().flatMap(type -> of(type, memory).stream()).max(Double::compare)
+        : Optional.empty();
+  }
+
+  /** Returns the ceiling of a pool at the stored prices. */
+  public static CostCeiling ceiling(Pool pool, ControllerMemory memory) {
+    return new CostCeiling(pool, size -> highest(size, memory));
+  }
+
+  /** Earlier versions also stored a 0, without a time, when the call had failed. */
+  private boolean isAnswer() {
+    return dollars > 0 || at.isAfter(Instant.EPOCH);
   }
 
   private static StoredPrice read(Map<String, @Nullable Object> tree) {

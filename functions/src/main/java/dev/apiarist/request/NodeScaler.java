@@ -17,7 +17,6 @@ import dev.apiarist.request.ScaleRequest.Nodes;
 import dev.apiarist.request.ScaleResult.Kind;
 import dev.apiarist.request.ScalingPolicy.Windows;
 import dev.apiarist.settings.UsePolicy;
-import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.LeaseKeys;
 import dev.apiarist.store.PauseParameter;
@@ -175,8 +174,7 @@ record NodeScaler(
           Kind.UNCHANGED,
           "Notification already handled: the number of worker nodes stays at " + pool.desired());
     }
-    ControllerMemory memory = clients.memory();
-    CostCeiling ceiling = new CostCeiling(pool, size -> StoredPrice.of(size, memory));
+    CostCeiling ceiling = StoredPrice.ceiling(pool, clients.memory());
     int wanted = decided.size().get().to();
     int to =
         wanted <= pool.desired()

@@ -79,6 +79,9 @@ public final class GroupJson {
                     .map(plugin -> Json.object("Type", plugin.type(), "Name", plugin.name()))
                     .toList());
     template.dollarsPerHour().ifPresent(price -> tree.put("dollarsPerHour", price));
+    if (!template.highestPerHour().equals(template.dollarsPerHour())) {
+      tree.put("highestPerHour", template.highestPerHour().orElse(0.0));
+    }
     return tree;
   }
 
@@ -109,7 +112,8 @@ public final class GroupJson {
         Set.of(),
         Json.textsAt(tree, "instanceTypes"),
         List.of(),
-        template.isEmpty() ? Optional.empty() : Optional.of(readTemplate(template)));
+        template.isEmpty() ? Optional.empty() : Optional.of(readTemplate(template)),
+        "");
   }
 
   /** Snapshots of earlier versions have one group for all foreign workers, without an example. */
@@ -142,11 +146,17 @@ public final class GroupJson {
             Json.texts(Json.objectAt(tree, "nodeLabels")),
             NodeReader.readPlatform(Json.objectAt(tree, "platform")),
             plugins.isEmpty() ? DEFAULT_PLUGINS : NodeReader.plugins(plugins));
-    return template.withPrice(readPrice(tree));
+    Optional<Double> price = readPrice(tree, "dollarsPerHour");
+    // 0 stands for an unknown price.
+    Optional<Double> highest =
+        readPrice(tree, "highestPerHour")
+            .map(it -> Optional.of(it).filter(dollars -> dollars > 0))
+            .orElse(price);
+    return template.withPrice(price).withHighestPrice(highest);
   }
 
-  private static Optional<Double> readPrice(Map<String, @Nullable Object> tree) {
-    return tree.get("dollarsPerHour") instanceof Number price
+  private static Optional<Double> readPrice(Map<String, @Nullable Object> tree, String key) {
+    return tree.get(key) instanceof Number price
         ? Optional.of(price.doubleValue())
         : Optional.empty();
   }

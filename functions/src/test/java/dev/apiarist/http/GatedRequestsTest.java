@@ -22,6 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What requests and reports get during a pause, and at a ceiling. */
@@ -106,6 +107,26 @@ class GatedRequestsTest {
       assertThat(bench.post(MORE_NODES).summary()).endsWith("from 1 to 2 (" + why + ")");
       assertThat(bench.post(MORE_NODES).summary()).startsWith("NOK").endsWith(why);
       assertThat(bench.desired("web")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+      "dear, would exceed its ceiling",
+      "unread, the price of its nodes is unknown",
+      "notSold, from 1 to 2"
+    })
+    void theDearestTypeCounts(String other, String answer) {
+      Map.of("cheap", 0.1, "dear", 0.2, "notSold", 0.0)
+          .forEach(
+              (type, dollars) ->
+                  bench
+                      .clients
+                      .memory()
+                      .put(
+                          StoredPrice.KIND, type, new StoredPrice(dollars, bench.clock.instant())));
+      bench.asg.setInstanceTypes(TestWebhook.name("web"), List.of("cheap", other));
+
+      assertThat(bench.post(MORE_NODES).summary()).contains(answer);
     }
 
     @Test

@@ -6,12 +6,10 @@ import dev.apiarist.autoscaling.CapacityPlan.Schedulability;
 import dev.apiarist.autoscaling.ConfirmedPlan;
 import dev.apiarist.autoscaling.ReliefPlan;
 import dev.apiarist.autoscaling.ResourceText;
-import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
-import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.cluster.Pool;
 import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
@@ -27,6 +25,7 @@ import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.pass.Phase;
+import dev.apiarist.pass.StoredPrice;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -46,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -238,13 +236,6 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
   private boolean exceedsLimits(
       CapacityPlan.CapacityIncrease increase, Observation observation, boolean isReplacement) {
     int more = increase.to() - increase.from();
-    Function<Group, Optional<Double>> price =
-        size ->
-            observation.snapshot().groups().stream()
-                .filter(it -> it.name().equals(size.name()))
-                .findFirst()
-                .flatMap(Group::template)
-                .flatMap(NodeTemplate::dollarsPerHour);
     return increase.group().hasSizes()
         && Pool.named(increase.group().pool(), clients.groups().groups()).stream()
             .anyMatch(
@@ -253,7 +244,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
                         ? pool.desired() + more > pool.max() + Group.REPLACEMENTS
                         : pool.desired() + more > pool.max()
                             || more
-                                > new CostCeiling(pool, price)
+                                > StoredPrice.ceiling(pool, observation.memory())
                                     .room(increase.group(), Group::desired));
   }
 

@@ -2,6 +2,7 @@ package dev.apiarist.controller.capacity;
 
 import dev.apiarist.autoscaling.NodeTemplateEstimate;
 import dev.apiarist.cluster.BlockVolumes;
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Instances;
@@ -139,7 +140,12 @@ public record NodeTemplateResolver(
                 template.withPrice(
                     groups.stream().anyMatch(Group::hasSizes)
                         ? comparablePrice(group, template, memory)
-                        : price(group.instanceTypes().stream().limit(1), memory)));
+                        : price(group.instanceTypes().stream().limit(1), memory)))
+        .map(
+            template ->
+                CostCeiling.dollars(groups).isPresent()
+                    ? template.withHighestPrice(StoredPrice.highest(group, memory))
+                    : template);
   }
 
   /** One size without a price would keep prices from deciding between all. */

@@ -2,6 +2,7 @@ package dev.apiarist.controller.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.CostCeiling;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Group;
@@ -10,14 +11,17 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeTemplate;
 import dev.apiarist.controller.CapacityTestCluster;
 import dev.apiarist.fake.FakeInstances;
+import dev.apiarist.snapshot.GroupJson;
 import dev.apiarist.store.DecisionKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A group has eight sizes. Each costs 0.10 dollars an hour. */
@@ -137,6 +141,34 @@ class PriceCacheTest {
     failAfter(THREE_TIMEOUTS, ErrorCode.CLOUD_UNAVAILABLE);
 
     assertThat(monthlyCosts()).containsExactly(Optional.of(365.0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 2", "false, 0"})
+  void aCeilingCountsTheDearestTypeAndNoEstimate(boolean isListed, int nodes) {
+    cluster.instances.addType(new InstanceType("dear", 2, 16L << 30, "x86_64", 0));
+    cluster.instances.price("dear", 0.2);
+    for (Group group : cluster.asg.view()) {
+      Map<String, String> tags = new HashMap<>(group.tags());
+      tags.put(CostCeiling.TAG, "300");
+      cluster.asg.setTags(group.name(), tags);
+      cluster.asg.setInstanceTypes(group.name(), List.of(group.instanceTypes().getFirst(), "dear"));
+    }
+    if (!isListed) {
+      failAfter(Duration.ZERO, ErrorCode.CLOUD_UNAVAILABLE);
+    }
+    cluster.pass();
+    cluster.service("shop", 1, 2).pending("shop", 8);
+
+    cluster.pass();
+
+    assertThat(cluster.asg.view().stream().filter(Group::hasSizes).mapToInt(Group::desired).sum())
+        .isEqualTo(nodes);
+    assertThat(cluster.observer().observe(cluster.swarm).snapshot().groups())
+        .filteredOn(Group::hasSizes)
+        .extracting(group -> group.template().orElseThrow())
+        .extracting(it -> GroupJson.readTemplate(GroupJson.write(it)).highestPerHour())
+        .containsOnly(Optional.of(0.2).filter(_ -> isListed));
   }
 
   private void listPrices(double dollars) {
