@@ -1,10 +1,13 @@
 package dev.apiarist.cli.maintain;
 
+import dev.apiarist.aws.AwsClients;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.UnknownNameException;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ParameterStore;
 import dev.apiarist.cluster.Pause;
+import dev.apiarist.pass.ControllerTrigger;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -16,14 +19,32 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** Begins and ends a pause, with the operator's own AWS credentials. No token can do that. */
+/**
+ * Begins and ends a pause, with the operator's own AWS credentials. No token can do that.
+ *
+ * @param outputs reads the outputs of the cluster's stack
+ * @param controller returns the trigger for the URL of its queue
+ */
 public record PauseSwitch(
-    ParameterStore parameters, Journal journal, InstantSource clock, PrintStream out) {
+    ParameterStore parameters,
+    Journal journal,
+    Supplier<Map<String, String>> outputs,
+    Function<String, ControllerTrigger> controller,
+    InstantSource clock,
+    PrintStream out) {
   public static PauseSwitch of(Cluster cluster) {
+    AwsClients aws = cluster.aws();
+    String table = cluster.names().table();
     return new PauseSwitch(
         cluster.parameters(),
-        cluster.aws().journal(cluster.names().table()),
+        aws.journal(table),
+        () -> cluster.stack().outputs(),
+        url ->
+            new ControllerTrigger(
+                aws.controllerLease(table), aws.messages(url), InstantSource.system()),
         InstantSource.system(),
         System.out);
   }
@@ -31,6 +52,7 @@ public record PauseSwitch(
   public void pause(Pause pause) {
     Optional<Pause> earlier = current();
     PauseParameter.write(parameters, pause);
+    withdrawUnlessRead();
     earlier.ifPresent(
         it -> out.println("This replaces a pause: Apiarist was " + it.describe() + "."));
     out.println(
@@ -47,6 +69,31 @@ public record PauseSwitch(
     parameters.delete(List.of(Pause.PARAMETER));
     out.println("Resumed. Apiarist was " + earlier.get().describe() + ".");
     record("%s has ended the pause by %s".formatted(by, earlier.get().by()), by);
+    try {
+      Optional.ofNullable(outputs.get().get("EventQueueUrl"))
+          .map(controller)
+          .ifPresent(ControllerTrigger::wake);
+    } catch (DependencyException | UnknownNameException failed) {
+      out.println(
+          "The controller continues within a minute. It was not woken: " + failed.getMessage());
+    }
+  }
+
+  /** Asks after the pause is stored, so that CloudFormation can neither delay nor prevent it. */
+  private void withdrawUnlessRead() {
+    try {
+      if (outputs.get().containsKey("PauseParameter")) {
+        return;
+      }
+    } catch (DependencyException | UnknownNameException failed) {
+      out.println(
+          "Earlier versions of Apiarist ignore a pause, and the cluster's version is unknown: "
+              + failed.getMessage());
+      return;
+    }
+    parameters.delete(List.of(Pause.PARAMETER));
+    throw new CommandException(
+        "the cluster is not paused, because its version of Apiarist has no pauses: run ./apiarist deploy first");
   }
 
   /** A misspelt name must not look like a paused cluster. */

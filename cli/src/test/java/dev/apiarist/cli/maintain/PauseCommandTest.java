@@ -3,6 +3,8 @@ package dev.apiarist.cli.maintain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Pause;
 import dev.apiarist.fake.TestCluster;
 import dev.apiarist.store.Decision;
@@ -12,6 +14,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,10 +24,14 @@ import picocli.CommandLine;
 class PauseCommandTest {
   private final TestCluster cluster = new TestCluster();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private Supplier<Map<String, String>> outputs =
+      () -> Map.of("PauseParameter", "/apiarist/demo/pause", "EventQueueUrl", "queue");
   private final PauseSwitch pauses =
       new PauseSwitch(
           cluster.parameters,
           cluster.journal,
+          () -> outputs.get(),
+          _ -> cluster.trigger(),
           cluster.clock,
           new PrintStream(out, true, StandardCharsets.UTF_8));
 
@@ -55,6 +63,40 @@ class PauseCommandTest {
             "Apiarist is paused by alice until 2026-11-21 10:00 UTC",
             "Apiarist is paused by bob until ./apiarist resume",
             "carol has ended the pause by bob");
+  }
+
+  @Test
+  void resumeWakesTheController() {
+    pause();
+
+    pauses.resume("bob");
+
+    assertThat(cluster.events.take()).hasSize(1);
+  }
+
+  @Test
+  void refusesAClusterThatWouldIgnoreThePause() {
+    outputs = () -> Map.of("EventQueueUrl", "queue");
+
+    assertThatThrownBy(this::pause).hasMessageContaining("run ./apiarist deploy first");
+    assertThat(PauseParameter.read(cluster.parameters)).isEmpty();
+    assertThat(out.size()).isZero();
+  }
+
+  @Test
+  void worksWithoutAccessToTheStack() {
+    outputs =
+        () -> {
+          throw new DependencyException(ErrorCode.ACCESS_DENIED, "denied");
+        };
+
+    pause();
+    assertThat(PauseParameter.read(cluster.parameters)).isPresent();
+    pauses.resume("bob");
+
+    assertThat(PauseParameter.read(cluster.parameters)).isEmpty();
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .contains("version is unknown", "continues within a minute");
   }
 
   @ParameterizedTest

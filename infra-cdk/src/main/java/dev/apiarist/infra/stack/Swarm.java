@@ -1,6 +1,7 @@
 package dev.apiarist.infra.stack;
 
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
@@ -264,6 +265,11 @@ public final class Swarm extends Construct {
         "ParameterPrefix",
         "The prefix of the cluster's SSM parameters",
         resourceNames.parameters());
+    // Without this output, ./apiarist pause concludes that the functions ignore a pause.
+    output(
+        "PauseParameter",
+        "The SSM parameter that holds a pause",
+        resourceNames.parameters() + "/" + Pause.PARAMETER);
     output("EventQueueUrl", "The SQS queue that starts the controller", events.getQueueUrl());
     output("LifecycleQueueUrl", "The former name of EventQueueUrl", events.getQueueUrl());
     output("VpcId", "The VPC", network.vpc().getVpcId());

@@ -96,6 +96,7 @@ class StackTest {
             "ManagerGroupName",
             "TableName",
             "ParameterPrefix",
+            "PauseParameter",
             "EventQueueUrl",
             "Version",
             "LifecycleQueueUrl",
