@@ -111,11 +111,11 @@ class GatedRequestsTest {
 
     @ParameterizedTest
     @CsvSource({
-      "dear, would exceed its ceiling",
-      "unread, the price of its nodes is unknown",
-      "notSold, from 1 to 2"
+      "dear, would exceed its ceiling, 1",
+      "unread, the price of its nodes is unknown, 1",
+      "notSold, from 1 to 2, 2"
     })
-    void theDearestTypeCounts(String other, String answer) {
+    void theDearestTypeCounts(String other, String answer, int nodes) {
       Map.of("cheap", 0.1, "dear", 0.2, "notSold", 0.0)
           .forEach(
               (type, dollars) ->
@@ -127,6 +127,7 @@ class GatedRequestsTest {
       bench.asg.setInstanceTypes(TestWebhook.name("web"), List.of("cheap", other));
 
       assertThat(bench.post(MORE_NODES).summary()).contains(answer);
+      assertThat(bench.desired("web")).isEqualTo(nodes);
     }
 
     @Test
