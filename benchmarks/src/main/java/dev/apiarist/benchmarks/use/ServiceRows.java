@@ -1,0 +1,127 @@
+package dev.apiarist.benchmarks.use;
+
+import dev.apiarist.autoscaling.ReplicaRule;
+import dev.apiarist.benchmarks.use.Autoscalers.Autoscaler;
+import dev.apiarist.benchmarks.use.ScaledService.History;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+
+/** Compares ways to scale a service by its CPU, and by a queue. */
+final class ServiceRows {
+  private static final double TARGET = 0.7;
+  private static final int MESSAGES_PER_TASK = 5;
+  private static final int STEPS_PER_MESSAGE = 2;
+  private static final String COLUMNS = "replica-hours|node-hours|changes";
+
+  private ServiceRows() {}
+
+  /**
+   * @param harm the minutes of overload in a day, or the seconds that a message waits
+   */
+  private record Row(double harm, ScaledService.Cost cost) {
+    static Row mean(List<Row> rows) {
+      return new Row(
+          mean(rows, Row::harm),
+          new ScaledService.Cost(
+              mean(rows, it -> it.cost.replicaHours()),
+              mean(rows, it -> it.cost.nodeHours()),
+              mean(rows, it -> it.cost.changes())));
+    }
+
+    private static double mean(List<Row> rows, ToDoubleFunction<Row> figure) {
+      return rows.stream().mapToDouble(figure).average().orElseThrow();
+    }
+
+    Row print(String name, Report report) {
+      report.row(name, harm, cost.replicaHours(), cost.nodeHours(), cost.changes());
+      return this;
+    }
+  }
+
+  /** Each load is played twice: its 99th percentile keeps 4 tasks fully busy, and then 20. */
+  static void byCpu(List<Series> traces, boolean hasGoals, Report report) {
+    List<Series> loads = new ArrayList<>();
+    for (Series trace : traces) {
+      DoubleStream.of(4, 20)
+          .map(tasks -> tasks / trace.percentile(0.99))
+          .forEach(factor -> loads.add(trace.every(ScaledService.SECONDS_PER_STEP, factor)));
+    }
+    report.table("services at 70 % CPU, in a day", "minutes overloaded|" + COLUMNS);
+    Row hpa = track(loads, () -> new Autoscalers.Hpa(1)).print("HPA", report);
+    track(loads, Autoscalers.Ecs::new).print("ECS", report);
+    track(loads, Autoscalers.Prometheus::new).print("the rules for Prometheus", report);
+    // A report covers 30 seconds, and is 15 seconds old on average.
+    Row own =
+        track(loads, () -> new Autoscalers.Apiarist(ReplicaRule.DOWN_AFTER, 2, 1))
+            .print("Apiarist", report);
+    if (hasGoals) {
+      report.goal("overload, times the HPA's", own.harm / hpa.harm, 1);
+      report.goal("node-hours, times the HPA's", own.cost.nodeHours() / hpa.cost.nodeHours(), 1.04);
+      report.goal("changes, times the HPA's", own.cost.changes() / hpa.cost.changes(), 0.55);
+    }
+  }
+
+  private static Row track(List<Series> loads, Supplier<Autoscaler> autoscaler) {
+    return Row.mean(loads.stream().map(load -> track(load, autoscaler.get())).toList());
+  }
+
+  /** An overloaded service uses less than its load, so its autoscaler sees too little. */
+  private static Row track(Series load, Autoscaler autoscaler) {
+    ScaledService service = new ScaledService(2);
+    History need = new History();
+    double overloaded = 0;
+    for (int step = 0; step < load.length(); step++) {
+      int serving = service.step(autoscaler.decide(service, need));
+      need.add(Math.min(load.at(step), serving) / TARGET);
+      overloaded += step >= ScaledService.HOUR && load.at(step) > serving ? 1 : 0;
+    }
+    return new Row(1440 * overloaded / load.length(), service.cost());
+  }
+
+  /** Messages arrive at random moments of their interval. Each keeps a task busy for 30 seconds. */
+  static void byQueue(Series trace, Report report) {
+    int parts = trace.secondsPerValue / ScaledService.SECONDS_PER_STEP;
+    int[] arrivals = new int[trace.length() * parts];
+    Random random = new Random(1);
+    for (int i = 0; i < trace.length(); i++) {
+      for (int message = 0; message < trace.at(i); message++) {
+        arrivals[i * parts + random.nextInt(parts)]++;
+      }
+    }
+    report.table("queue " + trace.name + ", in a day", "95 % wait at most, s|" + COLUMNS);
+    Row keda = workOff(arrivals, new Autoscalers.Keda()).print("KEDA", report);
+    Row own =
+        workOff(arrivals, new Autoscalers.Apiarist(ReplicaRule.DOWN_AFTER_FOR_QUEUES, 1, 0))
+            .print("Apiarist", report);
+    report.goal("waiting, times KEDA's", own.harm / keda.harm, 1.2);
+  }
+
+  private static Row workOff(int[] arrivals, Autoscaler autoscaler) {
+    ScaledService service = new ScaledService(0);
+    History need = new History();
+    Deque<Integer> waitingSince = new ArrayDeque<>();
+    Deque<Integer> doneAt = new ArrayDeque<>();
+    DoubleStream.Builder waits = DoubleStream.builder();
+    for (int step = 0; step < arrivals.length; step++) {
+      for (int i = 0; i < arrivals[step]; i++) {
+        waitingSince.addLast(step);
+      }
+      need.add((double) (waitingSince.size() + doneAt.size()) / MESSAGES_PER_TASK);
+      int serving = service.step(autoscaler.decide(service, need));
+      while (!doneAt.isEmpty() && doneAt.getFirst() <= step) {
+        doneAt.removeFirst();
+      }
+      while (doneAt.size() < serving && !waitingSince.isEmpty()) {
+        waits.add((double) (step - waitingSince.removeFirst()) * ScaledService.SECONDS_PER_STEP);
+        doneAt.addLast(step + STEPS_PER_MESSAGE);
+      }
+    }
+    return new Row(Series.percentile(waits.build(), 0.95), service.cost());
+  }
+}

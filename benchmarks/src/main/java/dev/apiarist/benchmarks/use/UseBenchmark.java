@@ -1,0 +1,57 @@
+package dev.apiarist.benchmarks.use;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+
+/** Prints the comparisons. The exit status is 1 if a goal is missed. */
+public final class UseBenchmark {
+  private UseBenchmark() {}
+
+  public static void main(String[] arguments) {
+    Loads loads;
+    try {
+      loads = loads(List.of(arguments));
+    } catch (IllegalArgumentException wrong) {
+      System.err.println("bench use: " + wrong.getMessage());
+      System.exit(2);
+      return;
+    }
+    List<Consumer<Report>> tables = new ArrayList<>();
+    // The goals for services are set for the traces. On smoother loads the HPA changes less.
+    tables.add(report -> ServiceRows.byCpu(loads.services(), arguments.length > 0, report));
+    loads.queues().forEach(queue -> tables.add(report -> ServiceRows.byQueue(queue, report)));
+    loads
+        .swarms()
+        .forEach(
+            (name, traces) -> tables.add(report -> new NodeRows(traces, report).compare(name)));
+    int cpus = Runtime.getRuntime().availableProcessors();
+    List<Report> reports = new ArrayList<>();
+    tables.stream()
+        .gather(Gatherers.mapConcurrent(cpus, UseBenchmark::fill))
+        .forEach(
+            report -> {
+              System.out.print(report);
+              reports.add(report);
+            });
+    System.exit(reports.stream().anyMatch(Report::hasMissed) ? 1 : 0);
+  }
+
+  static Loads loads(List<String> arguments) {
+    if (arguments.isEmpty()) {
+      return Loads.seeded();
+    }
+    if (arguments.size() != 2 || !arguments.getFirst().equals("--traces")) {
+      throw new IllegalArgumentException("the only option is --traces FOLDER");
+    }
+    return Loads.read(Path.of(arguments.getLast()));
+  }
+
+  private static Report fill(Consumer<Report> table) {
+    Report report = new Report();
+    table.accept(report);
+    return report;
+  }
+}
