@@ -63,6 +63,8 @@ final class World extends EnrollTestCluster {
   private final Expectations expectations;
   long now;
 
+  Runnable everySecond = () -> {};
+
   /** When the controller last read the state of the swarm. */
   long readAt;
 
@@ -198,6 +200,7 @@ final class World extends EnrollTestCluster {
     services.step();
     relief.step();
     expectations.step();
+    everySecond.run();
   }
 
   /** Returns a number below a bound. It depends only on the seed and the key, not on the story. */

@@ -21,7 +21,8 @@ final class NodeRows {
     play("always 12 nodes", new ModelFleet(services, 12));
     play("the group's average at 70 %", new AverageFleet(services));
     Result vpa = play("with the VPA's reservations", new VpaFleet(services));
-    Result own = play("Apiarist", new VpaFleet(services));
+    ControlledFleet controlled = new ControlledFleet(services);
+    Result own = play("Apiarist", controlled);
     report.goal("minutes short of CPU, for a task and day", own.shortOfCpu(), 2);
     report.goal("minutes short of memory", own.shortOfMemory(), 0.1);
     report.goal("restarts", own.restarts(), 1);
