@@ -41,7 +41,8 @@ final class DevelopmentCommands {
                 "`bench plan` measures plans for up to 5,000 nodes in 512 MB. It takes seven"
                     + " minutes. See docs/plan-format.md#speed.",
                 "`bench fleet` compares the daily cost of nodes in five simulated clusters. See"
-                    + " docs/costs.md#what-sizes-any-saves.")
+                    + " docs/costs.md#what-sizes-any-saves.",
+                "`bench use [--traces FOLDER]` compares scaling by real use with models of other autoscalers. See docs/benchmarks.md.")
             .addOption(number("--runs", "How many rounds to measure (default: 11)."))
             .addOption(flag("--short", "Run three rounds, and compare only calls and CPU time."))
             .addOption(

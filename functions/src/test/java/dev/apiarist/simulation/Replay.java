@@ -97,7 +97,8 @@ public final class Replay {
     return new Minute(
         world.machines.stream()
             .filter(machine -> machine.isOwnWorker() && !machine.isOff)
-            .map(it -> running.stream().filter(it::has).map(task -> task.service().value()).toList())
+            .map(
+                it -> running.stream().filter(it::has).map(task -> task.service().value()).toList())
             .toList(),
         (int) all.stream().filter(it -> it.isActive() && it.node().isEmpty()).count(),
         tasks.size() - expectedTasks);

@@ -1,0 +1,91 @@
+package dev.apiarist.benchmarks.use;
+
+import static dev.apiarist.benchmarks.use.TracedService.DAY;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UseBenchmarkTest {
+  @Test
+  void countsTheTasksOfAnOverloadedNodeAsShort() {
+    List<TracedService> services = constant(3, 900);
+
+    Fleet.Result result = Fleet.Result.of(new ModelFleet(services, 1), services);
+
+    assertThat(result).isEqualTo(new Fleet.Result(1, DAY, 0, 0, Double.POSITIVE_INFINITY));
+    assertThat(Fleet.Result.of(new ModelFleet(services, 2), services))
+        .isEqualTo(new Fleet.Result(2, 0, 0, 0, 0));
+  }
+
+  @Test
+  void countsTheRestartsOfTheRealControllerButNotReleases() {
+    List<TracedService> calm = constant(3, 100);
+    ControlledFleet released = new ControlledFleet(calm);
+    ControlledFleet overloaded = new ControlledFleet(constant(3, 900));
+
+    IntStream.range(0, 40).forEach(released::step);
+    IntStream.range(0, 40).forEach(overloaded::step);
+
+    assertThat(released.replay.trace()).anyMatch(line -> line.contains("release of s0"));
+    assertThat(released.restarts()).isZero();
+    assertThat(overloaded.restarts()).isPositive();
+    assertThat(overloaded.step(40)).allMatch(tasks -> Fleet.cpu(tasks, 40) <= 1);
+  }
+
+  @Test
+  void missesAGoalThatHasNoFigure() {
+    Report report = new Report();
+
+    report.goal("met", 1, 1);
+    assertThat(report.hasMissed()).isFalse();
+    report.goal("waiting", Double.NaN, 1.2);
+
+    assertThat(report.hasMissed()).isTrue();
+    assertThat(report.toString()).contains("ok met: 1.00", "GOAL MISSED waiting");
+  }
+
+  @Test
+  void readsTracesAndNamesOneThatIsBroken(@TempDir Path folder) throws IOException {
+    write(folder.resolve("tasks-a.txt.gz"), "a.cpu 300 0 500\na.memory 300 10 10\n");
+    write(folder.resolve("load.txt.gz"), "load 60 1 2\n");
+    write(folder.resolve("queue.txt.gz"), "queue 60 1 2\n");
+    List<String> arguments = List.of("--traces", folder.toString());
+
+    assertThat(UseBenchmark.loads(arguments).swarms().values())
+        .singleElement()
+        .satisfies(
+            traces ->
+                assertThat(TracedService.of(traces).getFirst().cpu().between(0, 5))
+                    .containsExactly(0.0, 100.0, 200.0, 300.0, 400.0));
+
+    write(folder.resolve("queue.txt.gz"), "queue 60 one\n");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> UseBenchmark.loads(arguments))
+        .withMessageContaining("queue.txt.gz cannot be read");
+  }
+
+  private static List<TracedService> constant(int count, double milliCpus) {
+    Series cpu = new Series("cpu", 60, Fleet.UNCOUNTED + DAY, _ -> milliCpus);
+    Series memory = new Series("memory", 60, cpu.length(), _ -> 100);
+    return IntStream.range(0, count)
+        .mapToObj(i -> new TracedService("s" + i, 1, cpu, memory, Set.of(30)))
+        .toList();
+  }
+
+  private static void write(Path file, String text) throws IOException {
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+      out.write(text.getBytes(UTF_8));
+    }
+  }
+}
