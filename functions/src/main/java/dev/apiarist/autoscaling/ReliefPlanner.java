@@ -61,7 +61,7 @@ final class ReliefPlanner {
             || context.groups.stream().anyMatch(it -> !it.hasManagers() && it.arriving() > 0);
     this.loads = new NodeLoads(context, usage);
     this.blockers = new RestartBlockers(context, usage, loads);
-    this.trial = new RestartTrial(context, loads);
+    this.trial = new RestartTrial(context, loads, NodeLoads.HOT);
     this.search = new RestartSearch(context, loads, trial, blockers);
     this.fit = new GroupCompatibility(context);
   }
@@ -117,19 +117,31 @@ final class ReliefPlanner {
     Optional<String> waits = conflict();
     Option chosen = new Option(Result.NOTHING, Optional.empty());
     if (waits.isEmpty()) {
-      chosen = new Option(search.choose(Optional.empty()), Optional.empty());
-      if (!search.curesAny(chosen.result())) {
-        if (isGrowing) {
-          waits = Optional.of("waits until new nodes have joined");
-        } else if (chosen.result().receivers().stream().noneMatch(loads::isEmpty)) {
-          chosen = search.purchase(growable(), scaleUp::room, chosen.result()).orElse(chosen);
-        }
+      // Receivers that are filled to the brim soon need relief themselves, so that comes last.
+      double maxUse = Math.min(context.capacity.use().maxShare(), NodeLoads.HOT);
+      chosen =
+          choose(
+              new RestartSearch(
+                  context, loads, new RestartTrial(context, loads, maxUse), blockers));
+      if (!search.curesAny(chosen.result()) && isGrowing) {
+        waits = Optional.of("waits until new nodes have joined");
+      } else if (!search.curesAny(chosen.result()) && chosen.purchase().isEmpty()) {
+        chosen = choose(search);
       }
     }
     if (mode == Relieve.ON) {
       keep(chosen, waits.isPresent(), kept);
     }
     return describe(chosen, waits);
+  }
+
+  private Option choose(RestartSearch among) {
+    Option free = new Option(among.choose(Optional.empty()), Optional.empty());
+    return among.curesAny(free.result())
+            || isGrowing
+            || free.result().receivers().stream().anyMatch(loads::isEmpty)
+        ? free
+        : among.purchase(growable(), scaleUp::room, free.result()).orElse(free);
   }
 
   /** Other changes move tasks too, and reports do not show their result at once. */

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /**
  * Simulates the forced updates of a relief, and judges them. In every order each service must leave
- * its hot node, and no node that gets a task may become hot.
+ * its hot node, and no node that gets a task may exceed a limit.
  *
  * <p>Swarm prefers the node with the fewest tasks, however busy it is. So such nodes are paused
  * too. If the hot nodes must keep some replicas, they are not paused.
@@ -37,6 +37,7 @@ final class RestartTrial {
 
   private final PlanningContext context;
   private final NodeLoads loads;
+  private final double limit;
   private final Set<NodeId> own;
   private final Map<NodeId, Boolean> pausable = new HashMap<>();
   private long work;
@@ -68,7 +69,11 @@ final class RestartTrial {
     }
   }
 
-  RestartTrial(PlanningContext context, NodeLoads loads) {
+  /**
+   * @param limit the share of a node that may be in use if it gets a task
+   */
+  RestartTrial(PlanningContext context, NodeLoads loads, double limit) {
+    this.limit = limit;
     this.context = context;
     this.loads = loads;
     this.own =
@@ -141,7 +146,7 @@ final class RestartTrial {
                   .flatMap(it -> context.service(it).stream())
                   .toList();
           if (!gained.isEmpty()
-              && (NodeLoads.shareOf(node, loads.after(id, counts)) > NodeLoads.HOT
+              && (NodeLoads.shareOf(node, loads.after(id, counts)) > limit
                   || gained.stream().anyMatch(it -> mayFail(it, node)))) {
             found.add(id);
           }

@@ -32,7 +32,7 @@ public final class Replay {
    *
    * @param workers for each instance, the services of its running tasks
    * @param pending the tasks without a node
-   * @param restarts the tasks so far that neither the deployment nor a release has created
+   * @param restarts the tasks so far that ran, although neither the deployment nor a release created them
    */
   public record Minute(List<List<String>> workers, int pending, long restarts) {}
 
@@ -65,6 +65,9 @@ public final class Replay {
   }
 
   private void step() {
+    if (world.now % 5 == 0) {
+      world.swarm.tasks().stream().filter(Task::isRunning).forEach(task -> tasks.add(task.id()));
+    }
     if (world.now == World.DEPLOYMENT) {
       for (Program program : programs) {
         workload(program).use = second -> program.use.apply(minute(second));
@@ -92,7 +95,6 @@ public final class Replay {
 
   private Minute observe() {
     List<Task> all = world.swarm.tasks();
-    all.forEach(task -> tasks.add(task.id()));
     List<Task> running = all.stream().filter(it -> it.state() == Task.State.RUNNING).toList();
     return new Minute(
         world.machines.stream()
