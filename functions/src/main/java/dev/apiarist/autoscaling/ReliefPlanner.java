@@ -35,6 +35,9 @@ final class ReliefPlanner {
   /** Until then the peaks of moved tasks are those of their full node, and too low. */
   private static final Duration TIME_TO_PEAK = Duration.ofMinutes(10);
 
+  /** An empty node that joined earlier was not bought for a relief that is still to come. */
+  private static final Duration TIME_TO_USE = Duration.ofMinutes(30);
+
   private static final String LARGER = "choose larger instances";
 
   private final PlanningContext context;
@@ -85,7 +88,11 @@ final class ReliefPlanner {
   }
 
   private static void keepEmptyNodes(PlanningContext context, Map<NodeId, String> kept) {
-    Set<NodeId> empty = context.swarm.nodes().stream().map(Node::id).collect(Collectors.toSet());
+    Set<NodeId> empty =
+        context.swarm.nodes().stream()
+            .filter(node -> !NodeLoads.hasLasted(node.joinedAt(), TIME_TO_USE, context))
+            .map(Node::id)
+            .collect(Collectors.toSet());
     context.swarm.services().stream()
         .filter(it -> !it.isGlobal())
         .forEach(it -> empty.removeAll(context.nodesOf(it.id())));
@@ -182,7 +189,7 @@ final class ReliefPlanner {
         .toList();
   }
 
-  /** While the plan waits, any empty node may be one that was bought for it. */
+  /** While the plan waits, any new, empty node may be one that was bought for it. */
   private void keep(Option chosen, boolean waits, Map<NodeId, String> kept) {
     String why = "the relief of a hot node needs it";
     chosen.result().receivers().forEach(node -> kept.putIfAbsent(node, why));

@@ -177,12 +177,33 @@ class ReliefPlannerTest {
     }
 
     @Test
-    void keepsTheEmptyNodeWhileAnotherHeatsUp() {
+    void keepsANewEmptyNodeWhileAnotherHeatsUpButNotForEver() {
+      cluster.node("n2", node -> node.joinedAt = cluster.clock.instant());
       run("large", 1, "n1");
       hotFor = Duration.ZERO;
 
       assertThat(plan().rejections())
           .anyMatch(it -> it.why().equals("the relief of a hot node may need it"));
+
+      cluster.clock.advance(Duration.ofMinutes(30));
+      assertThat(plan().scaleDown()).hasSize(1);
+    }
+
+    @Test
+    void buysANodeRatherThanFillAnotherAboveMaxUse() {
+      run("large", 1, "n1");
+      run("other", 1.5, "n2");
+
+      assertThat(purchase()).contains("from 2 to 3");
+    }
+
+    @Test
+    void fillsAnotherNodeAboveMaxUseIfNoneCanBeBought() {
+      cluster.policy("{\"relieve\": \"on\", \"scaleUp\": \"off\"}");
+      run("large", 1, "n1");
+      run("other", 1.5, "n2");
+
+      assertThat(moves()).containsExactly("small");
     }
 
     @Test

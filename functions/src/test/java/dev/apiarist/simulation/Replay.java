@@ -32,7 +32,8 @@ public final class Replay {
    *
    * @param workers for each instance, the services of its running tasks
    * @param pending the tasks without a node
-   * @param restarts the tasks so far that ran, although neither the deployment nor a release created them
+   * @param restarts the tasks so far that have replaced others, except in releases. The extra tasks
+   *     of a surge count only if they stay
    */
   public record Minute(List<List<String>> workers, int pending, long restarts) {}
 
@@ -66,7 +67,9 @@ public final class Replay {
 
   private void step() {
     if (world.now % 5 == 0) {
-      world.swarm.tasks().stream().filter(Task::isRunning).forEach(task -> tasks.add(task.id()));
+      world.swarm.tasks().stream()
+          .filter(task -> task.isRunning() && world.swarm.service(task.service()).surge().isEmpty())
+          .forEach(task -> tasks.add(task.id()));
     }
     if (world.now == World.DEPLOYMENT) {
       for (Program program : programs) {
