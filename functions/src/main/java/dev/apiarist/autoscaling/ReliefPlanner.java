@@ -205,6 +205,8 @@ final class ReliefPlanner {
 
   private ReliefPlan describe(Option chosen, Optional<String> waits) {
     Result result = chosen.result();
+    // One relief does not take all nodes. The next plans decide about the others.
+    boolean isLater = waits.isPresent() || !result.choices().isEmpty();
     List<HotNode> hot =
         loads.hot().stream()
             .map(
@@ -213,7 +215,7 @@ final class ReliefPlanner {
                         it,
                         search.helps(result, it)
                                 || Relief.of(it.node()).isPresent()
-                                || (waits.isPresent() && !search.candidates(it).isEmpty())
+                                || (isLater && !search.candidates(it).isEmpty())
                             ? Optional.empty()
                             : Optional.of(cause(it))))
             .toList();
