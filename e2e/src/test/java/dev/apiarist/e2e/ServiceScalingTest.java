@@ -47,6 +47,8 @@ class ServiceScalingTest {
 
       Queue orders = startWorker(cloud, image, 12);
       followsAMetric(cloud);
+      cloud.await("a worker", () -> !scalings(cloud, "worker").isEmpty());
+      followsItsCpu(cloud);
       cloud.await("an empty queue", () -> orders.depth().equals(new Queue.Depth(0, 0)));
       assertThat(scalings(cloud, "worker").getFirst())
           .contains("from 0 to 3 replicas", "the queue orders has 12 messages, 5 for each task");
@@ -104,6 +106,28 @@ class ServiceScalingTest {
     assertThat(scalings(cloud, "report").getFirst())
         .contains("from 0 to 2 replicas", "the metric Open jobs is 17, 10 for each task");
     cloud.run("docker service rm report");
+  }
+
+  /** One busy task uses up to ten times its target. */
+  private static void followsItsCpu(SmallCloud cloud) {
+    cloud.deploy(
+        "shop",
+        1,
+        "--reserve-cpu 0.02 --limit-cpu 0.1 --label apiarist.cpu=50% --label apiarist.scaleMin=1"
+            + " --label apiarist.scaleMax=3 --label apiarist.scaleDownAfter=10s");
+    cloud.await("the web service", () -> cloud.cluster().runningCount("shop") > 0);
+    String node = cloud.workers().getFirst();
+    String task = "$(docker ps -qf name=shop.1)";
+
+    cloud
+        .engine()
+        .exec(node, "docker exec -d " + task + " sh -c 'until [ -e /dev/shm/idle ]; do :; done'");
+    cloud.await("replicas for the load", () -> cloud.cluster().runningCount("shop") == 3);
+    cloud.engine().exec(node, "docker exec " + task + " sh -c ': > /dev/shm/idle'");
+    cloud.await("one replica", () -> replicas(cloud, "shop") == 1);
+
+    assertThat(scalings(cloud, "shop").getFirst()).contains("from 1 to", "should use 0.01 CPUs");
+    cloud.run("docker service rm shop");
   }
 
   private static int replicas(SmallCloud cloud, String service) {
