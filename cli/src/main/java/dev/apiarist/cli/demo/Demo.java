@@ -15,7 +15,7 @@ public record Demo(Checkout checkout, Terminal terminal, Docker docker, InstantS
   private static final int SHOWN_DECISIONS = 40;
 
   /**
-   * Scales a cluster with alerts, replaces a killed worker and rolls a removal back: steps 2 to 10.
+   * Scales a cluster with alerts, replaces a killed worker and rolls a removal back: steps 2 to 11.
    *
    * @throws RuntimeException when a step fails
    */
@@ -32,8 +32,9 @@ public record Demo(Checkout checkout, Terminal terminal, Docker docker, InstantS
       steps.replaceKilledWorker();
       new RollbackSteps(cluster, actions, checks).upgradeANodeThatAServiceNeeds();
       steps.scaleExample(local.loadBalancer());
+      new ReliefSteps(actions, checks).overloadANode();
     }
-    summarise("10. What happened", checks, cluster);
+    summarise("11. What happened", checks, cluster);
   }
 
   /**

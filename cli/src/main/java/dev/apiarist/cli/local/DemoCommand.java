@@ -5,6 +5,7 @@ import dev.apiarist.cli.access.Server;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.demo.Demo;
 import dev.apiarist.cli.demo.DemoCluster;
+import dev.apiarist.cli.demo.ReliefSteps;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.Alertmanager;
@@ -52,9 +53,10 @@ public final class DemoCommand implements Callable<Integer> {
     try {
       terminal.heading("1. Build the images, synthesise the stack and start the local cloud");
       List<Integer> ports = monitoring ? List.of() : List.of(Alertmanager.DEFAULT_PORT);
+      ConfigurationFile configuration = ConfigurationFile.read(checkout.configuration());
       EndpointsFile local =
           new CloudStarter(checkout, terminal, ports)
-              .run(ConfigurationFile.read(checkout.configuration()));
+              .run(monitoring ? configuration : ReliefSteps.prepare(configuration));
       DemoCluster cluster = CloudStarter.connect(checkout, local);
       Demo demo = new Demo(checkout, terminal, new Docker(), InstantSource.system());
       if (monitoring) {
