@@ -17,6 +17,7 @@ import dev.apiarist.controller.health.EmbeddedMetrics;
 import dev.apiarist.fake.TestCluster;
 import dev.apiarist.node.NodeLabels;
 import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.settings.CapacitySettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -125,6 +126,7 @@ public class ControllerPass {
 
   private static Reconciler reconciler(ClusterClients clients) {
     return new Reconciler(
+        ScalingPolicy.ServiceDefaults.STANDARD,
         clients,
         LifecycleTestCluster.SHORT_DRAIN_TIMEOUT,
         CapacitySettings.DEFAULT,

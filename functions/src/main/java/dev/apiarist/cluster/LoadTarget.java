@@ -28,7 +28,7 @@ public record LoadTarget(LoadSource source, double perTask) {
               + ") *(?:rps|(?:r|req|requests)? */ *(?:(s|sec|second)|(m|min|minute)))?");
 
   /**
-   * Reads one of the {@link #LABELS}; empty if the service does not have it.
+   * Reads one of the {@link #LABELS}; empty if the service does not have it, or it is blank.
    *
    * @throws IllegalArgumentException with a clause that names the wrong label and has an example
    */
@@ -36,6 +36,7 @@ public record LoadTarget(LoadSource source, double perTask) {
     return service
         .label(label)
         .map(String::strip)
+        .filter(value -> !value.isEmpty())
         .map(
             value ->
                 switch (label) {

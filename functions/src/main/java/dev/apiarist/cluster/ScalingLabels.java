@@ -26,6 +26,8 @@ public final class ScalingLabels {
   public record Scheduled(int replicas, Schedule schedule) {}
 
   private final Service service;
+  private final Optional<Integer> min;
+  private final Optional<Integer> max;
   private final List<String> sources = new ArrayList<>();
   private final List<UseTarget> useTargets = new ArrayList<>();
   private final List<Scheduled> schedules = new ArrayList<>();
@@ -34,12 +36,15 @@ public final class ScalingLabels {
   private Optional<Duration> downAfter = Optional.empty();
   private boolean scales;
 
-  private ScalingLabels(Service service) {
+  private ScalingLabels(Service service, Optional<Integer> min, Optional<Integer> max) {
     this.service = service;
+    this.min = min;
+    this.max = max;
   }
 
-  public static ScalingLabels of(Service service) {
-    ScalingLabels labels = new ScalingLabels(service);
+  /** The caller reads the bounds, because the keys of their labels can be configured. */
+  public static ScalingLabels of(Service service, Optional<Integer> min, Optional<Integer> max) {
+    ScalingLabels labels = new ScalingLabels(service, min, max);
     labels.readSources();
     labels.readDownAfter();
     if (!labels.sources.isEmpty()) {
@@ -53,6 +58,10 @@ public final class ScalingLabels {
     return scales;
   }
 
+  public boolean hasSource() {
+    return !sources.isEmpty();
+  }
+
   /** Whether it has this label to scale by, even with a wrong value. */
   public boolean has(String source) {
     return sources.contains(source);
@@ -61,7 +70,7 @@ public final class ScalingLabels {
   /** Whether it may go to zero replicas, because something can start it again. */
   public boolean scalesToZero() {
     return scales
-        && bound("scaleMin").orElseThrow() == 0
+        && min.orElseThrow() == 0
         && sources.stream()
             .anyMatch(it -> it.equals("queue") || it.equals("metric") || it.startsWith(SCHEDULE));
   }
@@ -88,20 +97,19 @@ public final class ScalingLabels {
     return Stream.concat(wrongSources.stream(), otherProblems.stream()).toList();
   }
 
-  /** Returns the number in {@code scaleMin} or {@code scaleMax}. */
-  public Optional<Integer> bound(String label) {
-    return service
-        .label(label)
-        .map(String::strip)
-        .filter(it -> it.matches("\\d{1,5}"))
-        .map(Integer::parseInt);
+  public Optional<Integer> min() {
+    return min;
+  }
+
+  public Optional<Integer> max() {
+    return max;
   }
 
   private void readSources() {
     for (UseTarget.Resource resource : UseTarget.Resource.values()) {
       read(resource.label(), () -> UseTarget.of(service, resource).ifPresent(useTargets::add));
     }
-    LoadTarget.LABELS.stream().filter(it -> service.label(it).isPresent()).forEach(sources::add);
+    LoadTarget.LABELS.forEach(label -> read(label, () -> {}));
     service.labels().keySet().stream()
         .filter(key -> key.contains(SCHEDULE))
         .map(SCHEDULE_KEY::matcher)
@@ -132,9 +140,9 @@ public final class ScalingLabels {
     }
     int replicas = Integer.parseInt(value.group(1));
     schedules.add(new Scheduled(replicas, Schedule.parse(value.group(2), SCHEDULE_EXAMPLE)));
-    if (replicas == 0 || replicas < bound("scaleMin").orElse(0)) {
+    if (replicas == 0 || replicas < min.orElse(0)) {
       report(label, "cannot take replicas away: lower scaleMin, and schedule the busy hours");
-    } else if (replicas > bound("scaleMax").orElse(replicas)) {
+    } else if (replicas > max.orElse(replicas)) {
       report(label, "asks for more than scaleMax allows: set apiarist.scaleMax=" + replicas);
     }
   }
@@ -153,8 +161,6 @@ public final class ScalingLabels {
   }
 
   private void checkBounds(String source) {
-    Optional<Integer> min = bound("scaleMin");
-    Optional<Integer> max = bound("scaleMax");
     if (service.mode() != Service.Mode.REPLICATED) {
       report(source, "needs a replicated service, with mode: replicated");
     } else if (min.isEmpty() || max.isEmpty()) {

@@ -21,6 +21,7 @@ import dev.apiarist.controller.ingress.ListenerCertificates;
 import dev.apiarist.controller.ingress.PublishedPorts;
 import dev.apiarist.controller.ingress.TargetReconciler;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
+import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.controller.takeover.NodeTakeover;
 import dev.apiarist.controller.takeover.TakeoverPlan;
 import dev.apiarist.controller.upgrade.NodeUpgrader;
@@ -43,6 +44,9 @@ import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.pass.Phase;
+import dev.apiarist.request.RequestJournal;
+import dev.apiarist.request.ScalingPolicy;
+import dev.apiarist.request.ServiceScaler;
 import dev.apiarist.service.ConstraintCleanup;
 import dev.apiarist.service.RegistryLoginRenewer;
 import dev.apiarist.service.RolloutMonitor;
@@ -68,6 +72,7 @@ public record Phases(ClusterClients clients) {
       NodeLifecyclePolicy policy,
       Optional<TargetReconciler.Ingress> ingress,
       EmbeddedMetrics metrics,
+      ScalingPolicy.ServiceDefaults services,
       Phase.Action capacity,
       Phase.Action alarms,
       Supplier<RegistryLogin> registryLogin) {
@@ -93,7 +98,7 @@ public record Phases(ClusterClients clients) {
         reporting(
             DecisionKind.RULE,
             "rule",
-            state -> ConfigurationPublisher.publishRules(clients, state));
+            state -> ConfigurationPublisher.publishRules(clients, state, services));
     Consumer<ClusterState> listeners =
         reporting(DecisionKind.INGRESS, "ingress", certificates::reconcile);
     return List.of(
@@ -175,6 +180,16 @@ public record Phases(ClusterClients clients) {
         phase("forget evacuations", PASS, TASKS, ServiceEvacuator::forgetFinished),
         phase("end surges", PASS, TASKS, new SurgeCleanup(clients)::end),
         phase("remove surplus instances", PASS, MEMORY, groups::removeSurplus),
+        new Phase(
+            "scale services",
+            PASS,
+            TASKS,
+            clients.journalWriter(DecisionKind.CAPACITY),
+            new ServiceAutoscaler(
+                    clients,
+                    new ServiceScaler(
+                        services, clients, new RequestJournal("", clients, System.out::println)))
+                ::run),
         new Phase(
             GroupAutoscaler.NAME,
             PASS,

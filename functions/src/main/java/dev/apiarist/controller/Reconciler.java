@@ -15,6 +15,7 @@ import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.Phase;
 import dev.apiarist.pass.Phase.Needs;
 import dev.apiarist.pass.Phase.Rhythm;
+import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision.Outcome;
@@ -49,6 +50,7 @@ public final class Reconciler {
 
   /** {@code capacity} adjusts the number of replicas and nodes, {@code alarms} repeats alarms. */
   public Reconciler(
+      ScalingPolicy.ServiceDefaults services,
       ClusterClients clients,
       NodeLifecyclePolicy policy,
       CapacitySettings settings,
@@ -61,7 +63,8 @@ public final class Reconciler {
     this.settings = settings;
     this.journalWriter = clients.journalWriter(DecisionKind.CONTROLLER);
     this.phases =
-        new Phases(clients).list(policy, ingress, metrics, capacity, alarms, registryLogin);
+        new Phases(clients)
+            .list(policy, ingress, metrics, services, capacity, alarms, registryLogin);
   }
 
   /** No step starts after {@code until}. Fails if Auto Scaling refuses to list the groups. */

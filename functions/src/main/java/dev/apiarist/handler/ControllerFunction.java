@@ -13,7 +13,6 @@ import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.GroupAutoscaler;
 import dev.apiarist.controller.health.EmbeddedMetrics;
 import dev.apiarist.controller.ingress.TargetReconciler;
-import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.http.WebhookSettings;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
@@ -27,7 +26,6 @@ import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.request.ScaleResult;
 import dev.apiarist.request.ScalingPolicy;
-import dev.apiarist.request.ServiceScaler;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
 import java.io.IOException;
@@ -89,22 +87,24 @@ public record ControllerFunction(
     NodeLifecyclePolicy policy = NodeLifecyclePolicy.read(settings);
     CapacitySettings capacitySettings = EnvironmentVariables.capacity(settings);
     MinimumReplicas minimum = new MinimumReplicas(clients, services(settings));
-    ServiceAutoscaler byLabels =
-        new ServiceAutoscaler(
-            clients,
-            new ServiceScaler(
-                services(settings), clients, new RequestJournal("", clients, System.out::println)));
     GroupAutoscaler autoscaler =
         new GroupAutoscaler(
             clients, new ClusterObserver(clients, capacitySettings, policy.tagLabels()));
     Phase.Action capacity =
         (state, guard) -> {
-          byLabels.run(state, guard);
           minimum.raise(state, guard);
           autoscaler.run(state, guard);
         };
     return new Reconciler(
-        clients, policy, capacitySettings, ingress, metrics, capacity, alarms, registryLogin);
+        services(settings),
+        clients,
+        policy,
+        capacitySettings,
+        ingress,
+        metrics,
+        capacity,
+        alarms,
+        registryLogin);
   }
 
   private static ScalingPolicy.ServiceDefaults services(Section settings) {

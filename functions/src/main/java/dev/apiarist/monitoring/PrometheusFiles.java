@@ -2,6 +2,7 @@ package dev.apiarist.monitoring;
 
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.json.Json;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,9 +41,11 @@ public final class PrometheusFiles {
    * @param refused receives the name of a service and the reason for refusing a label
    */
   public static Map<String, Map<String, @Nullable Object>> of(
-      List<Service> services, BiConsumer<String, String> refused) {
+      Function<Service, ScalingLabels> scaling,
+      List<Service> services,
+      BiConsumer<String, String> refused) {
     PrometheusFiles files = new PrometheusFiles(refused);
-    services.forEach(files::add);
+    services.forEach(service -> files.add(service, scaling.apply(service)));
     return files.files;
   }
 
@@ -73,9 +77,9 @@ public final class PrometheusFiles {
     return service.name() + "." + USE_RULES;
   }
 
-  private void add(Service service) {
+  private void add(Service service, ScalingLabels scaling) {
     add(service, "scrapePort.jobs", () -> scrapeJob(service));
-    add(service, USE_RULES, () -> rules(service, UtilizationTarget.rules(service)));
+    add(service, USE_RULES, () -> rules(service, UtilizationTarget.rules(service, scaling)));
     TreeSet<String> numbers = new TreeSet<>();
     for (String label : service.labels().keySet()) {
       Matcher alert = ALERT.matcher(label);

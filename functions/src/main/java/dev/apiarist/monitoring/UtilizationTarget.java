@@ -33,8 +33,7 @@ enum UtilizationTarget {
    * Returns the alerts that scale a service: up at once to the necessary number of replicas, and
    * down by the service's own step each time that fewer were enough for five minutes.
    */
-  static List<AlertRule> rules(Service service) {
-    ScalingLabels labels = ScalingLabels.of(service);
+  static List<AlertRule> rules(Service service, ScalingLabels labels) {
     if (!labels.scales() || labels.useTargets().isEmpty() || !labels.wrongSources().isEmpty()) {
       return List.of();
     }
@@ -46,11 +45,11 @@ enum UtilizationTarget {
       // Above the maximum the number is always the same, as each other number is a new alert.
       String above =
           "clamp_max(ceil(%s > 1.1 * %s), %d)"
-              .formatted(necessary, TASKS, labels.bound("scaleMax").orElseThrow() + 1);
+              .formatted(necessary, TASKS, labels.max().orElseThrow() + 1L);
       String name = target.resource().label() + "_above";
       rules.add(rule(service, name, above, "0s", "up", "{{ $value }}"));
       below.add("%s < 0.9 * (%s - 1)".formatted(necessary, TASKS));
-      below.add("%s > %d".formatted(TASKS, labels.bound("scaleMin").orElseThrow()));
+      below.add("%s > %d".formatted(TASKS, labels.min().orElseThrow()));
     }
     rules.add(rule(service, "use_below", String.join(" and ", below), "5m", "down", ""));
     return rules;

@@ -1,6 +1,7 @@
 package dev.apiarist.request;
 
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.request.ScaleRequest.Direction;
 import dev.apiarist.request.ScaleResult.Kind;
@@ -152,7 +153,11 @@ public record ScalingPolicy(int min, int max, int upBy, int downBy, List<String>
       return atBound(name + " is", "replicas", direction, replicas, min, max);
     }
     Optional<String> unfinishedUpdate = service.updateStatus().unfinishedReason();
-    return unfinishedUpdate.isPresent()
+    // The controller has checked the tasks: it asks only if the update has none left to replace.
+    boolean isChecked =
+        request.origin().source() == ScaleRequest.Source.LABELS
+            && service.updateStatus() == Service.UpdateStatus.PAUSED;
+    return unfinishedUpdate.isPresent() && !isChecked
         ? refused(name, new Size(replicas, to.getAsInt()), unfinishedUpdate.get())
         : replicasChanged(name, replicas, to.getAsInt());
   }
@@ -252,6 +257,19 @@ public record ScalingPolicy(int min, int max, int upBy, int downBy, List<String>
       if (max < min) {
         throw new IllegalArgumentException("max: " + max + ": is below min, which is " + min);
       }
+    }
+
+    /** Reads the labels by which a service scales itself. The default bounds do not count. */
+    public ScalingLabels labelsOf(Service service) {
+      return ScalingLabels.of(
+          service,
+          bound(service, "apiarist.scaleMin", labels.min()),
+          bound(service, "apiarist.scaleMax", labels.max()));
+    }
+
+    private static Optional<Integer> bound(Service service, String... keys) {
+      return Optional.of(number(service.labels(), new ArrayList<>(), -1, keys))
+          .filter(it -> it >= 0);
     }
 
     /** Reads the section {@code services}. */

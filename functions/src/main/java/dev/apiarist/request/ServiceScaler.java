@@ -3,7 +3,6 @@ package dev.apiarist.request;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Pause;
-import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
@@ -51,9 +50,10 @@ public record ServiceScaler(
    * Scales a service as its labels ask, unless it has changed since the controller read it. Only a
    * change is written to the journal, because the controller asks again every minute.
    *
+   * @param earlier the replicas before a deployment took some away. No cool-down delays them
    * @throws DependencyException if the service cannot be locked or changed
    */
-  public ScaleResult scaleByLabels(Service seen, int to, String reason) {
+  public ScaleResult scaleByLabels(Service seen, int to, int earlier, String reason) {
     ScaleRequest.Replicas request =
         new ScaleRequest.Replicas(
             new ScaleRequest.Origin(
@@ -66,7 +66,7 @@ public record ServiceScaler(
             to > seen.replicas().orElse(0) ? Direction.UP : Direction.DOWN,
             OptionalLong.empty(),
             OptionalLong.of(to));
-    Optional<ByLabels> labels = Optional.of(new ByLabels(seen.version(), reason));
+    Optional<ByLabels> labels = Optional.of(new ByLabels(seen.version(), earlier, reason));
     return new MutualExclusion(clients, journal::warn)
         .run(
             "service#" + seen.name(),
@@ -77,7 +77,7 @@ public record ServiceScaler(
   }
 
   /** A decision of the controller, for this version of the service. */
-  private record ByLabels(long version, String reason) {}
+  private record ByLabels(long version, int earlier, String reason) {}
 
   /** Describes why a service cannot be read. Docker Scaler returns Docker's own message. */
   public static String describeFailure(DependencyException failed, String service) {
@@ -186,7 +186,7 @@ public record ServiceScaler(
       Optional<ScaleResult> earlier = finishEarlier(now);
       result = earlier.isPresent() ? earlier.get() : decide(now);
       boolean isUp = request.direction() == Direction.UP;
-      if (byLabels.isEmpty() && (isUp || change != null) && ScalingLabels.of(now).scales()) {
+      if (byLabels.isEmpty() && (isUp || change != null) && rules.labelsOf(now).scales()) {
         int replicas = change == null ? now.replicas().orElseThrow() : change.to();
         RequestedReplicas.store(
             clients.memory(), now, request.direction(), replicas, clients.now());
@@ -255,12 +255,22 @@ public record ServiceScaler(
             "Notification already handled: %s stays at %d replicas"
                 .formatted(now.name(), size.from()));
       }
+      boolean isDown = size.to() < size.from();
       Optional<String> obstacle =
           Pause.refusal(pause, clients.now())
-              .filter(_ -> size.to() < size.from())
+              .filter(_ -> isDown)
               .or(() -> history.findObstacle(rules.windows(), Optional.empty()));
       if (obstacle.isPresent()) {
-        return ScalingPolicy.refused(request.service(), size, obstacle.get());
+        int restored = Math.min(size.to(), byLabels.map(ByLabels::earlier).orElse(0));
+        if (restored <= size.from()) {
+          return ScalingPolicy.refused(request.service(), size, obstacle.get());
+        }
+        size = new ScaleResult.Size(size.from(), restored);
+        decided =
+            ifUnchanged(
+                now,
+                policy.replicasChanged(request.service(), size.from(), restored),
+                byLabels.orElseThrow());
       }
       change = history.begin(size.from(), size.to());
       PendingRollout.of(now, size.to(), change.at(), change.at().toString())
@@ -278,7 +288,7 @@ public record ServiceScaler(
     /** The controller would undo a request that takes replicas which the labels ask for. */
     private ScaleResult notBelowTheLabels(Service now, ScalingPolicy policy, ScaleResult decided) {
       ScaleResult.Size size = decided.size().orElseThrow();
-      if (size.to() > size.from() || !ScalingLabels.of(now).scales()) {
+      if (size.to() > size.from() || !rules.labelsOf(now).scales()) {
         return decided;
       }
       ScalingRecord last =

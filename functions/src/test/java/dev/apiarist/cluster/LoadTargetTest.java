@@ -37,8 +37,7 @@ class LoadTargetTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"", "a b", "a,b", "a.b", "*", "../a", "arn:aws:sns:eu-west-1:123456789012:a"})
+  @ValueSource(strings = {"a b", "a,b", "a.b", "*", "../a", "arn:aws:sns:eu-west-1:123456789012:a"})
   void refusesOtherQueues(String label) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> target("queue", label))
@@ -78,7 +77,6 @@ class LoadTargetTest {
       delimiter = '|',
       textBlock =
           """
-          ''                    | needs a namespace, a name and a statistic
           Shop Jobs Kind=mail   | needs a namespace, a name and a statistic
           Shop Jobs Total       | needs Sum, Average
           Shop Jobs Sum Kind=   | has an empty name or value
@@ -119,7 +117,7 @@ class LoadTargetTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "0", "-1", "NaN", "1e3", "1,000", "5%"})
+  @ValueSource(strings = {"0", "-1", "NaN", "1e3", "1,000", "5%"})
   void refusesOtherAmounts(String amount) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> target("requests", amount))

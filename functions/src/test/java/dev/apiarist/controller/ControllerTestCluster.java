@@ -10,6 +10,7 @@ import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.Phase;
+import dev.apiarist.request.ScalingPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,6 +76,7 @@ public abstract class ControllerTestCluster extends EnrollTestCluster {
             MAX_SERVICES,
             line -> (line.contains("ControllerPasses") ? passes : metrics).add(line));
     return new Reconciler(
+        ScalingPolicy.ServiceDefaults.STANDARD,
         clients,
         policy,
         snapshot().capacity(),

@@ -26,6 +26,7 @@ import dev.apiarist.node.SpotInterruptionHandler;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.request.AlarmRepeater;
 import dev.apiarist.request.Alarms;
+import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
 import java.io.ByteArrayInputStream;
@@ -56,6 +57,7 @@ class ControllerFunctionTest {
       new ControllerFunction(
           new Controller(
               new Reconciler(
+                  ScalingPolicy.ServiceDefaults.STANDARD,
                   clients,
                   NodeLifecyclePolicy.read(Section.of("", Map.of())),
                   CapacitySettings.DEFAULT,

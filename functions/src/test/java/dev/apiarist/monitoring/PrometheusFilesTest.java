@@ -11,6 +11,7 @@ import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
+import dev.apiarist.request.ScalingPolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,9 @@ class PrometheusFilesTest {
     }
     Map<String, String> files = new LinkedHashMap<>();
     PrometheusFiles.of(
-            List.of(web.labels(map).service()), (service, why) -> refused.add(service + ": " + why))
+            ScalingPolicy.ServiceDefaults.STANDARD::labelsOf,
+            List.of(web.labels(map).service()),
+            (service, why) -> refused.add(service + ": " + why))
         .forEach((name, content) -> files.put(name, Json.write(content)));
     return files;
   }

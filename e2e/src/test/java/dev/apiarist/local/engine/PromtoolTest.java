@@ -10,6 +10,7 @@ import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
 import dev.apiarist.monitoring.PrometheusFiles;
 import dev.apiarist.monitoring.Shortcut;
+import dev.apiarist.request.ScalingPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -70,6 +71,7 @@ class PromtoolTest {
   /** Writes the files for Prometheus to the folder. */
   private void write(List<Service> services) {
     PrometheusFiles.of(
+            ScalingPolicy.ServiceDefaults.STANDARD::labelsOf,
             services,
             (service, why) -> {
               throw new AssertionError(service + ": " + why);

@@ -1,6 +1,5 @@
 package dev.apiarist.controller.labels;
 
-import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.controller.load.ServiceLoads;
 import dev.apiarist.controller.load.UseDemand;
@@ -8,6 +7,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.monitoring.PrometheusFiles;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.routing.RouterConfiguration;
 import dev.apiarist.routing.TraefikFilter;
 import dev.apiarist.store.ControllerMemory;
@@ -116,10 +116,12 @@ public final class ConfigurationPublisher {
   }
 
   /** Returns why rules are refused and other labels have no effect, by service. */
-  public static Map<String, String> publishRules(ClusterClients clients, ClusterState state) {
+  public static Map<String, String> publishRules(
+      ClusterClients clients, ClusterState state, ScalingPolicy.ServiceDefaults defaults) {
     Map<String, String> refused = new TreeMap<>();
     for (Service service : state.services()) {
-      IneffectiveLabels.of(service).forEach(why -> into(refused).accept(service.name(), why));
+      IneffectiveLabels.of(service, defaults.labelsOf(service))
+          .forEach(why -> into(refused).accept(service.name(), why));
       ServiceLoads.problems(service, clients.loadSources())
           .forEach(why -> into(refused).accept(service.name(), why));
     }
@@ -127,9 +129,9 @@ public final class ConfigurationPublisher {
     UseDemand use = new UseDemand(clients, state);
     if (memory.has(PROMETHEUS, SUBJECT)) {
       Map<String, Map<String, @Nullable Object>> files =
-          PrometheusFiles.of(state.services(), into(refused));
+          PrometheusFiles.of(defaults::labelsOf, state.services(), into(refused));
       for (Service service : state.services()) {
-        // Either Prometheus or the controller scales a service by use.
+        // Either Prometheus or the controller scales a service down by use.
         String rules = PrometheusFiles.useRules(service);
         if (files.containsKey(rules) && !use.needsPrometheus(service)) {
           files.remove(rules);
@@ -141,7 +143,7 @@ public final class ConfigurationPublisher {
       return refused;
     }
     state.services().stream()
-        .filter(service -> !ScalingLabels.of(service).useTargets().isEmpty())
+        .filter(service -> !defaults.labelsOf(service).useTargets().isEmpty())
         .filter(use::needsPrometheus)
         .forEach(service -> into(refused).accept(service.name(), NO_PROMETHEUS));
     return refused;

@@ -42,9 +42,8 @@ final class IneffectiveLabels {
   private IneffectiveLabels() {}
 
   /** Says why labels of a service have no effect. */
-  static List<String> of(Service service) {
-    return Stream.concat(ScalingLabels.of(service).problems().stream(), ofEachLabel(service))
-        .toList();
+  static List<String> of(Service service, ScalingLabels scaling) {
+    return Stream.concat(scaling.problems().stream(), ofEachLabel(service)).toList();
   }
 
   private static Stream<String> ofEachLabel(Service service) {

@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.UseTarget;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -29,6 +30,7 @@ import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,17 +48,48 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
   /** After this time without any number, the replicas are their user's again. */
   private static final Duration RESTORES_FOR = Duration.ofHours(1);
 
+  /** Leaves time for the plan. The next pass continues with the other services. */
+  private static final Duration TIME_PER_PASS = Duration.ofSeconds(5);
+
+  /** A task that has run for so long does not just fail again. */
+  private static final Duration RECOVERED_AFTER = Duration.ofMinutes(1);
+
+  /** A decision that has not been carried out. */
+  private record Choice(
+      Service service, ReplicaWindow earlier, Instant knownAt, ReplicaRule.Result result) {
+    boolean adds() {
+      return result.replicas() > replicas(service);
+    }
+  }
+
+  /** The replicas that a service has got, and why they are not those that it needs. */
+  private record Reached(int replicas, Optional<String> obstacle) {}
+
   public void run(ClusterState state, Guard guard) {
-    List<Service> services = state.services().stream().filter(ServiceAutoscaler::isOn).toList();
+    List<Service> services =
+        state.services().stream().filter(it -> isOn(it, scaler.rules().labelsOf(it))).toList();
     if (services.isEmpty()) {
       return;
     }
     Set<String> ids = services.stream().map(it -> it.id().value()).collect(Collectors.toSet());
     state.memory().retain(SCALING, ids::contains);
     List<Service> due = services.stream().filter(service -> isDue(state, service)).toList();
-    if (!due.isEmpty()) {
-      ServiceLoads loads = ServiceLoads.read(clients, state, due);
-      due.forEach(service -> guard.run(Subject.of(service), () -> decide(state, service, loads)));
+    if (due.isEmpty()) {
+      return;
+    }
+    ServiceLoads loads = ServiceLoads.read(clients, state, due);
+    List<Choice> choices = new ArrayList<>();
+    due.forEach(it -> guard.run(Subject.of(it), () -> choices.add(decide(state, it, loads))));
+    choices.sort(
+        Comparator.comparing((Choice it) -> !it.adds())
+            .thenComparing(it -> it.earlier().decidedAt()));
+    Instant until = clients.now().plus(TIME_PER_PASS);
+    for (Choice choice : choices) {
+      if (clients.now().isBefore(until)) {
+        guard.run(Subject.of(choice.service()), () -> carryOut(state, choice));
+      } else {
+        state.inProgress().put(choice.service().name(), "it waits for its turn to be scaled");
+      }
     }
   }
 
@@ -65,12 +98,14 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
       List<Service> services, ControllerMemory memory, Instant now) {
     Map<ServiceId, String> reasons = new HashMap<>();
     for (Service service : services) {
-      if (isOn(service)) {
+      // The keys of the bounds may be others, so a decision counts without them.
+      ScalingLabels labels = ScalingPolicy.ServiceDefaults.STANDARD.labelsOf(service);
+      if (labels.hasSource() && (!labels.scales() || isOn(service, labels))) {
         memory
             .get(SCALING, service.id().value())
             .filter(last -> last.isCurrent(now) && last.replicas() == replicas(service))
             .ifPresent(last -> reasons.put(service.id(), last.reason()));
-      } else if (ScalingLabels.of(service).scales()) {
+      } else if (labels.scales()) {
         reasons.put(service.id(), "it is switched off until it gets a replica");
       }
     }
@@ -78,8 +113,7 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
   }
 
   /** A service without replicas is switched off, unless its labels may start it. */
-  private static boolean isOn(Service service) {
-    ScalingLabels labels = ScalingLabels.of(service);
+  private static boolean isOn(Service service, ScalingLabels labels) {
     return labels.scales() && (replicas(service) > 0 || labels.scalesToZero());
   }
 
@@ -98,10 +132,10 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
         || (service.version() != last.version() && replicas(service) < last.window().replicas());
   }
 
-  private void decide(ClusterState state, Service service, ServiceLoads loads) {
+  private Choice decide(ClusterState state, Service service, ServiceLoads loads) {
     Instant now = clients.now();
     int replicas = replicas(service);
-    ScalingLabels labels = ScalingLabels.of(service);
+    ScalingLabels labels = scaler.rules().labelsOf(service);
     List<ReplicaDemand> demands = demands(state, service, labels, loads);
     ScalingRecord last = last(state, service);
     Instant knownAt = demands.stream().anyMatch(ReplicaDemand::isKnown) ? now : last.knownAt();
@@ -111,17 +145,21 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
     }
     ReplicaRule.Result result =
         rule(state, service, labels).decide(replicas, demands, earlier, now);
+    return new Choice(service, earlier, knownAt, result);
+  }
 
-    int reached = result.replicas();
+  private void carryOut(ClusterState state, Choice choice) {
+    Service service = choice.service();
+    ReplicaRule.Result result = choice.result();
+    int wanted = result.replicas();
     String reason = result.reason();
     ReplicaWindow window = result.window();
-    Optional<String> obstacle =
-        reached == replicas ? Optional.empty() : scale(state, service, result);
-    if (obstacle.isPresent()) {
-      reason = "%d are needed, but %s; %s".formatted(reached, obstacle.get(), reason);
-      int kept = Math.max(replicas, Math.min(reached, earlier.replicas()));
-      window = new ReplicaWindow(now, kept, window.peaks());
-      reached = replicas;
+    Reached reached =
+        wanted == replicas(service) ? new Reached(wanted, Optional.empty()) : scale(state, choice);
+    if (reached.obstacle().isPresent()) {
+      reason = "%d are needed, but %s; %s".formatted(wanted, reached.obstacle().get(), reason);
+      int kept = Math.max(reached.replicas(), Math.min(wanted, choice.earlier().replicas()));
+      window = new ReplicaWindow(window.decidedAt(), kept, window.peaks());
     }
     state
         .memory()
@@ -129,7 +167,12 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
             SCALING,
             service.id().value(),
             new ScalingRecord(
-                service.version(), reached, reason, result.needed(), knownAt, window));
+                service.version(),
+                reached.replicas(),
+                reason,
+                result.needed(),
+                choice.knownAt(),
+                window));
   }
 
   private ReplicaRule rule(ClusterState state, Service service, ScalingLabels labels) {
@@ -175,14 +218,35 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
                     asks, schedule.describe(schedule.nextStart(clients.now())), schedule.zone()));
   }
 
-  /** Returns why the service was not scaled. */
-  private Optional<String> scale(ClusterState state, Service service, ReplicaRule.Result wanted) {
+  /**
+   * Whether a paused update has replaced all tasks, and a new one works. Scaling then resumes
+   * nothing. Swarm itself never ends the pause.
+   */
+  private boolean hasRecovered(ClusterState state, Service service) {
+    List<Task> tasks = state.tasksOf(service).stream().filter(it -> it.isDesired()).toList();
+    Instant settled = clients.now().minus(RECOVERED_AFTER);
+    return service.updateStatus() == Service.UpdateStatus.PAUSED
+        && !service.hasSurge()
+        && service.evacuation().isEmpty()
+        && tasks.stream().allMatch(it -> it.revision().equals(service.currentRevision()))
+        && tasks.stream()
+            .filter(Task::isRunning)
+            .anyMatch(it -> !it.statusUpdatedAt().orElse(Instant.EPOCH).isAfter(settled));
+  }
+
+  private static Reached unchanged(Service service, String why) {
+    return new Reached(replicas(service), Optional.of(why));
+  }
+
+  private Reached scale(ClusterState state, Choice choice) {
+    Service service = choice.service();
+    ReplicaRule.Result wanted = choice.result();
     Optional<Pause> pause = state.view().pause().filter(it -> it.isInForce(clients.now()));
     if (pause.isPresent() && wanted.replicas() < replicas(service)) {
-      return Optional.of("Apiarist is " + pause.get().describe());
+      return unchanged(service, "Apiarist is " + pause.get().describe());
     }
-    if (service.isUpdating()) {
-      return service.updateStatus().unfinishedReason();
+    if (service.isUpdating() && !(choice.adds() && hasRecovered(state, service))) {
+      return unchanged(service, service.updateStatus().unfinishedReason().orElseThrow());
     }
     Optional<String> noEdits = EngineCompatibility.whyNoEdits(state.nodes());
     if (noEdits.isPresent()) {
@@ -190,23 +254,26 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
       clients
           .journalWriter(DecisionKind.SCALE_SERVICE)
           .recordOnce(Subject.of(service), Outcome.WAITING, why, Map.of(), Duration.ofHours(1));
-      return noEdits;
+      return unchanged(service, noEdits.get());
     }
     ScaleResult result;
     try {
-      result = scaler.scaleByLabels(service, wanted.replicas(), wanted.reason());
+      result =
+          scaler.scaleByLabels(
+              service, wanted.replicas(), choice.earlier().replicas(), wanted.reason());
     } catch (DependencyException failed) {
       if (failed.code() != ErrorCode.BUSY) {
         throw failed;
       }
-      return Optional.of(failed.reason());
+      return unchanged(service, failed.reason());
     }
     if (result.changed()) {
-      state.inProgress().put(service.name(), "it was scaled to " + wanted.replicas());
+      int to = result.size().orElseThrow().to();
+      state.inProgress().put(service.name(), "it was scaled to " + to);
       state.refresh(service);
-      return Optional.empty();
+      return new Reached(to, Optional.of("it cools down").filter(_ -> to < wanted.replicas()));
     }
     // A refusal starts with the service and both numbers.
-    return Optional.of(result.message().replaceFirst("^.*? replicas: ", ""));
+    return unchanged(service, result.message().replaceFirst("^.*? replicas: ", ""));
   }
 }

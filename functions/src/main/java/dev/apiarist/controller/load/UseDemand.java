@@ -25,8 +25,8 @@ public record UseDemand(ClusterClients clients, ClusterState state) {
   private static final Duration FIRST_REPORT = Duration.ofMinutes(3);
 
   /**
-   * Whether only Prometheus can scale the service by use: measuring is off, or a task is on a node
-   * that has never reported. The controller then leaves that to Prometheus.
+   * Whether only Prometheus knows the whole use of the service: measuring is off, or a task is on a
+   * node that has never reported. The controller then only adds replicas that the known use needs.
    */
   public boolean needsPrometheus(Service service) {
     return clients.usage().isEmpty()
@@ -50,11 +50,12 @@ public record UseDemand(ClusterClients clients, ClusterState state) {
     if (replicas == 0) {
       return ReplicaDemand.measured(0, "it has no tasks");
     }
-    if (needsPrometheus(service)) {
-      return ReplicaDemand.missing("its nodes do not report their use, so Prometheus scales it");
-    }
     List<Task> running = state.tasksOf(service).stream().filter(Task::isRunning).toList();
     List<Task> measured = running.stream().filter(it -> state.usage().of(it).isPresent()).toList();
+    boolean needsPrometheus = needsPrometheus(service);
+    if (needsPrometheus && measured.isEmpty()) {
+      return ReplicaDemand.missing("its nodes do not report their use, so Prometheus scales it");
+    }
     double mean =
         measured.stream()
             .filter(task -> !isStarting(task, target))
@@ -83,6 +84,7 @@ public record UseDemand(ClusterClients clients, ClusterState state) {
                 amount(target.perTask().doubleValue(), target),
                 target.percent());
     return whyIncomplete(service, measured.size())
+        .or(() -> Optional.of("one of its nodes does not report").filter(_ -> needsPrometheus))
         .or(
             () ->
                 target.resource() == UseTarget.Resource.CPU

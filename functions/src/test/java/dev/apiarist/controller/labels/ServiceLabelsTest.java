@@ -7,6 +7,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
 import dev.apiarist.monitoring.PrometheusFiles;
+import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.routing.RouterConfiguration;
 import dev.apiarist.routing.TraefikFilter;
 import java.io.IOException;
@@ -83,13 +84,17 @@ class ServiceLabelsTest {
     if (traefik.contains("http://web")) {
       effects.add("routes by Traefik");
     }
-    PrometheusFiles.of(services, (name, why) -> effects.add(why))
+    PrometheusFiles.of(
+            ScalingPolicy.ServiceDefaults.STANDARD::labelsOf,
+            services,
+            (name, why) -> effects.add(why))
         .keySet()
         .forEach(file -> effects.add("has " + file));
     if (service.isOn("reschedule", false)) {
       effects.add("may be rescheduled");
     }
-    effects.addAll(IneffectiveLabels.of(service));
+    effects.addAll(
+        IneffectiveLabels.of(service, ScalingPolicy.ServiceDefaults.STANDARD.labelsOf(service)));
     return effects;
   }
 }

@@ -21,6 +21,7 @@ import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ScaleRequest;
 import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.request.ScalingPolicy;
+import dev.apiarist.request.ScalingRecord;
 import dev.apiarist.request.ServiceScaler;
 import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.Decision;
@@ -254,7 +255,7 @@ class ServiceAutoscalerTest {
     }
 
     @Test
-    void hasEitherPrometheusOrTheControllerAsItsOwner() {
+    void onlyAddsReplicasWhilePrometheusIsItsOwner() {
       service(2, "cpu=70%");
       load(0.5);
       silent.put(
@@ -262,11 +263,15 @@ class ServiceAutoscalerTest {
       ConfigurationPublisher.rules(cluster.clients().memory());
 
       assertThat(publishedRules()).singleElement().asString().startsWith("app.scaleMax.rules");
-      assertThat(minutes(2)).isEqualTo(2);
+      assertThat(minutes(1)).as("what the known half of the load needs").isEqualTo(4);
+      load(0.01);
+      assertThat(minutes(20)).isEqualTo(4);
+      assertThat(request(-1)).startsWith("Scaling app from 4 to 3 replicas");
+      assertThat(minutes(2)).isEqualTo(3);
 
       silent.clear();
       assertThat(publishedRules()).isEmpty();
-      assertThat(minutes(1)).isEqualTo(8);
+      assertThat(minutes(16)).isEqualTo(1);
     }
 
     @Test
@@ -280,7 +285,7 @@ class ServiceAutoscalerTest {
     }
 
     private List<String> publishedRules() {
-      ConfigurationPublisher.publishRules(cluster.clients(), state(cluster.clients()));
+      ConfigurationPublisher.publishRules(cluster.clients(), state(cluster.clients()), defaults);
       return ConfigurationPublisher.rules(cluster.clients().memory());
     }
 
@@ -378,6 +383,58 @@ class ServiceAutoscalerTest {
   }
 
   @Test
+  void anEmptyLabelIsSwitchedOff() {
+    service(3, "cpu=70%", "queue=", "metric= ", "requests=", "scaleMin=0");
+
+    assertThat(minutes(20)).isEqualTo(1);
+  }
+
+  @Test
+  void readsTheBoundsUnderTheirConfiguredKeys() {
+    ScalingPolicy.ServiceDefaults.Labels keys =
+        new ScalingPolicy.ServiceDefaults.Labels("least", "most", "up", "down");
+    defaults = new ScalingPolicy.ServiceDefaults(1, 5, 1, 1, keys, ScalingPolicy.Windows.NONE);
+    service(1);
+    cluster.swarm.change(
+        id, it -> it.labels(Map.of("least", "1", "most", "7", "apiarist.queue", "orders")));
+    cluster.loads.set("orders", 100);
+
+    assertThat(minutes(1)).isEqualTo(7);
+    assertThat(reason()).endsWith("scaleMax allows no more");
+    assertThat(
+            ConfigurationPublisher.publishRules(
+                cluster.clients(), state(cluster.clients()), defaults))
+        .isEmpty();
+  }
+
+  @Test
+  void aSlowPassAddsReplicasFirstAndLeavesTheRestToTheNext() {
+    Map<String, String> idle =
+        Map.of("apiarist.scaleMin", "1", "apiarist.scaleMax", "2", "apiarist.queue", "idle");
+    ServiceId other = cluster.swarm.createService("ahead", 1, idle, List.of());
+    service(1, "queue=orders");
+    cluster.loads.set("idle", 0);
+    cluster.loads.set("orders", 20);
+    ClusterClients clients = cluster.cluster();
+    ClusterState state = state(clients);
+
+    new ServiceAutoscaler(
+            clients, new ServiceScaler(defaults, clients, new RequestJournal("", clients, _ -> {})))
+        .run(
+            state,
+            (_, step) -> {
+              step.run();
+              cluster.clock.advance(Duration.ofSeconds(6));
+            });
+
+    assertThat(cluster.swarm.service(id).replicas()).hasValue(4);
+    assertThat(state.inProgress()).containsKey("ahead");
+    assertThat(clients.memory().get(ScalingRecord.SCALING, other.value())).isEmpty();
+    pass();
+    assertThat(clients.memory().get(ScalingRecord.SCALING, other.value())).isPresent();
+  }
+
+  @Test
   void followsAScheduleToZeroAndBack() {
     DayOfWeek day = cluster.clock.instant().atZone(ZoneOffset.UTC).getDayOfWeek().plus(2);
     service(1, "schedule.1=6 " + day + " UTC", "scaleMin=0", "scaleDownAfter=1m");
@@ -405,7 +462,27 @@ class ServiceAutoscalerTest {
     }
 
     @Test
+    void restoresThemWhenAPausedUpdateHasNoOldTaskLeft() {
+      cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.PAUSED);
+
+      assertThat(minutes(1)).isEqualTo(10);
+    }
+
+    @Test
+    void restoresThemButAddsNoMoreDuringACoolDown() {
+      ScalingPolicy.Windows coolDown =
+          new ScalingPolicy.Windows(Duration.ofMinutes(10), Duration.ZERO, Duration.ZERO);
+      defaults = new ScalingPolicy.ServiceDefaults(1, 5, 1, 1, defaults.labels(), coolDown);
+      load(2);
+
+      assertThat(pass()).isEqualTo(10);
+      assertThat(reason()).startsWith("12 are needed, but it cools down");
+      assertThat(minutes(2)).isEqualTo(10);
+    }
+
+    @Test
     void waitsForTheEndOfALongUpdate() {
+      cluster.swarm.change(id, it -> it.newRevision());
       cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.PAUSED);
       assertThat(minutes(25)).isEqualTo(1);
       assertThat(reason()).startsWith("10 are needed, but an update");
