@@ -128,6 +128,13 @@ class LoadTargetTest {
   }
 
   @Test
+  void refusesABlankAmountForAQueue() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> target("queue", "orders", ""))
+        .withMessage("its label apiarist.queuePerTask must be a number above 0, such as 5");
+  }
+
+  @Test
   void hasNoDefaultForAMetric() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> target("metric", "Shop Jobs Sum"))
