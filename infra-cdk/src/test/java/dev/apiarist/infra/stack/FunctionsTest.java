@@ -270,7 +270,7 @@ class FunctionsTest {
               "APIARIST_ALERT_TOKEN_SHA256")
           .containsEntry(
               "APIARIST_SETTINGS",
-              "{\"capacity\":{\"scaleDown\":\"on\"},\"groups\":{\"web\":{\"sizes\":\"any\"}}}")
+              "{\"capacity\":{\"scaleDown\":\"on\",\"relieve\":\"on\"},\"groups\":{\"web\":{\"sizes\":\"any\"}}}")
           .containsEntry("APIARIST_DEFAULT_WORKER_GROUP", "web");
       assertThat(environment(rich.function("apiarist-big-hive-webhook")))
           .containsEntry("APIARIST_DEFAULT_WORKER_GROUP", "gpu")
