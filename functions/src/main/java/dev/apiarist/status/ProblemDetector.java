@@ -181,7 +181,7 @@ final class ProblemDetector {
     if (why.equals(ConfigurationPublisher.NO_PROMETHEUS)) {
       add(
           service,
-          "it does not scale by use without Prometheus, because its nodes do not report their use",
+          "without Prometheus it cannot follow its use, because not all of its nodes report",
           clients.usage().isPresent()
               ? "./apiarist upgrade CLUSTER"
               : "./apiarist monitoring CLUSTER");

@@ -85,7 +85,7 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             Invariant.RELIEF_REPEATS,
             "a relief does not count itself",
             "cluster measured relieve; group name=web sizes; service name=app useMemory=500;"
-                + " use at=0 service=app memory=3200; use at=1500 service=app memory=7000",
+                + " use at=0 service=app memory=3200; use at=1500 service=app memory=14200",
             on("relieve", PlantedBug::forgetRelief)),
         plant(
             Invariant.SECOND_SWARM,
