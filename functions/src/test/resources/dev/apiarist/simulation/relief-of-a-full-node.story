@@ -1,5 +1,5 @@
 # The tasks need five nodes, which their node hides. A single replica moves only once an hour,
-# so each must go to a node that has room for its real need.
+# so each must go to a node that has room for its real need, within capacity.maxUse.
 cluster measured relieve
 group name=web min=1 max=20 boot=150
 service name=s0 useCpu=900 useMemory=100
@@ -16,4 +16,4 @@ service name=s10 useCpu=600 useMemory=100
 service name=s11 useCpu=500 useMemory=100
 service name=s12 useCpu=900 useMemory=100
 service name=s13 useCpu=700 useMemory=100
-expect at=0 group=web nodes=7 hot=0 restarts=11
+expect at=0 group=web nodes=9 hot=0 restarts=11
