@@ -108,7 +108,9 @@ class CloudWatchLogsTest {
             : Map.of("logGroupName", group, "logStreamName", stream);
     HttpCall http =
         new HttpCall("POST", "/", "", Map.of(), Bytes.utf8(Json.write(body)), "127.0.0.1");
-    AwsCaller caller = new AwsCaller("000000000000", "node", node.accessKey());
+    AwsCaller caller =
+        new AwsCaller(
+            "000000000000", "arn:aws:sts::000000000000:assumed-role/node/i-1", node.accessKey());
     return logs.handle(new AwsRequest("logs", operation, http, caller)).body();
   }
 }

@@ -266,7 +266,8 @@ class ElasticLoadBalancingTest {
     }
     HttpCall http =
         new HttpCall("POST", "/", "", Map.of(), Bytes.utf8(form.toString()), "127.0.0.1");
-    AwsCaller caller = new AwsCaller("000000000000", "arn", accessKey);
+    AwsCaller caller =
+        new AwsCaller("000000000000", "arn:aws:iam::000000000000:user/local", accessKey);
     return service.handle(new AwsRequest("elasticloadbalancing", operation, http, caller)).body();
   }
 
