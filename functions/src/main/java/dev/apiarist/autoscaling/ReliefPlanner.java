@@ -48,6 +48,10 @@ final class ReliefPlanner {
   private final RestartBlockers blockers;
   private final RestartTrial trial;
   private final RestartSearch search;
+
+  /** Only finds causes, so it must not use up the work that {@link #trial} is allowed. */
+  private final RestartTrial openTrial;
+
   private final GroupCompatibility fit;
 
   /** A plan, and the nodes that consolidation must leave to it, each with the reason. */
@@ -66,6 +70,7 @@ final class ReliefPlanner {
     this.blockers = new RestartBlockers(context, usage, loads);
     this.trial = new RestartTrial(context, loads, NodeLoads.HOT);
     this.search = new RestartSearch(context, loads, trial, blockers);
+    this.openTrial = new RestartTrial(context, loads, NodeLoads.HOT);
     this.fit = new GroupCompatibility(context);
   }
 
@@ -280,11 +285,31 @@ final class ReliefPlanner {
     if (!trial.canChange(hot.node().id())) {
       return new Obstacle("Apiarist cannot pause it", "move some of its tasks yourself");
     }
+    if (loads.servicesOn(hot.node().id()).stream().allMatch(it -> blockers.gate(it).isEmpty())) {
+      return cause(hot, search);
+    }
+    RestartSearch open = RestartSearch.withOpenGate(context, loads, openTrial, blockers, hot);
+    return wouldMove(hot, open).stream()
+        .flatMap(it -> blockers.gate(it).stream())
+        .findFirst()
+        .orElseGet(() -> cause(hot, open));
+  }
+
+  /** While nodes join, or after too long a search, any candidate may turn out to move. */
+  private List<Service> wouldMove(Hot hot, RestartSearch open) {
+    Result result = openTrial.isExhausted() ? Result.NOTHING : choose(open).result();
+    if (open.helps(result, hot)) {
+      return result.choices().stream().map(Choice::service).toList();
+    }
+    return isGrowing || openTrial.isExhausted() ? open.candidates(hot) : List.of();
+  }
+
+  private Obstacle cause(Hot hot, RestartSearch among) {
     return blockers
         .find(hot.node())
         .orElseGet(
             () ->
-                search.candidates(hot).stream()
+                among.candidates(hot).stream()
                     .max(Comparator.comparingDouble(it -> search.share(it, hot)))
                     .map(this::lackOfRoom)
                     .orElseGet(() -> largestThatStays(hot)));
@@ -295,7 +320,7 @@ final class ReliefPlanner {
     return loads.servicesOn(hot.node().id()).stream()
         .filter(it -> search.share(it, hot) >= (it.isGlobal() ? outside / 2 : outside))
         .sorted(Comparator.comparingDouble(it -> -search.share(it, hot)))
-        .flatMap(it -> blockers.find(it).stream())
+        .flatMap(it -> blockers.findWithOpenGate(it).stream())
         .findFirst()
         .orElse(
             new Obstacle(

@@ -42,6 +42,7 @@ final class RestartBlockers {
   private final EvictionBlockers eviction;
   private final Map<NodeId, List<Blocker>> byNode = new HashMap<>();
   private final Map<ServiceId, Optional<Obstacle>> byService = new HashMap<>();
+  private final Map<ServiceId, Optional<Obstacle>> gates = new HashMap<>();
 
   RestartBlockers(PlanningContext context, Usage usage, NodeLoads loads) {
     this.context = context;
@@ -62,14 +63,18 @@ final class RestartBlockers {
   }
 
   Optional<Obstacle> find(Service service) {
+    return findWithOpenGate(service).or(() -> gate(service));
+  }
+
+  /** Leaves out pauses and windows. */
+  Optional<Obstacle> findWithOpenGate(Service service) {
     return byService.computeIfAbsent(
         service.id(),
         _ ->
             kind(service)
                 .or(() -> keepsNode(service))
                 .or(() -> updateConfig(service))
-                .or(() -> state(service))
-                .or(() -> gate(service)));
+                .or(() -> state(service)));
   }
 
   /** Returns the pools in which a restart of the service stops tasks. */
@@ -81,7 +86,12 @@ final class RestartBlockers {
         .toList();
   }
 
-  private Optional<Obstacle> gate(Service service) {
+  /** Returns the pause or window that a restart of the service would wait for. */
+  Optional<Obstacle> gate(Service service) {
+    return gates.computeIfAbsent(service.id(), _ -> askGate(service));
+  }
+
+  private Optional<Obstacle> askGate(Service service) {
     String action =
         context.gate.pause().isPresent()
             ? "./apiarist resume CLUSTER"

@@ -1,5 +1,6 @@
 package dev.apiarist.autoscaling;
 
+import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
 import dev.apiarist.autoscaling.NodeLoads.Hot;
 import dev.apiarist.autoscaling.RestartTrial.Choice;
 import dev.apiarist.autoscaling.RestartTrial.Purchase;
@@ -9,11 +10,13 @@ import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -60,16 +63,37 @@ final class RestartSearch {
 
   RestartSearch(
       PlanningContext context, NodeLoads loads, RestartTrial trial, RestartBlockers blockers) {
+    this(context, loads, trial, blockers, loads.hot(), blockers::find);
+  }
+
+  /** Returns the search for one node alone, as it would be without pauses and windows. */
+  static RestartSearch withOpenGate(
+      PlanningContext context,
+      NodeLoads loads,
+      RestartTrial trial,
+      RestartBlockers blockers,
+      Hot hot) {
+    return new RestartSearch(
+        context, loads, trial, blockers, List.of(hot), blockers::findWithOpenGate);
+  }
+
+  private RestartSearch(
+      PlanningContext context,
+      NodeLoads loads,
+      RestartTrial trial,
+      RestartBlockers blockers,
+      Collection<Hot> nodes,
+      Function<Service, Optional<Obstacle>> obstacle) {
     this.context = context;
     this.loads = loads;
     this.trial = trial;
-    for (Hot hot : loads.hot()) {
+    for (Hot hot : nodes) {
       if (trial.canChange(hot.node().id()) && blockers.find(hot.node()).isEmpty()) {
         List<Service> all = loads.servicesOn(hot.node().id());
         List<Service> movable =
             all.stream()
                 .filter(it -> share(it, hot) > NEGLIGIBLE / all.size())
-                .filter(it -> blockers.find(it).isEmpty())
+                .filter(it -> obstacle.apply(it).isEmpty())
                 .sorted(
                     Comparator.comparingDouble((Service it) -> -share(it, hot) / weight(it))
                         .thenComparing(it -> it.id().value()))

@@ -345,6 +345,44 @@ class ReliefPlannerTest {
   }
 
   @Nested
+  class DuringAPause {
+    DuringAPause() {
+      cluster.policy("{\"relieve\": \"on\", \"pause\": {\"by\": \"alice\"}}");
+    }
+
+    @Test
+    void namesThePauseAlthoughTheLargestServiceMustStay() {
+      cluster.nodes("n1").group("web", 0, 5, "n1");
+      run("db", 1.2, ServiceDraft::localVolumes, "n1");
+      run("a", 0.7, "n1");
+
+      assertThat(cause()).startsWith("the move of a waits while Apiarist is paused by alice");
+      assertThat(plan().relief().purchase()).isEmpty();
+    }
+
+    @Test
+    void doesNotNameThePauseIfNothingCouldMoveWithoutIt() {
+      cluster.nodes("n1").group("web", 0, 1, "n1");
+      run("a", 1, "n1");
+      run("b", 0.9, "n1");
+
+      assertThat(cause()).startsWith("no other node has room for a");
+    }
+
+    @Test
+    void judgesEachNodeOnItsOwn() {
+      cluster.nodes("n1", "n2").group("web", 0, 5, "n1", "n2");
+      run("huge", 1.95, "n1");
+      run("a", 1, "n2");
+      run("b", 0.9, "n2");
+
+      assertThat(plan().relief().hot())
+          .extracting(it -> it.cause().orElseThrow().contains("paused"))
+          .containsExactly(false, true);
+    }
+  }
+
+  @Nested
   class OnAFullNode {
     OnAFullNode() {
       cluster.nodes("n1", "n2").group("web", 0, 20, "n1", "n2");
