@@ -27,6 +27,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -147,8 +148,12 @@ public record AwsClients(
 
   /** The journal in a table. It also writes each decision to standard output. */
   public Journal journal(String table) {
-    return new DynamoJournal(
-        new DynamoTable(sdk, table), clock, System.out::println, new ConcurrentHashMap<>());
+    return journal(table, System.out::println);
+  }
+
+  /** Returns a journal that gives each decision to a log, as a line of JSON. */
+  public Journal journal(String table, Consumer<String> log) {
+    return new DynamoJournal(new DynamoTable(sdk, table), clock, log, new ConcurrentHashMap<>());
   }
 
   public LeaseStore leases(String table) {

@@ -40,7 +40,7 @@ public record PauseSwitch(
     String table = cluster.names().table();
     return new PauseSwitch(
         cluster.parameters(),
-        aws.journal(table),
+        aws.journal(table, _ -> {}),
         () -> cluster.stack().outputs(),
         url ->
             new ControllerTrigger(
