@@ -35,6 +35,8 @@ public final class DoctorCommand implements Callable<Integer> {
     String problems = StatusText.problems(status);
     System.out.print(
         StatusText.summary(status)
+            + StatusNotes.incompleteServices(status)
+            + StatusNotes.busyNodes(status)
             + StatusText.unreserved(reports)
             + oldImages(cluster, status)
             + AdviceText.brief(Json.at(reports, "plan", "plan", "advice"))

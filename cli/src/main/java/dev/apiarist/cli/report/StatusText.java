@@ -42,6 +42,7 @@ public final class StatusText {
       UnaryOperator<String> urlOf) {
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
     return summary(status)
+        + StatusNotes.busyNodes(status)
         + unreserved(reports)
         + problems(status)
         + changes(reports)

@@ -74,6 +74,7 @@ public final class StatusWatch {
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
     String text =
         StatusText.summary(status)
+            + StatusNotes.busyNodes(status)
             + StatusText.unreserved(reports)
             + StatusText.problems(status)
             + StoryText.overview(new Overview(reports));

@@ -88,6 +88,35 @@ class StatusCommandTest {
   }
 
   @Test
+  void notesBusyNodesThatNoProblemNames() {
+    var status =
+        status(
+            """
+                {"nodes": [{"node": "a", "hostname": "ip-a"}, {"node": "b", "hostname": "ip-b"},
+                  {"node": "c"}, {"node": "d"}, {"node": "silent"}],
+                 "use": {"nodes": {"a": {"cpuPercent": 98}, "b": {"cpuPercent": 5, "memoryPercent": 91},
+                  "c": {"cpuPercent": 90}, "d": {"cpuPercent": 100}}},
+                 "problems": [{"subject": "d", "problem": "it uses 100 % of its CPU, but db must stay"}]}
+                """);
+
+    assertThat(StatusText.of(Json.object("status", status), "", it -> it, it -> it))
+        .contains(
+            "Note: at the moment, ip-a uses 98 % of its CPU, ip-b uses 91 % of its memory. A");
+  }
+
+  @Test
+  void notesIncompleteServicesThatNoProblemNames() {
+    var status =
+        status(
+            """
+                {"services": [{"service": "a", "incomplete": true}, {"service": "b", "incomplete": false},
+                  {"service": "c", "incomplete": true}], "problems": [{"subject": "c", "problem": "it fails"}]}
+                """);
+
+    assertThat(StatusNotes.incompleteServices(status)).startsWith("Note: too few tasks run of a. ");
+  }
+
+  @Test
   void showsServicesWithTheirReplicas() {
     String shown =
         StatusText.services(

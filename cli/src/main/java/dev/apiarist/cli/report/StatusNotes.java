@@ -1,0 +1,64 @@
+package dev.apiarist.cli.report;
+
+import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.json.Json;
+import dev.apiarist.settings.UsePolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Notes on what is not a problem yet, but may become one if it lasts. */
+final class StatusNotes {
+  private static final int MAX_NAMES = 5;
+
+  private StatusNotes() {}
+
+  /** Names the nodes that use too much now, unless a problem does. */
+  static String busyNodes(Map<String, @Nullable Object> status) {
+    List<String> busy = new ArrayList<>();
+    for (Object node : Json.listAt(status, "nodes")) {
+      String id = Json.textAt(node, "", "node");
+      long cpu = Json.longAt(status, 0, "use", "nodes", id, "cpuPercent");
+      long memory = Json.longAt(status, 0, "use", "nodes", id, "memoryPercent");
+      if (Math.max(cpu, memory) > UsePolicy.HOT_PERCENT && !hasProblem(status, id, "it uses ")) {
+        busy.add(
+            "%s uses %d %% of its %s"
+                .formatted(
+                    Json.textAt(node, id, "hostname"),
+                    Math.max(cpu, memory),
+                    cpu >= memory ? "CPU" : "memory"));
+      }
+    }
+    return note("at the moment, ", busy, "A node counts as hot if that lasts");
+  }
+
+  /** Names the services with too few tasks, unless a problem does. */
+  static String incompleteServices(Map<String, @Nullable Object> status) {
+    return note(
+        "too few tasks run of ",
+        Json.listAt(status, "services").stream()
+            .filter(it -> Boolean.TRUE.equals(Json.at(it, "incomplete")))
+            .map(it -> Json.textAt(it, "", "service"))
+            .filter(name -> !hasProblem(status, name, ""))
+            .toList(),
+        "That is normal while tasks start or move");
+  }
+
+  private static boolean hasProblem(
+      Map<String, @Nullable Object> status, String subject, String start) {
+    return Json.listAt(status, "problems").stream()
+        .filter(it -> Json.textAt(it, "", "subject").equals(subject))
+        .anyMatch(it -> Json.textAt(it, "", "problem").startsWith(start));
+  }
+
+  private static String note(String start, List<String> items, String meaning) {
+    int shown = Math.min(MAX_NAMES, items.size());
+    String list =
+        String.join(", ", items.subList(0, shown))
+            + (items.size() > shown ? " and " + (items.size() - shown) + " more" : "");
+    return items.isEmpty()
+        ? ""
+        : "Note: " + Excerpt.printable(start + list) + ". " + meaning + "\n\n";
+  }
+}
