@@ -128,8 +128,8 @@ final class LoadCheck {
     String service = context.name(id);
     return context.usage.peak(id).isPresent()
         ? new Obstacle(
-            "%s has not been measured for a whole hour, and a move could overload %s"
-                .formatted(service, node.name()))
+            "%s has not been measured for %s yet, and a move could overload %s"
+                .formatted(service, context.capacity.use().timeToSettle(), node.name()))
         : new Obstacle(
             "%s reserves no %s, so its need is unknown, and a move could overload %s"
                 .formatted(service, resource.word, node.name()),

@@ -104,7 +104,7 @@ final class PlanningContext {
     this.usage = snapshot.usage();
     this.gate = Gate.of(snapshot);
     this.now = snapshot.takenAt();
-    this.unreserved = UnreservedTasks.of(swarm, snapshot.usage());
+    this.unreserved = UnreservedTasks.of(swarm, snapshot.usage(), capacity.use());
     swarm.nodes().forEach(node -> nodes.put(node.id(), node));
     swarm.services().forEach(service -> services.put(service.id(), service));
     this.groups =

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Usage;
+import dev.apiarist.settings.UsePolicy;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  * @param services the services of both kinds, those with the most such tasks first
  * @param withData the names of those that keep files on their nodes
  * @param isMeasuring whether all of these services are being measured
+ * @param policy says how long that takes
  */
 public record UnreservedTasks(
     int tasks,
@@ -30,8 +32,9 @@ public record UnreservedTasks(
     int partly,
     List<ServiceId> services,
     List<String> withData,
-    boolean isMeasuring) {
-  public static UnreservedTasks of(SwarmState swarm, Usage usage) {
+    boolean isMeasuring,
+    UsePolicy policy) {
+  public static UnreservedTasks of(SwarmState swarm, Usage usage, UsePolicy policy) {
     Set<ServiceId> replicated =
         swarm.services().stream()
             .filter(service -> !service.isGlobal())
@@ -70,13 +73,14 @@ public record UnreservedTasks(
         partly,
         counts.keySet().stream().sorted(mostFirst).toList(),
         withData,
-        counts.keySet().stream().allMatch(it -> usage.peak(it).isPresent()));
+        counts.keySet().stream().allMatch(it -> usage.peak(it).isPresent()),
+        policy);
   }
 
   /** An update replaces the tasks, and Swarm may put the new ones on other nodes. */
   public String action() {
     if (isMeasuring) {
-      return "wait until they have been measured for an hour";
+      return "wait until they have been measured for " + policy.timeToSettle();
     }
     return "set cpus and memory in deploy.resources.reservations. Tasks then restart"
         + (withData.isEmpty()

@@ -74,6 +74,12 @@ public record UsePolicy(Optional<Integer> maxPercent, Duration interval, Relieve
     return maxPercent.orElse(DEFAULT_PERCENT) / 100.0;
   }
 
+  /** Says how long a service is measured until plans rely on its peak. */
+  public String timeToSettle() {
+    long minutes = scaled(Duration.ofHours(1)).toMinutes();
+    return minutes == 60 ? "an hour" : minutes == 1 ? "a minute" : minutes + " minutes";
+  }
+
   /** Shortens a time window as much as {@link #interval} is shorter than a minute. */
   public Duration scaled(Duration window) {
     return window.multipliedBy(interval.toSeconds()).dividedBy(MINUTE.toSeconds());

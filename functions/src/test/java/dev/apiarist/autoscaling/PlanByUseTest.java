@@ -93,8 +93,13 @@ class PlanByUseTest {
     eachUses(100, 100);
     use("web", 100, 100, false);
 
-    assertThat(whyItStays(plan())).startsWith("web has not been measured for a whole hour");
+    assertThat(whyItStays(plan())).startsWith("web has not been measured for an hour yet");
     assertThat(plan().unreserved().text()).endsWith("does not know yet what it needs");
+    assertThat(plan().unreserved().action()).endsWith("measured for an hour");
+
+    cluster.policy("{\"scaleDown\": \"on\", \"useInterval\": \"5s\"}");
+    assertThat(whyItStays(plan())).startsWith("web has not been measured for 5 minutes");
+    assertThat(plan().unreserved().action()).endsWith("measured for 5 minutes");
   }
 
   @Test

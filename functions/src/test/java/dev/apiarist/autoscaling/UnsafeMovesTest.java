@@ -17,6 +17,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.fake.FakeNode;
 import dev.apiarist.fake.TestCluster;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.snapshot.SnapshotReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -103,7 +104,8 @@ class UnsafeMovesTest {
                   1,
                   List.of(new ServiceId("web"), new ServiceId("cache")),
                   List.of(),
-                  false));
+                  false,
+                  UsePolicy.DEFAULT));
     }
 
     @ParameterizedTest

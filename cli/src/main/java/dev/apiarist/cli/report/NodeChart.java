@@ -9,23 +9,27 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Usage;
+import dev.apiarist.status.UseReport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Draws the reserved CPUs and memory of nodes as bars. */
+/** Draws the reserved CPUs and memory of nodes as bars, and adds their use if it is known. */
 final class NodeChart {
   private static final int BAR_LENGTH = 20;
 
   private final Map<NodeId, Reserved> reservations = new HashMap<>();
   private final Map<NodeId, Set<String>> volumes = new HashMap<>();
   private final NodeNames names;
+  private final Usage usage;
 
   /** The number and the reservations of a node's tasks. */
   private record Reserved(int tasks, long nanoCpus, long memoryBytes) {
@@ -38,6 +42,7 @@ final class NodeChart {
   }
 
   NodeChart(ClusterSnapshot snapshot) {
+    usage = snapshot.usage();
     names =
         NodeNames.of(
             snapshot.swarm().nodes().stream()
@@ -94,6 +99,7 @@ final class NodeChart {
                           + ResourceText.gib(node.resources().memoryBytes())
                           + " GiB"),
                   ResourceText.count(reserved.tasks(), "task")
+                      + use(node).map(", uses "::concat).orElse("")
                       + (withTypes ? type(node) : "")
                       + volumes(node),
                   node.isSchedulable() ? "" : ", unschedulable (" + state(node) + ")"));
@@ -111,6 +117,20 @@ final class NodeChart {
     return idle.stream().allMatch(it -> it.role() == Node.Role.MANAGER && it.instance().isPresent())
         ? ""
         : idle.stream().map(this::name).collect(Collectors.joining(", ", ": ", ""));
+  }
+
+  /** Such as {@code 97 % of its CPU and 12 % of its memory}. */
+  Optional<String> use(Node node) {
+    Resources size = node.resources();
+    return usage
+        .of(node.id())
+        .map(Usage.NodeUse::current)
+        .map(
+            it ->
+                "%d %% of its CPU and %d %% of its memory"
+                    .formatted(
+                        UseReport.percent(it.nanoCpus(), size.nanoCpus()),
+                        UseReport.percent(it.memoryBytes(), size.memoryBytes())));
   }
 
   private static String type(Node node) {

@@ -136,7 +136,8 @@ public final class PlanCommand implements Callable<Integer> {
 
   /** What the existing workers cost that could go; empty if the user has no AWS credentials. */
   private static String savings(ClusterSnapshot cluster, CapacityPlan plan) {
-    UnreservedTasks unreserved = UnreservedTasks.of(cluster.swarm(), cluster.usage());
+    UnreservedTasks unreserved =
+        UnreservedTasks.of(cluster.swarm(), cluster.usage(), cluster.capacity().use());
     Set<NodeId> unneeded =
         plan.scaleDown().stream()
             .filter(removal -> removal.group().isForeign() && !unreserved.isAmong(removal.moves()))

@@ -15,6 +15,8 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Pool;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Usage;
+import dev.apiarist.settings.UsePolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -46,7 +48,8 @@ public final class PlanText {
     this.growth = growth;
     this.chart = new NodeChart(snapshot);
     this.hosts = chart.names();
-    this.unreserved = UnreservedTasks.of(snapshot.swarm(), snapshot.usage());
+    this.unreserved =
+        UnreservedTasks.of(snapshot.swarm(), snapshot.usage(), snapshot.capacity().use());
     this.isForeign =
         !snapshot.groups().isEmpty() && snapshot.groups().stream().allMatch(Group::isForeign);
     for (Service service : snapshot.swarm().services()) {
@@ -69,6 +72,7 @@ public final class PlanText {
     text.removals.addAll(plan.scaleDown());
     text.actions(plan);
     text.relief(plan.relief());
+    text.busyNodes(plan.relief());
     text.advice();
     text.replacementAdvice(plan.replacements());
     text.refusals(plan.rejections());
@@ -101,6 +105,9 @@ public final class PlanText {
                 ResourceText.count(snapshot.swarm().nodes().size(), "node"),
                 ResourceText.count(snapshot.swarm().services().size(), "service"),
                 ResourceText.count(pending, "pending task")));
+    if (!snapshot.usage().nodes().isEmpty()) {
+      line("The bars show what tasks reserve, not what they use.");
+    }
   }
 
   private void unreserved() {
@@ -249,6 +256,28 @@ public final class PlanText {
       }
     }
     relief.waits().ifPresent(why -> line("  relief " + why));
+  }
+
+  /** The nodes that are above the limit now, but are not among the hot ones. */
+  private void busyNodes(ReliefPlan relief) {
+    Set<NodeId> hot =
+        relief.hot().stream().map(ReliefPlan.HotNode::node).collect(Collectors.toSet());
+    List<Node> busy =
+        snapshot.swarm().nodes().stream()
+            .filter(it -> !hot.contains(it.id()))
+            .filter(it -> snapshot.usage().of(it.id()).filter(Usage.NodeUse::isHot).isPresent())
+            .toList();
+    if (!busy.isEmpty()) {
+      line("");
+      line(
+          "nodes above "
+              + UsePolicy.HOT_PERCENT
+              + " % at the moment (they count as hot only if that lasts)");
+      busy.forEach(
+          it ->
+              line(
+                  "  ! node %s: it uses %s".formatted(host(it.id()), chart.use(it).orElseThrow())));
+    }
   }
 
   private void increase(CapacityPlan.CapacityIncrease growth) {

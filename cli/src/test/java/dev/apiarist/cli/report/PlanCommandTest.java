@@ -13,6 +13,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.FakeInstances;
 import dev.apiarist.fake.TestCluster;
+import dev.apiarist.settings.UsePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,7 +141,7 @@ class PlanCommandTest {
         List.of(),
         List.of(),
         List.of(replacement),
-        new UnreservedTasks(0, 0, 0, List.of(), List.of(), false),
+        new UnreservedTasks(0, 0, 0, List.of(), List.of(), false, UsePolicy.DEFAULT),
         ReliefPlan.NONE);
   }
 

@@ -8,7 +8,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.fake.TestCluster;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,14 +30,15 @@ class PlanTextTest {
         .allSatisfy(line -> assertThat(line).matches(".* to \\S*n[34] or \\S*n[34]"));
   }
 
-  @Test
-  void advisesTheReliefOfAHotNode() {
+  private static String planOfANodeThatIsHotFor(Duration time) {
     TestCluster cluster = new TestCluster().nodes("n1").group("web", 1, 4, "n1");
     cluster.service("a", it -> it.replicas(1)).running("a", "n1");
     cluster.service("b", it -> it.replicas(1)).running("b", "n1");
     Usage.NodeUse hot =
         new Usage.NodeUse(
-            Resources.ofMilliAndMib(1900, 0), Optional.of(Instant.EPOCH), Optional.empty());
+            Resources.ofMilliAndMib(1900, 0),
+            Optional.of(cluster.clock.instant().minus(time)),
+            Optional.empty());
     Usage.TaskUse half = new Usage.TaskUse(Resources.ofMilliAndMib(950, 0), 0);
     Usage usage =
         new Usage(
@@ -51,7 +52,23 @@ class PlanTextTest {
             Usage.Curves.NONE);
     ClusterSnapshot snapshot = cluster.snapshot().with(usage);
 
-    assertThat(PlanText.of(snapshot, CapacityPlanner.plan(snapshot, CapacityPlanner.DEFAULT_RUNS)))
+    return PlanText.of(snapshot, CapacityPlanner.plan(snapshot, CapacityPlanner.DEFAULT_RUNS));
+  }
+
+  @Test
+  void showsUseBesideReservationsAndNamesANodeThatIsNotHotYet() {
+    assertThat(planOfANodeThatIsHotFor(Duration.ZERO))
+        .containsSubsequence(
+            "The bars show what tasks reserve",
+            "2 tasks, uses 95 % of its CPU and 0 % of its memory\n",
+            "nodes above 90 % at the moment",
+            "n1: it uses 95 % of its CPU");
+  }
+
+  @Test
+  void advisesTheReliefOfAHotNode() {
+    assertThat(planOfANodeThatIsHotFor(Duration.ofHours(1)))
+        .doesNotContain("at the moment")
         .containsSubsequence(
             "hot nodes (capacity.relieve: on moves their tasks)\n",
             "  + group web from 1 to 2: no room for tasks of the hot node ",

@@ -266,7 +266,8 @@ public record NodeRemover(
       return clients.now().isBefore(removal.since().plus(longest))
           && (next.moves().stream().anyMatch(it -> state.usage().isMeasured(it.service()))
               || (removal.cause() == Cause.TAKEOVER
-                  && !UnreservedTasks.of(state.swarmState(), state.usage()).isEmpty()));
+                  && !UnreservedTasks.of(state.swarmState(), state.usage(), state.usePolicy())
+                      .isEmpty()));
     }
 
     private Optional<String> overload() {
