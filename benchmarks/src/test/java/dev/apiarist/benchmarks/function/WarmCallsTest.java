@@ -131,6 +131,7 @@ class WarmCallsTest {
             "Query",
             "Query", // the peaks of use
             "Scan", // the nodes' reports
+            "Query", // the curves, which are cached only once there is a history
             "GET /swarm",
             "GET /"); // the backups
   }
