@@ -181,13 +181,7 @@ final class ReliefPlanner {
 
   /** The cheapest first. */
   private List<GroupForecast> growable() {
-    return fit
-        .withRoomForGlobalServices(
-            context.groups.stream()
-                .filter(it -> !it.hasManagers() && it.template().isPresent())
-                .filter(it -> scaleUp.obstacle(it).isEmpty())
-                .toList())
-        .stream()
+    return fit.growable(scaleUp).stream()
         .sorted(
             Comparator.comparingDouble((GroupForecast it) -> it.cost().orElse(1.0))
                 .thenComparingLong(it -> -(long) it.policy().priority()))

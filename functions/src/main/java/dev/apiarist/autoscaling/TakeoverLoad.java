@@ -2,6 +2,7 @@ package dev.apiarist.autoscaling;
 
 import dev.apiarist.autoscaling.CapacityPlan.CapacityIncrease;
 import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
+import dev.apiarist.autoscaling.RestartTrial.Purchase;
 import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -33,8 +34,6 @@ public final class TakeoverLoad {
   private final Map<ServiceId, Integer> moves;
   private final List<LoadCheck> checks;
   private final Scenario drained;
-
-  private record Purchase(GroupForecast group, int count) {}
 
   private TakeoverLoad(PlanningContext context, Node node, Map<ServiceId, Integer> moves) {
     this.context = context;
@@ -77,16 +76,12 @@ public final class TakeoverLoad {
 
   private Optional<Purchase> cheapest(ScaleUp scaleUp) {
     return new GroupCompatibility(context)
-            .withRoomForGlobalServices(
-                context.groups.stream()
-                    .filter(it -> !it.hasManagers() && it.template().isPresent())
-                    .filter(it -> scaleUp.obstacle(it).isEmpty())
-                    .toList())
-            .stream()
+        .growable(scaleUp).stream()
             .flatMap(group -> fewest(group, scaleUp.room(group)).stream())
             .min(
-                Comparator.comparingDouble((Purchase it) -> it.count * it.group.cost().orElse(1.0))
-                    .thenComparingLong(it -> -(long) it.group.policy().priority()));
+                Comparator.comparingDouble(
+                        (Purchase it) -> it.count() * it.group().cost().orElse(1.0))
+                    .thenComparingLong(it -> -(long) it.group().policy().priority()));
   }
 
   private Optional<Purchase> fewest(GroupForecast group, int room) {
@@ -98,9 +93,9 @@ public final class TakeoverLoad {
 
   private CapacityIncrease increase(Purchase purchase) {
     return new CapacityIncrease(
-        purchase.group.facts(),
-        purchase.group.facts().desired(),
-        purchase.group.size() + purchase.count,
+        purchase.group().facts(),
+        purchase.group().facts().desired(),
+        purchase.group().size() + purchase.count(),
         "the tasks of " + node.name() + " could overload another node",
         moves.keySet().stream().map(context::name).collect(Collectors.toSet()));
   }
