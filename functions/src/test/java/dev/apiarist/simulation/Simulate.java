@@ -21,6 +21,12 @@ public final class Simulate {
   private static final Map<String, Integer> DEFAULTS =
       Map.of("--first-seed", 1, "--seeds", 100, "--hours", 0, "--shrink", 3);
 
+  /** A long run says how far it is after every so many stories. */
+  private static final int PROGRESS = 250;
+
+  /** Results are printed in order, so a slow story must not leave the other cores without work. */
+  private static final int AT_ONCE = 16 * Runtime.getRuntime().availableProcessors();
+
   /** A story that has been played. */
   private record Played(String name, Story story, List<Violation> violations, List<String> trace) {}
 
@@ -32,6 +38,7 @@ public final class Simulate {
   private final Map<String, List<String>> failures = new TreeMap<>();
 
   private boolean printsTraces;
+  private int finished;
   private int failed;
   private int shrunk;
 
@@ -99,9 +106,7 @@ public final class Simulate {
 
   private int playAll() {
     stories.entrySet().stream()
-        .gather(
-            Gatherers.mapConcurrent(
-                Runtime.getRuntime().availableProcessors(), it -> play(it.getKey(), it.getValue())))
+        .gather(Gatherers.mapConcurrent(AT_ONCE, it -> play(it.getKey(), it.getValue())))
         .forEach(this::print);
     failures.forEach(
         (kind, names) ->
@@ -140,6 +145,9 @@ public final class Simulate {
       out.printf(
           "# %s, shrunk for %s%n%s%n",
           played.name, newKind.get(), Shrinker.shrink(played.story, newKind.get()));
+    }
+    if (++finished % PROGRESS == 0 && finished < stories.size()) {
+      out.printf("%d of %d played%n", finished, stories.size());
     }
   }
 }
