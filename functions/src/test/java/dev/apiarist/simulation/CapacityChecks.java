@@ -108,14 +108,14 @@ final class CapacityChecks {
   /** False if the tasks that are to leave a hot node need another pool, or a larger size. */
   private boolean wouldRelieve(Machine sold) {
     return grewFor.stream()
+        .filter(workload -> workload.running().stream().noneMatch(task -> isTooSmall(sold, task)))
         .anyMatch(
             workload ->
                 workload.running().stream()
-                    .filter(task -> world.services.suits(sold.pool, workload, task))
-                    .anyMatch(task -> !isTooSmall(sold, task)));
+                    .anyMatch(task -> world.services.suits(sold.pool, workload, task)));
   }
 
-  /** A full node hides what a task needs, so relief also moves it to a node that is no larger. */
+  /** A full node hides what a task needs. One task on a larger node shows it for its service. */
   private boolean isTooSmall(Machine sold, Task task) {
     Machine host = world.machines.of(task.node().orElseThrow());
     return sold.size.dollarsPerHour() < host.size.dollarsPerHour()
