@@ -184,25 +184,22 @@ final class CapacityChecks {
             .allMatch(it -> !it.isReplicated() || it.running().size() >= it.wanted);
     double compared = dollarsPerHour(fresh, _ -> true);
     Predicate<Machine> isAdvised = it -> it.pool.line.has("advise");
+    Predicate<Machine> mustStay = isAdvised.or(world.workloads::pins);
+    Predicate<Machine> isKept = mustStay.or(it -> it.chosenByOperator.isPresent());
+    Predicate<Predicate<Machine>> explains =
+        which -> !isExpensive(dollarsPerHour(world, which.negate()), compared);
     if (runsAll && isExpensive(price, compared)) {
       world.violations.report(
           Invariant.COST,
           "",
           "it costs %.2f dollars an hour, a new cluster %.2f".formatted(price, compared),
-          Excuse.ADVISE.when(!isExpensive(dollarsPerHour(world, isAdvised.negate()), compared)),
-          Excuse.MUST_STAY.when(
-              !isExpensive(
-                  dollarsPerHour(world, isAdvised.or(world.workloads::pins).negate()), compared)),
-          Excuse.LAST_TARGET.when(
-              !isExpensive(
-                  dollarsPerHour(
-                      world, isAdvised.or(world.workloads::pins).or(this::isLastTarget).negate()),
-                  compared)),
+          Excuse.ADVISE.when(explains.test(isAdvised)),
+          Excuse.MUST_STAY.when(explains.test(mustStay)),
+          Excuse.OPERATOR.when(explains.test(isKept)),
+          Excuse.LAST_TARGET.when(explains.test(isKept.or(this::isLastTarget))),
           Excuse.UNKNOWN_NEED.when(
               world.machines.stream().anyMatch(this::hasUnknownNeed)
-                  && !isExpensive(
-                      dollarsPerHour(world, isAdvised.or(this::hasTasksToMove).negate()),
-                      compared)));
+                  && explains.test(isAdvised.or(this::hasTasksToMove))));
     }
   }
 
