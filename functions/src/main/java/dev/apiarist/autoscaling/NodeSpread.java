@@ -61,18 +61,29 @@ final class NodeSpread {
         .node(new NodeId("+"), by.facts().role());
   }
 
+  /** Empty nodes keep no other empty node: if all of them left, the zone would be lost too. */
   private Optional<String> lastInZone(Candidate candidate, List<Node> added) {
     String zone = zone(candidate.node());
-    Map<String, Long> counts =
+    List<Node> others =
         staying(context.pool(candidate.group()).nodes(), added)
-            .map(NodeSpread::zone)
-            .filter(it -> !it.isEmpty())
-            .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
-    return zone.isEmpty()
-            || counts.containsKey(zone)
-            || counts.values().stream().allMatch(count -> count < 2)
-        ? Optional.empty()
-        : Optional.of("it is the group's last node in " + zone + ", and another zone has several");
+            .filter(it -> !zone(it).isEmpty())
+            .toList();
+    if (zone.isEmpty() || others.stream().map(NodeSpread::zone).anyMatch(zone::equals)) {
+      return Optional.empty();
+    }
+    return others.stream()
+        .filter(it -> candidate.tasks() > 0 || hasTasksToMove(it))
+        .collect(Collectors.groupingBy(NodeSpread::zone, Collectors.counting()))
+        .values()
+        .stream()
+        .filter(count -> count > 1)
+        .findAny()
+        .map(_ -> "it is the group's last node in " + zone + ", and another zone has several");
+  }
+
+  private boolean hasTasksToMove(Node node) {
+    return context.swarm.services().stream()
+        .anyMatch(it -> !it.isGlobal() && context.nodesOf(it.id()).contains(node.id()));
   }
 
   private Optional<String> lastWithValue(Candidate candidate, List<Node> added) {
