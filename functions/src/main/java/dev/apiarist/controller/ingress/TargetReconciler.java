@@ -174,6 +174,7 @@ public final class TargetReconciler {
       return;
     }
     Set<InstanceId> connected = new HashSet<>();
+    Set<InstanceId> forwarding = new HashSet<>();
     boolean complete =
         forEachPort(
             port -> {
@@ -189,11 +190,17 @@ public final class TargetReconciler {
                 only.ifPresent(targets::remove);
               }
               connected.addAll(targets);
+              // A former host of the port may be in any group. Now the routing mesh answers there.
+              if (state.readsTasks() && hostServices(state, port.group()).isEmpty()) {
+                workers.stream()
+                    .filter(it -> targets.contains(it) || isRecent(state, it))
+                    .forEach(forwarding::add);
+              }
               // If the time of a deregistration was lost, the wait starts again.
               workers.stream()
                   .filter(
                       it ->
-                          removed.contains(it)
+                          (removed.contains(it) && canAnswer(state, it))
                               || (!port.targets().containsKey(it) && wasTarget(state, port, it)))
                   .forEach(it -> state.memory().age(DEREGISTERED, it.value()));
               surplus.retainAll(workers);
@@ -215,7 +222,7 @@ public final class TargetReconciler {
           .removeIf(
               instance ->
                   (complete && !connected.contains(instance) && !isRecent(state, instance))
-                      || !canAnswer(state, instance));
+                      || !(forwarding.contains(instance) || canAnswer(state, instance)));
     }
   }
 
@@ -264,7 +271,7 @@ public final class TargetReconciler {
         && !state.memory().hasLasted(ingress.deregistrationWait(), DEREGISTERED, instance.value());
   }
 
-  /** Whether the node is in the ingress group or has tasks in host mode. Others answer no port. */
+  /** Whether the node is in the ingress group or has tasks in host mode. */
   private boolean canAnswer(ClusterState state, InstanceId instance) {
     Optional<Node> node = state.nodeOf(instance);
     return node.filter(it -> ingress.group().equals(it.nodeLabels().get(LabelKeys.GROUP)))
