@@ -278,7 +278,8 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
           advise(removal, since);
         } else if (removal.waits().isEmpty()
             && !Relief.isUnderWay(state.nodes())
-            && !awaitsUpgrade(group, observation.memory())) {
+            && !awaitsUpgrade(group, observation.memory())
+            && !awaitsOtherMoves(state, removal)) {
           due.computeIfAbsent(group, it -> new ArrayList<>()).add(removal);
         }
       }
@@ -296,6 +297,16 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
   private static boolean awaitsUpgrade(Group group, ControllerMemory memory) {
     return memory.has(PastIncrease.FOR_UPGRADE, group.shortName())
         && Upgrade.running(memory).isPresent();
+  }
+
+  /**
+   * An upgrade or a takeover moves tasks that no plan foresees, and these change where Swarm puts
+   * the node's own. But an upgrade waits for a pool that is above its maximum.
+   */
+  private static boolean awaitsOtherMoves(ClusterState state, CapacityPlan.NodeRemoval removal) {
+    return !removal.moves().isEmpty()
+        && NodeReliever.mustYield(state)
+        && state.pool(removal.group()).desired() <= removal.group().max();
   }
 
   /** Buys the cheaper node. The old ones are left to {@link #removeUnneeded}. */
