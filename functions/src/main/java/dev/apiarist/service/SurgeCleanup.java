@@ -50,7 +50,8 @@ public record SurgeCleanup(ClusterClients clients) {
     for (Service service : state.services()) {
       if (service.hasSurge()
           && !service.isUpdating()
-          && !ServiceEvacuator.isMoving(state, service)
+          // A label that no longer matches the replicas must go before they match it again.
+          && (service.surge().isEmpty() || !ServiceEvacuator.isMoving(state, service))
           && !waitsForDeployment(state, service)) {
         guard.run(Subject.of(service), () -> end(state, service));
       }

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
@@ -73,6 +74,7 @@ final class Workload {
   final List<Failure> failures = new ArrayList<>();
 
   int rollbacks;
+  private long scaledAt;
   boolean isRemoved;
 
   private final World world;
@@ -168,8 +170,13 @@ final class Workload {
 
   void scale(int replicas) {
     if (isReplicated()) {
-      if (replicas != wanted
-          && service().surge().filter(surge -> surge.tasks() == replicas).isPresent()) {
+      // An earlier change ends the move only when Apiarist has seen it, and may update the service.
+      boolean moves =
+          service().surge().isPresent() || service().isUpdating() || world.isUnseen(scaledAt);
+      scaledAt = world.now;
+      Optional<Surge> surge = Surge.of(service().labels(), replicas);
+      if (replicas != wanted && moves && surge.isPresent()) {
+        wanted = surge.get().replicas();
         world.violations.report(
             Invariant.REPLICAS,
             "",
