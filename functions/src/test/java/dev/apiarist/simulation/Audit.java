@@ -114,7 +114,7 @@ record Audit(World world) implements Call.Interceptor {
       if (workload.demand.isPresent()) {
         world.scaling.scaled(workload, workload.demand.get(), call.caller(), from);
       } else if (call.caller() == Call.Caller.WEBHOOK) {
-        workload.wanted += workload.service().replicas().orElse(0) - from;
+        workload.want(workload.wanted + workload.service().replicas().orElse(0) - from);
       }
     }
     return result;

@@ -74,13 +74,21 @@ final class RemovalChecks {
     begin(machine, before);
     if (machine.is(Node.Availability.DRAIN)) {
       drained.add(machine);
-      // Replicas that the user adds after the drain were never on this node.
-      leaving.computeIfPresent(machine, (_, all) -> all.stream().map(Work::asWanted).toList());
       checkConnections(machine, before);
       if (!machine.isTerminating()) {
         checkPinned(machine, before);
       }
     }
+  }
+
+  /** Replicas that are added after a service's last task has left a node were never on it. */
+  void beforeScaling(Workload workload) {
+    leaving.replaceAll(
+        (machine, all) ->
+            drained.contains(machine)
+                    || workload.tasks().stream().noneMatch(it -> it.isActive() && machine.has(it))
+                ? all.stream().map(it -> it.workload == workload ? it.asWanted() : it).toList()
+                : all);
   }
 
   private void cameBack(Machine machine, List<Work> work) {

@@ -25,7 +25,7 @@ final class ScalingChecks {
     if (to == from) {
       return;
     }
-    workload.wanted = to;
+    workload.want(to);
     workload.disturbedAt = world.now;
     if (caller == Call.Caller.WEBHOOK) {
       requests.put(workload, new Request(world.now, from, to));

@@ -168,6 +168,11 @@ final class Workload {
             : List.of());
   }
 
+  void want(int replicas) {
+    world.removals.beforeScaling(this);
+    wanted = replicas;
+  }
+
   void scale(int replicas) {
     if (isReplicated()) {
       // An earlier change ends the move only when Apiarist has seen it, and may update the service.
@@ -176,14 +181,14 @@ final class Workload {
       scaledAt = world.now;
       Optional<Surge> surge = Surge.of(service().labels(), replicas);
       if (replicas != wanted && moves && surge.isPresent()) {
-        wanted = surge.get().replicas();
+        want(surge.get().replicas());
         world.violations.report(
             Invariant.REPLICAS,
             "",
             this + " will not keep " + replicas,
             Excuse.SCALED_TO_SURGE.when(true));
       } else {
-        wanted = replicas;
+        want(replicas);
       }
       world.swarm.scale(id, replicas);
     }
@@ -191,7 +196,7 @@ final class Workload {
 
   void deploy(int replicas) {
     if (isReplicated()) {
-      wanted = replicas;
+      want(replicas);
       world.swarm.edit(
           id, it -> it.labels(labelsInStackFile()).surge(Optional.empty()).replicas(replicas));
     }

@@ -66,7 +66,7 @@ final class Workloads implements Agent {
         workload.rollbacks++;
         world.log(workload + " is rolled back");
         workload.disturbedAt = world.now;
-        workload.wanted = workload.service().replicas().orElse(workload.wanted);
+        workload.want(workload.service().replicas().orElse(workload.wanted));
       }
     }
   }
