@@ -179,8 +179,10 @@ public final class ClusterState {
     if (view == null) {
       ManagerDirectory directory = new ManagerDirectory(clients);
       try {
-        view = directory.open();
-        directory.remember(view.nodes(), view.storedManagers());
+        SwarmView opened = directory.open();
+        // If this fails, the next phase tries again, so that none misses a change of leader.
+        directory.remember(opened.nodes(), opened.storedManagers());
+        view = opened;
       } catch (DependencyException failed) {
         // An engine that has not joined yet would suggest to create a swarm by hand.
         DependencyException reported =
