@@ -231,7 +231,7 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
   }
 
   static Optional<String> missingManagers(ClusterState state) {
-    int desired = TakeoverPlan.desiredManagers(state.groups());
+    int desired = TakeoverPlan.configuredManagers(state.groups());
     long inCluster =
         state.nodes().stream()
             .filter(it -> it.isReachableManager() && it.instance().isPresent())

@@ -86,10 +86,11 @@ public record TakeoverPlan(List<Entry> entries) {
         .toList();
   }
 
-  static int desiredManagers(List<Group> groups) {
+  /** Returns {@code managers.count}. During an upgrade, the desired capacity is higher. */
+  static int configuredManagers(List<Group> groups) {
     return groups.stream()
         .filter(group -> group.role() == Node.Role.MANAGER)
-        .mapToInt(Group::desired)
+        .mapToInt(Group::min)
         .sum();
   }
 
@@ -186,7 +187,7 @@ public record TakeoverPlan(List<Entry> entries) {
      * choice is a manager whose node stays anyway, or else the leader.
      */
     private void keepLastManager() {
-      int inCluster = desiredManagers(snapshot.groups());
+      int inCluster = configuredManagers(snapshot.groups());
       List<Entry> others =
           snapshot.swarm().nodes().stream()
               .filter(it -> it.isReachableManager() && it.role() == Node.Role.MANAGER)
