@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.store.Decision;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -126,8 +127,9 @@ record Audit(World world) implements Call.Interceptor {
     Object result = call.proceed();
     world.act("desired of %s %d -> %d".formatted(before.shortName(), before.desired(), desired));
     if (desired > before.desired()) {
-      world.capacity.grew(world.machines.pool(before.name()));
-      world.capacity.checkCeiling(world.machines.pool(before.name()), call.caller());
+      Pool pool = world.machines.pool(before.name());
+      world.capacity.grew(pool, Objects.requireNonNull(pool.sizes.get(before.name())));
+      world.capacity.checkCeiling(pool, call.caller());
     }
     return result;
   }

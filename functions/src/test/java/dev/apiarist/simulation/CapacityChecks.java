@@ -3,7 +3,6 @@ package dev.apiarist.simulation;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.takeover.Takeover;
-import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.Upgrade;
@@ -54,7 +53,7 @@ final class CapacityChecks {
     }
   }
 
-  void grew(Pool pool) {
+  void grew(Pool pool, Size size) {
     increases += world.now >= World.HISTORY ? 1 : 0;
     checkMaximum(
         pool,
@@ -66,7 +65,7 @@ final class CapacityChecks {
     for (Sale sale : sales) {
       if (lastGrowth.contains("no room for")
           && isCalm(sale)
-          && (isForRelief ? wouldRelieve(sale.machine) : wouldHelp(sale.machine.pool))) {
+          && (isForRelief ? wouldRelieve(sale.machine, size) : wouldHelp(sale.machine.pool))) {
         world.violations.report(
             Invariant.BOUGHT_BACK,
             lastGrowth.contains("headroom") ? "headroom" : "",
@@ -105,22 +104,17 @@ final class CapacityChecks {
             .anyMatch(it -> world.services.suits(pool, world.workloads.of(it.service()), it));
   }
 
-  /** False if the tasks that are to leave a hot node need another pool, or a larger size. */
-  private boolean wouldRelieve(Machine sold) {
-    return grewFor.stream()
-        .filter(workload -> workload.running().stream().noneMatch(task -> isTooSmall(sold, task)))
-        .anyMatch(
-            workload ->
-                workload.running().stream()
-                    .anyMatch(task -> world.services.suits(sold.pool, workload, task)));
-  }
-
-  /** A full node hides what a task needs. One task on a larger node shows it for its service. */
-  private boolean isTooSmall(Machine sold, Task task) {
-    Machine host = world.machines.of(task.node().orElseThrow());
-    return sold.size.dollarsPerHour() < host.size.dollarsPerHour()
-        && 100 * world.uses.demand(List.of(task)).shareOf(sold.size.resources())
-            > UsePolicy.HOT_PERCENT;
+  /**
+   * False if the tasks that are to leave a hot node need another pool, or a larger size. Relief
+   * buys the cheapest size that has room for them.
+   */
+  private boolean wouldRelieve(Machine sold, Size bought) {
+    return bought.dollarsPerHour() <= sold.size.dollarsPerHour()
+        && grewFor.stream()
+            .anyMatch(
+                workload ->
+                    workload.running().stream()
+                        .anyMatch(task -> world.services.suits(sold.pool, workload, task)));
   }
 
   /** Returns the places of the tasks that keep ending, and that take room wherever they restart. */
