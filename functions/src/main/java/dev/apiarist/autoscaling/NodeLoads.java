@@ -189,6 +189,10 @@ final class NodeLoads {
     return byService.getOrDefault(service, Map.of());
   }
 
+  int count(NodeId node) {
+    return byNode.getOrDefault(node, List.of()).size();
+  }
+
   int count(ServiceId service, NodeId node) {
     return tasksOf(service).getOrDefault(node, List.of()).size();
   }

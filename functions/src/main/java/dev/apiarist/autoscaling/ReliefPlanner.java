@@ -247,7 +247,7 @@ final class ReliefPlanner {
     return new ReliefPlan(
         hot,
         result.choices().stream().map(it -> restart(it, result)).toList(),
-        List.copyOf(result.paused()),
+        trial.pausedWithMargin(result),
         chosen.purchase().map(it -> increase(it, result)),
         waits.or(() -> chosen.purchase().flatMap(_ -> closesSoon(result))),
         mode == Relieve.ADVISE);

@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult.Placement;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Simulates the forced updates of a relief, and judges them. In every order each service must leave
@@ -145,13 +147,56 @@ final class RestartTrial {
                   .filter(it -> counts.getOrDefault(it, 0) > 0)
                   .flatMap(it -> context.service(it).stream())
                   .toList();
-          if (!gained.isEmpty()
-              && (NodeLoads.shareOf(node, loads.after(id, counts)) > limit
-                  || gained.stream().anyMatch(it -> mayFail(it, node)))) {
+          if (!gained.isEmpty() && isUnsuitable(node, counts, gained)) {
             found.add(id);
           }
         });
     return found;
+  }
+
+  private boolean isUnsuitable(Node node, Map<ServiceId, Integer> changes, List<Service> gained) {
+    return NodeLoads.shareOf(node, loads.after(node.id(), changes)) > limit
+        || gained.stream().anyMatch(it -> mayFail(it, node));
+  }
+
+  /**
+   * Returns the nodes to pause. An update takes minutes, in which other tasks end and restart
+   * elsewhere. So an unsuitable node is paused too if only one such task keeps Swarm from choosing
+   * it. A node whose tasks could not restart on a receiver stays open, as they would end the
+   * relief.
+   */
+  List<NodeId> pausedWithMargin(Result result) {
+    List<Service> services = result.choices.stream().map(Choice::service).toList();
+    List<Node> receivers =
+        result.receivers().stream().flatMap(it -> context.node(it).stream()).toList();
+    int most =
+        result.changes.stream()
+            .flatMap(order -> order.entrySet().stream())
+            .filter(it -> it.getValue().values().stream().anyMatch(count -> count >= 0))
+            .mapToInt(
+                it ->
+                    it.getValue().values().stream().reduce(loads.count(it.getKey()), Integer::sum))
+            .max()
+            .orElse(-1);
+    Stream<NodeId> margin =
+        context.swarm.nodes().stream()
+            .filter(node -> loads.count(node.id()) <= most && !receivers.contains(node))
+            .filter(node -> services.stream().allMatch(it -> loads.count(it.id(), node.id()) == 0))
+            .filter(node -> services.stream().anyMatch(it -> mustAvoid(it, node)))
+            .map(Node::id)
+            .filter(id -> canPause(id) && couldRunOn(loads.servicesOn(id), receivers));
+    return Stream.concat(result.paused.stream(), margin).distinct().limit(MAX_PAUSED).toList();
+  }
+
+  private boolean mustAvoid(Service service, Node node) {
+    return Constraint.areMet(node, service.constraints())
+        && isUnsuitable(node, Map.of(service.id(), 1), List.of(service));
+  }
+
+  private static boolean couldRunOn(List<Service> services, List<Node> nodes) {
+    return services.stream()
+        .filter(it -> !it.isGlobal())
+        .allMatch(it -> nodes.stream().anyMatch(node -> Constraint.areMet(node, it.constraints())));
   }
 
   private static Node newNode(NodeId id, Purchase purchase) {
