@@ -121,11 +121,17 @@ final class Consolidation {
             .map(PoolForecast::name)
             .filter(pool -> context.gate.whyWait(pool).isPresent())
             .collect(Collectors.toSet());
+    // Either a replaced node leaves, or its empty successor. A third node may be cheaper than both.
+    Predicate<Node> isReplaced = it -> context.restrictions.isReplaced(it.id());
+    boolean isReplacing =
+        context.swarm.nodes().stream().filter(Node::isSchedulable).anyMatch(isReplaced);
     // Auto Scaling launches instances in a zone that has fewer than the others:
     // https://docs.aws.amazon.com/autoscaling/ec2/userguide/auto-scaling-benefits.html
     Comparator<Candidate> order =
         Comparator.comparing((Candidate it) -> it.tasks() > 0 && closed.contains(it.group().pool()))
+            .thenComparing(it -> !isReplaced.test(it.node()))
             .thenComparing(this::wasUnneededBefore, Comparator.reverseOrder())
+            .thenComparing(it -> isReplacing && it.tasks() > 0)
             .thenComparingInt(it -> -nodesInZone("pool", it.group().pool(), it))
             .thenComparingInt(it -> -nodesInZone("size", it.group().name(), it));
     List<Candidate> candidates = new ArrayList<>();

@@ -90,6 +90,11 @@ public record ScalingRestrictions(
     }
   }
 
+  /** Whether a cheaper node was bought for a node that the last plan still needed. */
+  public boolean isReplaced(NodeId node) {
+    return unneededNodes.contains(node) && !unneededSince.containsKey(node.value());
+  }
+
   /** Whether the missing instances of a group are not going to launch. */
   public boolean isLaunchBlocked(String group, Instant now) {
     return now.isBefore(backOff.getOrDefault(group, now));

@@ -374,6 +374,28 @@ class UnsafeMovesTest {
       assertThat(removed(CapacityPlanner.planRequest(cluster.snapshot()))).containsExactly("b1");
     }
 
+    /** In the first plan with the new node, another node may have been the one that fitted. */
+    @Test
+    void removesAReplacedNodeBeforeOtherUnneededNodes() {
+      zones("a1", "a2", "b1", "b2", "b3");
+      cluster.policy(
+          """
+          {"maxUnavailable": 1, "unneeded": ["a1", "b1"], "unneededSince": {"b1": "2026-11-21T07:58:00Z"}}
+          """);
+
+      assertThat(removed(cluster.plan())).containsExactly("a1");
+    }
+
+    @Test
+    void removesTheNewNodeIfTheReplacedOneMustStay() {
+      zones("a1", "a2", "b1", "b2", "b3");
+      cluster.service("db", 2, 4, "node.id==a1").running("db", "a1");
+      cluster.service("web", 0.1, 0.1).running("web", "b1", "b2", "b3");
+      cluster.policy("{\"maxUnavailable\": 1, \"unneeded\": [\"a1\"]}");
+
+      assertThat(removed(cluster.plan())).containsExactly("a2");
+    }
+
     @Test
     void letsAnEmptyGroupReachItsMinimum() {
       zones("a1", "a2", "b1", "c1");
