@@ -75,7 +75,8 @@ public record SurgeCleanup(ClusterClients clients) {
     if (mayBePlaced(state, tasks)) {
       return;
     }
-    Predicate<Task> works = works(tasks);
+    boolean isOverdue = !isWithin(SPARE_YOUNG_TASKS, surge.map(Surge::until));
+    Predicate<Task> works = isOverdue ? works(tasks).and(outlivesOthers(tasks)) : works(tasks);
     long running = tasks.stream().filter(works).count();
     String progress = "%d of its %d tasks run".formatted(running, surge.get().tasks());
     if (running >= surge.get().tasks()) {
@@ -93,7 +94,7 @@ public record SurgeCleanup(ClusterClients clients) {
     }
     String failure = progress + ": " + noRoom.orElse("tasks did not move in time");
     // If no task is known to work, those that run at the moment are all that the service has.
-    boolean sparesAll = running == 0 || isWithin(SPARE_YOUNG_TASKS, surge.map(Surge::until));
+    boolean sparesAll = running == 0 || !isOverdue;
     if (!keeps(tasks, surge.get(), works, works)
         || (sparesAll && !keeps(tasks, surge.get(), Task::isRunning, _ -> false))) {
       String why =
@@ -164,6 +165,24 @@ public record SurgeCleanup(ClusterClients clients) {
     Predicate<Task> isRecent = task -> isWithin(SHORT_RUN, task.statusUpdatedAt());
     boolean isFailing = tasks.stream().filter(Task::hasFailed).anyMatch(isRecent);
     return task -> task.isRunning() && !(isFailing && isRecent.test(task));
+  }
+
+  /**
+   * Tasks that keep ending may never all run at once, and the surge would stay for ever. So a task
+   * must have lasted longer than one that has ended lately.
+   */
+  private Predicate<Task> outlivesOthers(List<Task> tasks) {
+    Duration shortest =
+        tasks.stream()
+            .filter(task -> task.hasFailed() || task.state() == Task.State.COMPLETE)
+            .filter(task -> isWithin(SPARE_YOUNG_TASKS, task.statusUpdatedAt()))
+            .flatMap(
+                task ->
+                    task.createdAt().stream()
+                        .map(it -> Duration.between(it, task.statusUpdatedAt().orElseThrow())))
+            .min(Duration::compareTo)
+            .orElse(Duration.ZERO);
+    return task -> !isWithin(shortest, task.statusUpdatedAt());
   }
 
   private boolean isWithin(Duration time, Optional<Instant> since) {
