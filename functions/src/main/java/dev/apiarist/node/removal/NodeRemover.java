@@ -200,7 +200,7 @@ public record NodeRemover(
       Removal current =
           removal.step() == Step.PAUSE
               ? removal
-                  .withMoves(facts.moves(node))
+                  .withMoves(removal.moves().isEmpty() ? facts.moves(node) : removal.moves())
                   .next(Step.SURGE, clients.now(), Surge.TIMEOUT.plus(policy.watch()))
               : removal;
       RemovalDecision.Facts known = facts.of(node, current, group, this::deregister);
@@ -209,14 +209,14 @@ public record NodeRemover(
           decision instanceof RemovalDecision.Cancel
               || decision instanceof RemovalDecision.RollBack;
       if (!ends && awaitsNewNodes(current)) {
-        report("waiting for new nodes, as some tasks lack reservations");
+        stayPaused(current, "waiting for new nodes, as some tasks lack reservations");
         return;
       }
       Optional<String> overload = ends ? Optional.empty() : overload();
       if (overload.isPresent()) {
         // The plan buys nodes if that helps, and the load may fall.
         if (clients.now().isBefore(removal.since().plus(RemovalDecision.LONGEST_EXTENSION))) {
-          report(overload.get());
+          stayPaused(current, overload.get());
           return;
         }
         decision = RemovalDecision.refuse(known, overload.get(), clients.now());
@@ -246,6 +246,13 @@ public record NodeRemover(
                 isNews ? Outcome.FAILED : Outcome.DONE,
                 rollback.describe(state.services()),
                 Optional.of(rollback));
+      }
+    }
+
+    /** The label keeps the moves, because an update may take their tasks off the node meanwhile. */
+    private void stayPaused(Removal next, String why) {
+      if (next.moves().equals(removal.moves()) || advance(removal.withMoves(next.moves()))) {
+        report(why);
       }
     }
 
