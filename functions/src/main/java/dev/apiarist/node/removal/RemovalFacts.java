@@ -97,7 +97,7 @@ final class RemovalFacts {
     Stream<Task> tasks =
         node.role() == Node.Role.WORKER ? tasksOn(node) : state.swarm().tasksOn(node.id()).stream();
     return servicesOf(
-        tasks.filter(it -> it.isDesired() || ServiceWatch.hasExitedAfter(it, removal.since())));
+        tasks.filter(it -> it.isDesired() || ServiceWatch.hasLeftAfter(it, removal.since())));
   }
 
   /** A service that has returned to another node in a rollback does not need this one. */

@@ -54,13 +54,23 @@ record ServiceWatch(
                 : Watch.DUE;
     long lost =
         tasks.stream()
-            .filter(task -> task.node().equals(Optional.of(node)) && hasExitedAfter(task, pausedAt))
+            .filter(task -> task.node().equals(Optional.of(node)) && hasLeftAfter(task, pausedAt))
             .count();
     return new Move(service.id(), running + (watch == Watch.DUE ? (int) lost : 0), watch);
   }
 
-  /** Whether a task has ended by itself. Swarm does not restart it on a paused node. */
-  static boolean hasExitedAfter(Task task, Instant time) {
+  /** Whether a task has exited, or an update has stopped it. A paused node gets no successor. */
+  static boolean hasLeftAfter(Task task, Instant time) {
+    boolean isStopped =
+        task.desiredState() == Task.State.SHUTDOWN
+            && (task.state() == Task.State.SHUTDOWN
+                ? changedAt(task).isAfter(time)
+                : task.state() == Task.State.RUNNING
+                    && task.updatedAt().filter(time::isBefore).isPresent());
+    return isStopped || hasExitedAfter(task, time);
+  }
+
+  private static boolean hasExitedAfter(Task task, Instant time) {
     return (task.state() == Task.State.FAILED || task.state() == Task.State.COMPLETE)
         && changedAt(task).isAfter(time);
   }
