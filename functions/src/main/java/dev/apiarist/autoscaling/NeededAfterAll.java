@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Finds the nodes that leave as unneeded although the next plan would buy another. The plan that
- * chose them could not know where their tasks end up, or which nodes would be hot by then.
+ * chose them could not know where their tasks end up, or which nodes become hot meanwhile.
  */
 public final class NeededAfterAll {
   private final PlanningContext context;
@@ -72,7 +72,8 @@ public final class NeededAfterAll {
     return needed;
   }
 
-  private static boolean isUnneeded(Node node) {
+  /** Whether a node leaves as unneeded and can still come back. No other node is ever found. */
+  public static boolean isUnneeded(Node node) {
     return node.isReady()
         && LeavingNodes.canComeBack(node)
         && Removal.of(node).orElseThrow().cause() == Removal.Cause.UNNEEDED;

@@ -40,7 +40,7 @@ final class RemovalFacts {
   private final Function<Node, Optional<String>> takeover;
   private final RemovalCheck check;
   private final Map<NodeId, Service> needed;
-  private final NeededAfterAll afterAll;
+  private final Optional<NeededAfterAll> afterAll;
   private final Map<ServiceId, List<Task>> histories = new HashMap<>();
 
   RemovalFacts(
@@ -52,14 +52,19 @@ final class RemovalFacts {
     this.check = new RemovalCheck(state.swarmState(), now);
     this.needed = check.neededByPendingTasks();
     this.afterAll =
-        new NeededAfterAll(
-            new ClusterSnapshot(
-                now,
-                state.swarmState(),
-                state.groups().stream().map(it -> it.with(it.template(), state.nodes())).toList(),
-                state.settings(),
-                ScalingRestrictions.NONE,
-                state.usage()));
+        state.nodes().stream().anyMatch(NeededAfterAll::isUnneeded)
+            ? Optional.of(new NeededAfterAll(snapshot(state, now)))
+            : Optional.empty();
+  }
+
+  private static ClusterSnapshot snapshot(ClusterState state, Instant now) {
+    return new ClusterSnapshot(
+        now,
+        state.swarmState(),
+        state.groups().stream().map(it -> it.with(it.template(), state.nodes())).toList(),
+        state.settings(),
+        ScalingRestrictions.NONE,
+        state.usage());
   }
 
   /** Whether only the drain can bring a service with ports in host mode to another node. */
@@ -171,7 +176,7 @@ final class RemovalFacts {
         removal.step() == Step.DEREGISTER
             && state.nodes().stream().anyMatch(other -> isAboutToEnd(other, moves.keySet())),
         tasksOn(node).allMatch(Task::hasEnded),
-        afterAll.find(node, removal));
+        afterAll.flatMap(it -> it.find(node, removal)));
   }
 
   /** Plans count on the replacement of a node that has just died, and may be skipped for a time. */
