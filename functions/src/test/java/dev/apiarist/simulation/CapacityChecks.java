@@ -59,7 +59,9 @@ final class CapacityChecks {
         pool,
         "bought",
         Excuse.ONE_MORE.when(pool.view().desired() <= pool.view().max() + Group.REPLACEMENTS));
-    unwanted.remove(pool);
+    // An increase takes back only the surplus instances of its own size.
+    int surplus = pool.view().sizes().stream().mapToInt(Group::surplus).sum();
+    unwanted.computeIfPresent(pool, (_, count) -> Math.min(count, surplus));
     sales.removeIf(sale -> sale.at <= world.now - BOUGHT_BACK_WITHIN);
     boolean isForRelief = lastGrowth.contains("tasks of the hot node");
     for (Sale sale : sales) {
@@ -90,7 +92,7 @@ final class CapacityChecks {
     }
   }
 
-  /** A user has changed a desired capacity. To undo that choice is not to undo Apiarist's. */
+  /** A user has changed a desired capacity or its bounds. To undo that is not to undo Apiarist. */
   void changedByUser(Pool pool, int by) {
     unwanted.put(pool, Math.max(0, unwanted.getOrDefault(pool, 0) - by));
   }

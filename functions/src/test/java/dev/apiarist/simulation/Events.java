@@ -167,7 +167,12 @@ final class Events {
         pool.changeDesired(event.number("by", 1));
         world.capacity.changedByUser(pool, pool.view().desired() - before);
       }
-      case BOUNDS -> pool.resize(event.number("min", 0), event.number("max", 30));
+      case BOUNDS -> {
+        int before = Math.min(pool.view().desired(), pool.view().max());
+        pool.resize(event.number("min", 0), event.number("max", 30));
+        int after = Math.min(pool.view().desired(), pool.view().max());
+        world.capacity.changedByUser(pool, after - before);
+      }
       case SHORTAGE -> world.machines.startShortage(pool, Math.max(until, world.now + 1));
       case BAD_BOOT -> pool.badBootUntil = until;
       default -> throw new IllegalStateException("no event of a group: " + event);
