@@ -15,8 +15,11 @@ import dev.apiarist.cluster.Pause;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.LeaseKeys;
 import dev.apiarist.store.PauseParameter;
+import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -138,20 +141,33 @@ public record ManagerDirectory(ClusterClients clients) {
   }
 
   public void remember(List<Node> nodes) {
-    remember(nodes, storedText());
+    noteChange(nodes, storedText()).ifPresent(it -> clients.parameters().put(PARAMETER, it));
   }
 
-  void remember(List<Node> nodes, String stored) {
+  /** The list is only a cache, so nodes join and leave also while it cannot be written. */
+  void rememberIfPossible(SwarmView view) {
+    Optional<String> changed = noteChange(view.nodes, view.storedManagers);
+    try {
+      changed.ifPresent(it -> clients.parameters().put(PARAMETER, it));
+    } catch (DependencyException failed) {
+      clients
+          .journalWriter(DecisionKind.CONTROLLER, Duration.ofMinutes(15))
+          .recordOnce(Subject.CLUSTER, Outcome.WAITING, failed.reason(), Map.of());
+    }
+  }
+
+  /** Begins the grace period of a new leader, and returns the list if it has changed. */
+  private Optional<String> noteChange(List<Node> nodes, String stored) {
     String present = list(nodes);
     if (present.equals("[]") || present.equals(stored)) {
-      return;
+      return Optional.empty();
     }
     if (leaderChanged(stored, present)) {
       clients
           .leases()
           .renew(LeaseKeys.LEADER_CHANGED, PARAMETER, clients.now(), LEADER_GRACE_PERIOD);
     }
-    clients.parameters().put(PARAMETER, present);
+    return Optional.of(present);
   }
 
   /** After a change of leader, Swarm shows a dead manager as reachable for some seconds. */

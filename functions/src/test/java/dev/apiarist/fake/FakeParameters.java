@@ -1,5 +1,7 @@
 package dev.apiarist.fake;
 
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.ParameterStore;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +16,7 @@ public final class FakeParameters implements ParameterStore {
   private final Map<String, String> values = new LinkedHashMap<>();
   private final Set<String> secrets = new HashSet<>();
   private final List<String> writes = new ArrayList<>();
+  private boolean isThrottled;
 
   @Override
   public Map<String, String> get(Collection<String> names) {
@@ -29,6 +32,9 @@ public final class FakeParameters implements ParameterStore {
 
   @Override
   public void put(String name, String value) {
+    if (isThrottled) {
+      throw new DependencyException(ErrorCode.THROTTLED, "ssm PutParameter: Rate exceeded");
+    }
     values.put(name, value);
     secrets.remove(name);
     writes.add(name);
@@ -45,6 +51,11 @@ public final class FakeParameters implements ParameterStore {
   public void delete(Collection<String> names) {
     names.forEach(values::remove);
     secrets.removeAll(names);
+  }
+
+  /** Makes all later writes of plain text fail. */
+  public void throttleWrites() {
+    isThrottled = true;
   }
 
   /** Whether the last write of a parameter was encrypted. */

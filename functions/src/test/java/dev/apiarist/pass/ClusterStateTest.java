@@ -15,6 +15,20 @@ class ClusterStateTest {
   private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
 
   @Test
+  void nodesJoinWhileTheListOfManagersCannotBeStored() {
+    cluster.parameters.delete(List.of(ManagerDirectory.PARAMETER));
+    cluster.parameters.throttleWrites();
+
+    InstanceId worker = cluster.launch(1).getFirst();
+    cluster.run(Duration.ofMinutes(2));
+
+    assertThat(cluster.state(worker)).isEqualTo("InService");
+    assertThat(cluster.controllerDecisions())
+        .singleElement()
+        .matches(it -> it.reason().endsWith("Rate exceeded"));
+  }
+
+  @Test
   void describesAnInstanceAgainThatWasPendingInAnEarlierPass() {
     InstanceId worker = cluster.workers(1).getFirst();
     cluster.run(Duration.ofMinutes(1));
