@@ -45,18 +45,23 @@ record ServiceWatch(
   /** Records how a service ran when its node was paused. */
   static Move move(Service service, List<Task> tasks, NodeId node, Instant pausedAt, Instant now) {
     List<Task> history = tasks.stream().filter(task -> !hasExitedAfter(task, pausedAt)).toList();
-    int running = (int) history.stream().filter(Task::isRunning).count();
     Watch watch =
         endsAnyway(service, history, node, now, Task.State.FAILED, 2)
             ? Watch.UNSTABLE
             : endsAnyway(service, history, node, now, Task.State.COMPLETE, 1)
                 ? Watch.COMPLETES
                 : Watch.DUE;
-    long lost =
+    Stream<Task> lost =
         tasks.stream()
             .filter(task -> task.node().equals(Optional.of(node)) && hasLeftAfter(task, pausedAt))
+            .filter(_ -> watch == Watch.DUE);
+    // A task and its successor have the same slot.
+    long slots =
+        Stream.concat(tasks.stream().filter(Task::isRunning), lost)
+            .map(Task::slot)
+            .distinct()
             .count();
-    return new Move(service.id(), running + (watch == Watch.DUE ? (int) lost : 0), watch);
+    return new Move(service.id(), (int) slots, watch);
   }
 
   /** Whether a task has exited, or an update has stopped it. A paused node gets no successor. */

@@ -31,6 +31,7 @@ import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
 import dev.apiarist.store.Upgrade;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -153,6 +154,25 @@ class NodeRemovalTest {
     group.runUntil(Step.ROLLBACK);
 
     group.assertFailures().singleElement().matches(it -> it.reason().endsWith(ERROR));
+  }
+
+  @Test
+  void aTaskThatLeftAfterThePauseAndItsSuccessorCountOnce() {
+    Surplus group = new Surplus(1).runUntil(Step.PAUSE);
+    Instant pausedAt = group.cluster.clock.instant();
+    group.cluster.clock.advance(Duration.ofSeconds(1));
+    group.cluster.swarm.forceUpdate(group.service);
+    group.cluster.swarm.settle();
+    List<Task> tasks = group.cluster.swarm.tasksOf(group.service);
+    Service service = group.cluster.swarm.service(group.service);
+
+    Removal.Move move =
+        ServiceWatch.move(service, tasks, group.node, pausedAt, group.cluster.clock.instant());
+
+    assertThat(tasks)
+        .anyMatch(Task::isRunning)
+        .anyMatch(it -> ServiceWatch.hasLeftAfter(it, pausedAt));
+    assertThat(move.tasks()).isEqualTo(1);
   }
 
   @Test
