@@ -278,9 +278,15 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
           advise(removal, since);
         } else if (removal.waits().isEmpty()
             && !Relief.isUnderWay(state.nodes())
-            && !awaitsUpgrade(group, observation.memory())
-            && !awaitsOtherMoves(state, removal)) {
-          due.computeIfAbsent(group, it -> new ArrayList<>()).add(removal);
+            && !awaitsUpgrade(group, observation.memory())) {
+          if (awaitsOtherMoves(state, removal)) {
+            String why = "it is not needed, but its tasks move only after the upgrade or takeover";
+            journal()
+                .recordOnce(
+                    subject(removal), Outcome.WAITING, why, Subject.inputs(group, Map.of()));
+          } else {
+            due.computeIfAbsent(group, it -> new ArrayList<>()).add(removal);
+          }
         }
       }
     }
@@ -400,14 +406,16 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
         "it has not been needed since %s; capacity.scaleDown only advises".formatted(since);
     Map<String, ?> inputs =
         Subject.inputs(removal.group(), Map.of("why", removal.why() + CapacityPlan.ADVICE_ONLY));
-    Subject subject =
-        Subject.node(
-            removal.group().members().stream()
-                .filter(member -> member.node().filter(removal.node()::equals).isPresent())
-                .map(member -> member.instance().value())
-                .findFirst()
-                .orElse(removal.node().value()));
-    journal().recordOnce(subject, Outcome.REFUSED, advice, inputs, ADVICE_INTERVAL);
+    journal().recordOnce(subject(removal), Outcome.REFUSED, advice, inputs, ADVICE_INTERVAL);
+  }
+
+  private static Subject subject(CapacityPlan.NodeRemoval removal) {
+    return Subject.node(
+        removal.group().members().stream()
+            .filter(member -> member.node().filter(removal.node()::equals).isPresent())
+            .map(member -> member.instance().value())
+            .findFirst()
+            .orElse(removal.node().value()));
   }
 
   private JournalWriter journal() {
