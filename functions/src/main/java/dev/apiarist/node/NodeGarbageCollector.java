@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *       Swarm shows does not matter.
  *   <li>A node that is Down while its instance exists is only reported.
  *   <li>A node that failed while it joined has no instance label. It is removed when no instance of
- *       the managers' groups has its address.
+ *       the managers' groups has its address. In a swarm that existed before the cluster, it must
+ *       also have joined while an instance of the cluster was waiting for its node.
  *   <li>A Ready node that belongs to no group raises an alarm, because someone may have used a
  *       stolen join token. A swarm that existed before the cluster has such nodes: none is reported
  *       or removed.
@@ -53,8 +54,14 @@ public record NodeGarbageCollector(
   /** When a Ready node was first seen that belongs to no instance of the cluster. */
   public static final Kind<Instant> FOREIGN = Kind.since("FOREIGN", Duration.ofDays(2));
 
+  /** A node without a description joined an existing swarm while an instance had no node yet. */
+  private static final Kind<Boolean> JOINING = Kind.present("JOINING", Duration.ofDays(1));
+
   /** Does not depend on the node states that the managers report. */
   public void removeTerminated(ClusterState state, Guard guard) {
+    if (policy.existingSwarm().isPresent()) {
+      rememberJoining(state);
+    }
     Map<Node, InstanceId> candidates = new LinkedHashMap<>();
     for (Node node : state.nodes()) {
       node.instance()
@@ -90,9 +97,13 @@ public record NodeGarbageCollector(
       }
     }
     List<Node> failedToJoin =
-        policy.existingSwarm().isPresent()
-            ? List.of()
-            : nodes.stream().filter(node -> failedToJoin(state, node)).toList();
+        nodes.stream()
+            .filter(node -> failedToJoin(state, node))
+            .filter(
+                node ->
+                    policy.existingSwarm().isEmpty()
+                        || state.memory().has(JOINING, node.id().value()))
+            .toList();
     if (!failedToJoin.isEmpty()) {
       Set<String> members = new ManagerDirectory(clients).memberAddresses();
       failedToJoin.stream()
@@ -101,6 +112,25 @@ public record NodeGarbageCollector(
               node ->
                   guard.run(Subject.node(node.id().value()), () -> removeFailedJoin(state, node)));
     }
+  }
+
+  /** When the instance has left its group, nothing else tells such a node from a foreign one. */
+  private static void rememberJoining(ClusterState state) {
+    for (Node node : state.nodes()) {
+      if (isUndescribed(node)
+          && !state.memory().has(JOINING, node.id().value())
+          && state.pendingActions().stream()
+              .filter(it -> it.group().role() == node.role() && !it.member().isWarm())
+              .filter(it -> state.nodesOf(it.instance()).isEmpty())
+              .flatMap(it -> state.instance(it.instance()).stream())
+              .anyMatch(it -> node.joinedAt().filter(it.launchedAt()::isBefore).isPresent())) {
+        state.memory().put(JOINING, node.id().value(), true);
+      }
+    }
+  }
+
+  private static boolean isUndescribed(Node node) {
+    return node.hostname().isEmpty() && node.instance().isEmpty() && !node.isReady();
   }
 
   /** An unbound claim counts only while no other node is bound to the instance. */
@@ -134,9 +164,7 @@ public record NodeGarbageCollector(
    * out of time.
    */
   private boolean failedToJoin(ClusterState state, Node node) {
-    return node.hostname().isEmpty()
-        && node.instance().isEmpty()
-        && !node.isReady()
+    return isUndescribed(node)
         && node.manager()
             .map(manager -> !manager.reachable())
             .orElseGet(() -> state.memory().has(DOWN, node.id().value()) || isOverdue(node));

@@ -12,6 +12,7 @@ import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.fake.Agent;
+import dev.apiarist.fake.FakeNode;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.pass.Quorum;
@@ -86,6 +87,25 @@ class ExistingSwarmTest {
     assertThat(cluster.swarm.rotations(Node.Role.WORKER)).isZero();
     assertThat(cluster.swarm.rotations(Node.Role.MANAGER)).isZero();
     assertThat(cluster.journal.decisions(DecisionKind.ALARM)).isEmpty();
+  }
+
+  @Test
+  void anOlderNodeThatNeverConnectedStays() {
+    FakeNode node =
+        new FakeNode(
+            new NodeId("old"), "", "", Node.Role.WORKER, Node.Availability.ACTIVE, Map.of());
+    node.described = false;
+    node.connected = false;
+    node.state = Node.State.DOWN;
+    cluster.swarm.put(node);
+    join();
+    cluster.workers(1);
+
+    for (int minute = 0; minute < 15; minute++) {
+      cluster.nextMinute();
+    }
+
+    assertThat(cluster.swarm.nodes()).extracting(Node::id).contains(node.id);
   }
 
   private void request(List<NodeId> demote, List<NodeId> remove, List<NodeId> promote) {
