@@ -176,7 +176,8 @@ final class RestartBlockers {
     if (tasks.stream().allMatch(it -> usage.of(it).isEmpty())) {
       return because(service, "has not been measured yet", "wait for the next report");
     }
-    return Relief.Last.of(service)
+    String copy = context.restrictions.relieved().get(service.id().value());
+    return Relief.Last.of(service, Optional.ofNullable(copy))
         .filter(last -> last.count() >= (tasks.size() == 1 ? 1 : MAX_RELIEFS))
         .map(last -> last.at().plus(context.capacity.use().scaled(ReliefPlan.REPEAT_AFTER)))
         .filter(context.now::isBefore)

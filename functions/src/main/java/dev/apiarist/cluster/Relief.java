@@ -5,7 +5,9 @@ import static java.util.stream.Collectors.joining;
 import dev.apiarist.cluster.Node.Availability;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -65,8 +67,19 @@ public record Relief(
     public static final String LABEL = LabelKeys.PREFIX + "relieved";
 
     public static Optional<Last> of(Service service) {
+      return read(service.labels());
+    }
+
+    /** Also reads a copy of the label, because a rollback or a deployment replaces the labels. */
+    public static Optional<Last> of(Service service, Optional<String> copy) {
+      return Stream.concat(
+              of(service).stream(), copy.flatMap(it -> read(Map.of(LABEL, it))).stream())
+          .max(Comparator.comparing(Last::at));
+    }
+
+    private static Optional<Last> read(Map<String, String> labels) {
       return LabelFields.read(
-          service.labels(),
+          labels,
           LABEL,
           label ->
               new Last(

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     join
  * @param unneededNodes nodes that earlier plans did not need; they are removed first
  * @param unneededSince since when they have been unneeded, by node ID
+ * @param relieved copies of the labels of {@link Relief.Last}, by service ID
  * @param pause the operator's pause, if it is in force
  */
 public record ScalingRestrictions(
@@ -28,9 +29,10 @@ public record ScalingRestrictions(
     Map<String, Instant> scaleUpBlocked,
     Set<NodeId> unneededNodes,
     Map<String, Instant> unneededSince,
+    Map<String, String> relieved,
     Optional<Pause> pause) {
   public static final ScalingRestrictions NONE =
-      new ScalingRestrictions(Map.of(), Map.of(), Set.of(), Map.of(), Optional.empty());
+      new ScalingRestrictions(Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), Optional.empty());
 
   private static final String NO_TIME = "is not a time such as 2026-11-28T12:00:00Z";
 
@@ -39,6 +41,7 @@ public record ScalingRestrictions(
     scaleUpBlocked = Map.copyOf(scaleUpBlocked);
     unneededNodes = Set.copyOf(unneededNodes);
     unneededSince = Map.copyOf(unneededSince);
+    relieved = Map.copyOf(relieved);
   }
 
   public static ScalingRestrictions read(Section policy) {
@@ -47,6 +50,7 @@ public record ScalingRestrictions(
         times(policy.section("scaleUpBlocked")),
         policy.texts("unneeded", List.of()).stream().map(NodeId::new).collect(Collectors.toSet()),
         times(policy.section("unneededSince")),
+        policy.section("relieved").texts(),
         policy.optionalSection("pause", ScalingRestrictions::pause));
   }
 
@@ -80,13 +84,14 @@ public record ScalingRestrictions(
       policy.put("unneeded", unneededNodes.stream().map(NodeId::value).sorted().toList());
     }
     write(policy, "unneededSince", unneededSince);
+    write(policy, "relieved", relieved);
     pause.ifPresent(it -> policy.put("pause", it.fields()));
   }
 
   private static void write(
-      Map<String, @Nullable Object> policy, String name, Map<String, Instant> times) {
-    if (!times.isEmpty()) {
-      policy.put(name, new TreeMap<>(times));
+      Map<String, @Nullable Object> policy, String name, Map<String, ?> values) {
+    if (!values.isEmpty()) {
+      policy.put(name, new TreeMap<>(values));
     }
   }
 

@@ -318,6 +318,10 @@ public final class ClusterObserver {
     for (String node : memory.subjects(UNNEEDED)) {
       memory.get(UNNEEDED, node).ifPresent(since -> unneeded.put(node, since));
     }
+    Map<String, String> relieved = new LinkedHashMap<>();
+    for (String service : memory.subjects(ReliefStep.RELIEVED)) {
+      memory.get(ReliefStep.RELIEVED, service).ifPresent(label -> relieved.put(service, label));
+    }
     return new ScalingRestrictions(
         backOff,
         scaleUpBlocked,
@@ -325,6 +329,7 @@ public final class ClusterObserver {
             .map(NodeId::new)
             .collect(Collectors.toSet()),
         unneeded,
+        relieved,
         pause.filter(it -> it.isInForce(now)));
   }
 

@@ -28,6 +28,7 @@ import dev.apiarist.node.removal.NodeRemover;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.settings.UsePolicy;
+import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
@@ -51,6 +52,10 @@ final class ReliefStep {
 
   /** After an update that was too slow or did not help. */
   private static final Duration BACKOFF = Duration.ofDays(1);
+
+  /** A copy of a service's {@link Relief.Last}, which outlasts Swarm's rollback of the update. */
+  static final Kind<String> RELIEVED =
+      Kind.text("RELIEVED", ReliefPlan.REPEAT_AFTER, "label").in("unneeded");
 
   private final ClusterClients clients;
   private final Duration watch;
@@ -83,6 +88,12 @@ final class ReliefStep {
 
   /** Returns what the relief waits for; empty if it has ended. */
   Optional<String> run() {
+    for (ForcedUpdate update : updates) {
+      if (update.isMarked()) {
+        String label = Relief.Last.of(update.service()).orElseThrow().labelValue();
+        state.memory().put(RELIEVED, update.service().id().value(), label);
+      }
+    }
     for (ForcedUpdate update : updates) {
       Optional<String> failure = update.failure();
       if (failure.isPresent()) {
@@ -203,7 +214,7 @@ final class ReliefStep {
 
   private void force(Service service, Relief.Move move) {
     int before =
-        Relief.Last.of(service)
+        Relief.Last.of(service, state.memory().get(RELIEVED, service.id().value()))
             .filter(it -> now.isBefore(it.at().plus(use.scaled(ReliefPlan.REPEAT_AFTER))))
             .map(Relief.Last::count)
             .orElse(0);
