@@ -101,14 +101,21 @@ final class NodeRepair {
 
   /**
    * A new worker that joins shows that replacing helps. New managers are not awaited, because the
-   * managers that are Down can keep them from joining.
+   * managers that are Down can keep them from joining. They also keep a working one from leaving.
    */
   private boolean isReplacing(Group group) {
     return repaired.contains(group.name())
-        || group.members().stream().anyMatch(Group.Member::isTerminating)
+        || group.members().stream().anyMatch(it -> it.isTerminating() && !isWorkingManager(it))
         || (group.role() == Node.Role.WORKER
             && group.members().stream().filter(Group.Member::isInService).count()
                 < group.desired());
+  }
+
+  private boolean isWorkingManager(Group.Member member) {
+    return state
+        .nodeOf(member.instance())
+        .filter(it -> it.isReady() && it.isReachableManager())
+        .isPresent();
   }
 
   private Optional<String> obstacle(Group group, Node node, Duration down) {
