@@ -20,7 +20,10 @@ import java.util.Optional;
 
 /** Chooses the manager that leaves when there are more than configured. The leader is last. */
 record ManagerChooser(ClusterClients clients, ClusterState state, OutOfDateNodes outOfDate) {
-  /** Removes an old manager during an upgrade, and otherwise a new one. Returns the progress. */
+  /**
+   * Removes an old manager during an upgrade. Otherwise it removes one of the fullest zone, a new
+   * one if possible. Returns the progress.
+   */
   String remove(Group group, boolean upgrading) {
     RemovalCheck check = new RemovalCheck(state.swarmState(), clients.now());
     Group.Member leaving =
@@ -30,9 +33,12 @@ record ManagerChooser(ClusterClients clients, ClusterState state, OutOfDateNodes
                 comparing(
                         (Group.Member it) ->
                             state.nodeOf(it.instance()).flatMap(check::blocker).isPresent())
-                    .thenComparing(it -> outOfDate.contains(it) != upgrading)
-                    .thenComparing(this::isLeader)
-                    .thenComparingLong(it -> -countInZone(group, it.zone())))
+                    .thenComparing(it -> !(upgrading && outOfDate.contains(it)))
+                    .thenComparing(it -> upgrading && isLeader(it))
+                    // Auto Scaling would launch the only manager of a zone again.
+                    .thenComparingLong(it -> -countInZone(group, it.zone()))
+                    .thenComparing(outOfDate::contains)
+                    .thenComparing(this::isLeader))
             .orElseThrow();
     Optional<Node> node = state.nodeOf(leaving.instance());
     Optional<String> obstacle =
