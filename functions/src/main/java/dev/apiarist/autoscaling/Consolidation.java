@@ -428,7 +428,20 @@ final class Consolidation {
   private Optional<Gate.Wait> whyWait(Candidate candidate, Instant time) {
     return candidate.moves().isEmpty()
         ? Optional.empty()
-        : context.gate.at(time).whyWait(candidate.group().pool());
+        : awaitsOtherMoves(context.pool(candidate.group()))
+            .or(() -> context.gate.at(time).whyWait(candidate.group().pool()));
+  }
+
+  /**
+   * An upgrade or a takeover moves tasks that no plan foresees, and these change where Swarm puts a
+   * node's own. But an upgrade waits for a pool that is above its maximum.
+   */
+  private Optional<Gate.Wait> awaitsOtherMoves(PoolForecast pool) {
+    return context
+        .restrictions
+        .running()
+        .filter(_ -> isOwnChoice && pool.facts().desired() <= pool.facts().max())
+        .map(it -> new Gate.Wait("waits for the end of the " + it, Optional.empty()));
   }
 
   private String needed(TaskGroupResult lacking) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param unneededSince since when they have been unneeded, by node ID
  * @param relieved copies of the labels of {@link Relief.Last}, by service ID
  * @param pause the operator's pause, if it is in force
+ * @param running {@code upgrade} or {@code takeover}, while one runs
  */
 public record ScalingRestrictions(
     Map<String, Instant> backOff,
@@ -30,9 +31,11 @@ public record ScalingRestrictions(
     Set<NodeId> unneededNodes,
     Map<String, Instant> unneededSince,
     Map<String, String> relieved,
-    Optional<Pause> pause) {
+    Optional<Pause> pause,
+    Optional<String> running) {
   public static final ScalingRestrictions NONE =
-      new ScalingRestrictions(Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), Optional.empty());
+      new ScalingRestrictions(
+          Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), Optional.empty(), Optional.empty());
 
   private static final String NO_TIME = "is not a time such as 2026-11-28T12:00:00Z";
 
@@ -51,7 +54,8 @@ public record ScalingRestrictions(
         policy.texts("unneeded", List.of()).stream().map(NodeId::new).collect(Collectors.toSet()),
         times(policy.section("unneededSince")),
         policy.section("relieved").texts(),
-        policy.optionalSection("pause", ScalingRestrictions::pause));
+        policy.optionalSection("pause", ScalingRestrictions::pause),
+        policy.text("running"));
   }
 
   private static Pause pause(Section section) {
@@ -86,6 +90,7 @@ public record ScalingRestrictions(
     write(policy, "unneededSince", unneededSince);
     write(policy, "relieved", relieved);
     pause.ifPresent(it -> policy.put("pause", it.fields()));
+    running.ifPresent(it -> policy.put("running", it));
   }
 
   private static void write(

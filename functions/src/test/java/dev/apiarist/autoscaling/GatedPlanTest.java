@@ -44,6 +44,21 @@ class GatedPlanTest {
         .running("web", "big");
   }
 
+  @Test
+  void aNodeWithTasksWaitsForTheEndOfAnUpgrade() {
+    cluster.nodes("n1", "n2").service("web", 0.2, 0.2).service("db", 0.2, 0.2);
+    cluster.running("web", "n1").running("db", "n2", "n2").group("web", 1, 9, "n1", "n2");
+    cluster.policy(
+        """
+        {"scaleDown": "on", "running": "upgrade", "unneededSince": {"n1": "2026-11-21T07:00:00Z"}}
+        """);
+
+    CapacityPlan.NodeRemoval removal = cluster.plan().scaleDown().getFirst();
+
+    assertThat(removal.waits()).contains("waits for the end of the upgrade");
+    assertThat(removal.leavesAt()).isEmpty();
+  }
+
   @Nested
   class OutsideAWindow {
     @Test

@@ -24,6 +24,7 @@ import dev.apiarist.cluster.TagLabelMapping;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.cluster.UsageHistory;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
+import dev.apiarist.controller.takeover.Takeover;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -38,6 +39,7 @@ import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.LeaseKeys;
 import dev.apiarist.store.PauseParameter;
+import dev.apiarist.store.Upgrade;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -330,7 +332,11 @@ public final class ClusterObserver {
             .collect(Collectors.toSet()),
         unneeded,
         relieved,
-        pause.filter(it -> it.isInForce(now)));
+        pause.filter(it -> it.isInForce(now)),
+        Takeover.read(memory)
+            .filter(it -> it.status() == Upgrade.Status.RUNNING)
+            .map(_ -> "takeover")
+            .or(() -> Upgrade.running(memory).map(_ -> "upgrade")));
   }
 
   private static Map<String, String> otherMembers(ClusterSnapshot snapshot) {

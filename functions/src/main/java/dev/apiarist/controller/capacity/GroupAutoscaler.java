@@ -279,14 +279,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
         } else if (removal.waits().isEmpty()
             && !Relief.isUnderWay(state.nodes())
             && !awaitsUpgrade(group, observation.memory())) {
-          if (awaitsOtherMoves(state, removal)) {
-            String why = "it is not needed, but its tasks move only after the upgrade or takeover";
-            journal()
-                .recordOnce(
-                    subject(removal), Outcome.WAITING, why, Subject.inputs(group, Map.of()));
-          } else {
-            due.computeIfAbsent(group, it -> new ArrayList<>()).add(removal);
-          }
+          due.computeIfAbsent(group, it -> new ArrayList<>()).add(removal);
         }
       }
     }
@@ -303,16 +296,6 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
   private static boolean awaitsUpgrade(Group group, ControllerMemory memory) {
     return memory.has(PastIncrease.FOR_UPGRADE, group.shortName())
         && Upgrade.running(memory).isPresent();
-  }
-
-  /**
-   * An upgrade or a takeover moves tasks that no plan foresees, and these change where Swarm puts
-   * the node's own. But an upgrade waits for a pool that is above its maximum.
-   */
-  private static boolean awaitsOtherMoves(ClusterState state, CapacityPlan.NodeRemoval removal) {
-    return !removal.moves().isEmpty()
-        && NodeReliever.mustYield(state)
-        && state.pool(removal.group()).desired() <= removal.group().max();
   }
 
   /** Buys the cheaper node. The old ones are left to {@link #removeUnneeded}. */

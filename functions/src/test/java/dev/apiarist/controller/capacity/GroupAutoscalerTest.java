@@ -16,7 +16,6 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.CapacityTestCluster;
 import dev.apiarist.fake.FunctionKilledError;
 import dev.apiarist.fake.Interruptions;
-import dev.apiarist.pass.ClusterState;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -24,7 +23,6 @@ import dev.apiarist.store.LeaseKeys;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -558,25 +556,6 @@ class GroupAutoscalerTest {
     assertThat(cluster.desired("web")).isEqualTo(2);
     cluster.run(Duration.ofMinutes(2));
     assertThat(cluster.desired("web")).isEqualTo(1);
-  }
-
-  @Test
-  void saysWhyAnUnneededNodeStaysDuringAnUpgrade() {
-    cluster.policy("{\"scaleDown\": \"on\", \"consolidateAfter\": \"0s\"}");
-    cluster.launchGroup("web", 2, 10).service("api", 0.5, 0.5).service("db", 0.5, 0.5);
-    cluster.running("api", cluster.firstNode("web"));
-    cluster.running("db", cluster.nodesOf("web").getLast().id().value());
-    cluster.clock.advance(Duration.ofHours(1));
-    cluster.asg.resize(CapacityTestCluster.name("web"), 1, 10);
-    ClusterState state = new ClusterState(cluster.clients(), new HashMap<>(), true);
-    state.inProgress().put("upgrade", "waiting for an unreachable manager");
-
-    new GroupAutoscaler(cluster.clients(), cluster.observer()).run(state, (_, step) -> step.run());
-
-    assertThat(cluster.nodesOf("web")).allMatch(Node::isSchedulable);
-    assertThat(cluster.reasons())
-        .singleElement()
-        .matches(it -> it.endsWith("its tasks move only after the upgrade or takeover"));
   }
 
   @Test
