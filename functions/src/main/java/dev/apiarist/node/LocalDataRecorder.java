@@ -17,6 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Notes on the cluster's nodes which services have {@link LocalData} there. */
 public final class LocalDataRecorder {
@@ -66,7 +69,16 @@ public final class LocalDataRecorder {
         .map(LocalData::parse)
         .orElseGet(() -> LocalData.of(node))
         .stream()
-        .flatMap(note -> services.stream().filter(note::isNeededBy).map(note::after))
+        .filter(note -> !running.containsKey(note.service()))
+        .flatMap(
+            note ->
+                services.stream()
+                    .filter(it -> it.id().equals(note.service()))
+                    .flatMap(
+                        it ->
+                            note.isNeededBy(it)
+                                ? Stream.of(note.after(it))
+                                : ofRemainingReplica(state, node, it).stream()))
         .forEach(note -> notes.putIfAbsent(note.service(), note));
     Optional<String> value = LocalData.labelValue(List.copyOf(notes.values()));
     if (!value.equals(Optional.ofNullable(node.nodeLabels().get(LabelKeys.DATA)))) {
@@ -77,6 +89,19 @@ public final class LocalDataRecorder {
       state.change(node, change(value));
     }
     state.memory().forget(DELAYED_DATA, id);
+  }
+
+  /** A scale-down gives up no data of a replica that goes on, also if it has left this node. */
+  private static Optional<LocalData> ofRemainingReplica(
+      ClusterState state, Node node, Service service) {
+    List<Task> history = state.swarm().tasksOf(service.id());
+    Set<Long> slots =
+        history.stream().filter(Task::isDesired).map(Task::slot).collect(Collectors.toSet());
+    return history.stream()
+        .filter(it -> it.node().equals(Optional.of(node.id())) && slots.contains(it.slot()))
+        .findAny()
+        .map(
+            _ -> new LocalData(service.id(), Math.max(service.replicas().orElse(0), slots.size())));
   }
 
   private static NodeChange change(Optional<String> value) {
