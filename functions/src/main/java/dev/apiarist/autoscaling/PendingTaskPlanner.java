@@ -40,6 +40,7 @@ final class PendingTaskPlanner {
   private final List<Rejection> refused;
   private final ScaleUpCandidate expected;
   private final ScaleUp scaleUp;
+  private final Set<NodeId> surplusForHeadroom;
   private final ScaleUpCandidate scaledUp;
   private final List<PendingTask> tasks = new ArrayList<>();
 
@@ -48,6 +49,7 @@ final class PendingTaskPlanner {
     this.fit = new GroupCompatibility(context);
     this.baseline = baseline;
     this.refused = refused;
+    this.surplusForHeadroom = NeededAfterAll.surplusForHeadroom(context);
     // Which tasks stop at the end of a surge is a guess. Headroom can wait until it is known.
     Scenario state = context.expectedState();
     boolean isSurging = SurplusTasks.holdRoom(context.swarm, context.now.minus(TIME_TO_END_SURGE));
@@ -73,6 +75,12 @@ final class PendingTaskPlanner {
     Scenario with = context.withHeadroom(state);
     for (NodeId returning : NeededAfterAll.forHeadroom(context)) {
       with = with.withActiveNode(returning);
+    }
+    // A surplus node comes back as soon as its group has grown.
+    for (GroupForecast group : context.groups) {
+      for (NodeId returning : group.facts().surplus() == 0 ? surplusOf(group) : List.<NodeId>of()) {
+        with = with.withActiveNode(returning);
+      }
     }
     return with;
   }
@@ -158,8 +166,18 @@ final class PendingTaskPlanner {
         .toList();
   }
 
+  /** The increase ends the group's surplus, so those nodes come back in place of new ones. */
   private int target(GroupForecast group) {
-    return group.size() + scaledUp.added(group);
+    int returning = Math.min(surplusOf(group).size(), group.facts().surplus());
+    return group.size() + Math.max(0, scaledUp.added(group) - returning);
+  }
+
+  /** Returns the nodes that leave a group as its surplus, although the headroom needs them. */
+  private List<NodeId> surplusOf(GroupForecast group) {
+    return group.facts().members().stream()
+        .flatMap(it -> it.node().stream())
+        .filter(surplusForHeadroom::contains)
+        .toList();
   }
 
   private String why(GroupForecast group) {

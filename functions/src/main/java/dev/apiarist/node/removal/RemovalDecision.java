@@ -246,7 +246,7 @@ sealed interface RemovalDecision {
     if (need.isPresent()) {
       return need.get().isCertain()
           ? new Cancel(need.get().why())
-          : new Wait(facts.removal, need.get().why() + " until the surges end", List.of());
+          : new Wait(facts.removal, need.get().why(), List.of());
     }
     // A task that does not stop is no reason to come back: the termination hook limits its time.
     return facts.isEmpty || !now.isBefore(facts.removal.deadline())

@@ -52,7 +52,7 @@ final class RemovalFacts {
     this.check = new RemovalCheck(state.swarmState(), now);
     this.needed = check.neededByPendingTasks();
     this.afterAll =
-        state.nodes().stream().anyMatch(NeededAfterAll::isUnneeded)
+        state.nodes().stream().anyMatch(NeededAfterAll::isCandidate)
             ? Optional.of(new NeededAfterAll(snapshot(state, now)))
             : Optional.empty();
   }
