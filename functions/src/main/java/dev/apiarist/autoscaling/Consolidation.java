@@ -60,7 +60,7 @@ final class Consolidation {
   private final Map<String, Integer> removable = new HashMap<>();
 
   private final Set<String> limited = new HashSet<>();
-  private final Map<TaskSpecRevision, Integer> shortfalls = new HashMap<>();
+  private final Map<TaskSpecRevision, TaskGroupResult> beforeRemovals = new HashMap<>();
 
   /** The number of nodes that stay, by pool and zone, and by size and zone. */
   private final Map<List<String>, Integer> nodesPerZone = new HashMap<>();
@@ -147,7 +147,7 @@ final class Consolidation {
       SimulationResult before = scenario.run(context.runs);
       unchanged = before.placements();
       for (TaskGroupResult taskResult : before.groups()) {
-        shortfalls.put(taskResult.revision(), taskResult.shortfall());
+        beforeRemovals.put(taskResult.revision(), taskResult);
       }
     }
     while (!candidates.isEmpty()) {
@@ -375,8 +375,13 @@ final class Consolidation {
     return context.restrictions.unneededNodes().contains(candidate.node().id());
   }
 
-  private boolean lacksMore(TaskGroupResult taskResult) {
-    return taskResult.shortfall() > shortfalls.getOrDefault(taskResult.revision(), 0);
+  /** The best order counts too: in the worst, the headroom may take a task's room anyway. */
+  private boolean lacksMore(TaskGroupResult after) {
+    TaskGroupResult before = beforeRemovals.get(after.revision());
+    return before == null
+        ? after.shortfall() > 0
+        : after.shortfall() > before.shortfall()
+            || after.count() - after.maxPlaced() > before.count() - before.maxPlaced();
   }
 
   private NodeRemoval removal(Candidate candidate, SimulationResult result) {
