@@ -261,14 +261,15 @@ public record ServiceEvacuator(ClusterClients clients, NodeLifecyclePolicy polic
         : Optional.empty();
   }
 
-  /** Whether a worker is launching, or a task that stops will free its resources. */
   private static boolean mayGetRoom(ClusterState state) {
-    // Only the history has the tasks that stop on active nodes. It is read before giving up.
-    return state.groups().stream().anyMatch(Group::awaitsWorkers)
-        || state.swarm().history().tasks().stream()
-            .filter(task -> task.holdsResources() && !task.isActive())
-            .anyMatch(
-                task -> task.node().flatMap(state::node).filter(Node::isSchedulable).isPresent());
+    return state.groups().stream().anyMatch(Group::awaitsWorkers) || isFreeingRoom(state);
+  }
+
+  /** Whether a task stops on an active node. Only the history has such tasks, so ask last. */
+  public static boolean isFreeingRoom(ClusterState state) {
+    return state.swarm().history().tasks().stream()
+        .filter(task -> task.holdsResources() && !task.isActive())
+        .anyMatch(task -> task.node().flatMap(state::node).filter(Node::isSchedulable).isPresent());
   }
 
   /** Returns the scheduler's error when none of the new tasks has a suitable node. */

@@ -96,7 +96,8 @@ public record SurgeCleanup(ClusterClients clients) {
     // If no task is known to work, those that run at the moment are all that the service has.
     boolean sparesAll = running == 0 || !isOverdue;
     if (!keeps(tasks, surge.get(), works, works)
-        || (sparesAll && !keeps(tasks, surge.get(), Task::isRunning, _ -> false))) {
+        || (sparesAll && !keeps(tasks, surge.get(), Task::isRunning, _ -> false))
+        || (!isOverdue && noRoom.isPresent() && mayBeDisplaced(state, tasks, surge.get()))) {
       String why =
           failure + "; the additional tasks stay for now, because Swarm might stop running ones";
       journal()
@@ -158,6 +159,17 @@ public record SurgeCleanup(ClusterClients clients) {
             task ->
                 hasNewRoom
                     || (!task.hasNoSuitableNode() && isWithin(SCHEDULING_TIME, task.createdAt())));
+  }
+
+  /**
+   * Whether a pending task may get a node at any moment, and then be kept in place of a running one
+   * that shares its node with another.
+   */
+  private static boolean mayBeDisplaced(ClusterState state, List<Task> tasks, Surge surge) {
+    List<Task> running = tasks.stream().filter(Task::isRunning).toList();
+    return running.stream().map(Task::node).distinct().count()
+            < Math.min(running.size(), surge.replicas())
+        && ServiceEvacuator.isFreeingRoom(state);
   }
 
   /** While tasks of a service fail, one that has just started may be the next. */
