@@ -13,13 +13,13 @@ import dev.apiarist.pass.Guard;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Notes on the cluster's nodes which services have {@link LocalData} there. */
 public final class LocalDataRecorder {
@@ -35,17 +35,15 @@ public final class LocalDataRecorder {
         state.services().stream()
             .filter(it -> it.mode() == Service.Mode.REPLICATED && it.hasLocalVolumes())
             .toList();
-    Map<NodeId, Map<ServiceId, LocalData>> running = new HashMap<>();
+    Map<NodeId, Map<ServiceId, Integer>> running = new HashMap<>();
     for (Service service : services) {
       List<Task> tasks = state.tasksOf(service).stream().filter(Task::isRunning).toList();
-      // Right after a scale-down, it is not yet known which tasks go on. A task that Swarm has
-      // replaced may still run, but shares its slot with the replacement.
+      // A task that Swarm has replaced may still run, but shares its slot with the replacement.
       int slots = (int) tasks.stream().map(Task::slot).distinct().count();
-      int replicas = Math.max(service.replicas().orElse(0), slots);
       for (Task task : tasks) {
         running
             .computeIfAbsent(task.node().orElseThrow(), _ -> new HashMap<>())
-            .put(service.id(), new LocalData(service.id(), replicas));
+            .put(service.id(), slots);
       }
     }
     state.memory().retain(DELAYED_DATA, id -> state.node(new NodeId(id)).isPresent());
@@ -58,29 +56,37 @@ public final class LocalDataRecorder {
     }
   }
 
-  /** The label waits while its change could make Swarm stop a task with data. */
+  /**
+   * The label waits while its change could make Swarm stop a task with data.
+   *
+   * @param running for each service that runs on the node, its running slots on all nodes
+   */
   private static void record(
-      ClusterState state, Node node, List<Service> services, Map<ServiceId, LocalData> running) {
+      ClusterState state, Node node, List<Service> services, Map<ServiceId, Integer> running) {
     String id = node.id().value();
-    Map<ServiceId, LocalData> notes = new HashMap<>(running);
-    state
-        .memory()
-        .get(DELAYED_DATA, id)
-        .map(LocalData::parse)
-        .orElseGet(() -> LocalData.of(node))
-        .stream()
-        .filter(note -> !running.containsKey(note.service()))
-        .flatMap(
-            note ->
-                services.stream()
-                    .filter(it -> it.id().equals(note.service()))
-                    .flatMap(
-                        it ->
-                            note.isNeededBy(it)
-                                ? Stream.of(note.after(it))
-                                : ofRemainingReplica(state, node, it).stream()))
-        .forEach(note -> notes.putIfAbsent(note.service(), note));
-    Optional<String> value = LocalData.labelValue(List.copyOf(notes.values()));
+    List<LocalData> before =
+        state
+            .memory()
+            .get(DELAYED_DATA, id)
+            .map(LocalData::parse)
+            .orElseGet(() -> LocalData.of(node));
+    List<LocalData> notes = new ArrayList<>();
+    for (Service service : services) {
+      Optional<LocalData> old =
+          before.stream().filter(it -> it.service().equals(service.id())).findAny();
+      Integer slots = running.get(service.id());
+      if (slots != null) {
+        notes.add(note(service, slots, old));
+      } else {
+        old.flatMap(
+                it ->
+                    it.isNeededBy(service)
+                        ? Optional.of(it.after(service))
+                        : ofRemainingReplica(state, node, service, it))
+            .ifPresent(notes::add);
+      }
+    }
+    Optional<String> value = LocalData.labelValue(notes);
     if (!value.equals(Optional.ofNullable(node.nodeLabels().get(LabelKeys.DATA)))) {
       if (!running.isEmpty() && state.swarmState().isOverbooked(node)) {
         state.memory().put(DELAYED_DATA, id, value.orElseThrow());
@@ -91,17 +97,25 @@ public final class LocalDataRecorder {
     state.memory().forget(DELAYED_DATA, id);
   }
 
+  /**
+   * Right after a scale-down, it is not yet known which tasks go on, so the old number stays while
+   * they run. A surge's additional tasks never raise it, or its end would look like a scale-down.
+   */
+  private static LocalData note(Service service, int slots, Optional<LocalData> old) {
+    int remaining = Math.min(slots, old.map(LocalData::replicas).orElse(0));
+    return new LocalData(service.id(), Math.max(service.replicas().orElse(0), remaining));
+  }
+
   /** A scale-down gives up no data of a replica that goes on, also if it has left this node. */
   private static Optional<LocalData> ofRemainingReplica(
-      ClusterState state, Node node, Service service) {
+      ClusterState state, Node node, Service service, LocalData old) {
     List<Task> history = state.swarm().tasksOf(service.id());
     Set<Long> slots =
         history.stream().filter(Task::isDesired).map(Task::slot).collect(Collectors.toSet());
     return history.stream()
         .filter(it -> it.node().equals(Optional.of(node.id())) && slots.contains(it.slot()))
         .findAny()
-        .map(
-            _ -> new LocalData(service.id(), Math.max(service.replicas().orElse(0), slots.size())));
+        .map(_ -> note(service, slots.size(), Optional.of(old)));
   }
 
   private static NodeChange change(Optional<String> value) {

@@ -82,9 +82,10 @@ final class Ties {
           seconds > NOTED_AFTER
               && world.faults.outageUntil() < world.now - seconds
               && machine.isUp(world.now);
-      // Right after a scale-down, the tasks that will stop still run.
+      // Right after a scale-down, the tasks that will stop still run. A surge's end is none.
       int running = line.has("global") ? 0 : (int) world.swarm.serving(workload.id);
-      int replicas = Math.max(workload.wanted, running);
+      int before = files.containsKey(machine) ? files.get(machine).replicas : 0;
+      int replicas = Math.max(workload.wanted, Math.min(running, before));
       files.merge(
           machine,
           new Files(replicas, isSeen),
