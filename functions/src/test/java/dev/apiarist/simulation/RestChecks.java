@@ -42,7 +42,9 @@ record RestChecks(World world) {
       report(
           Invariant.BUSY,
           "",
-          "%d passes in %d minutes: %s".formatted(passes, MINUTES, world.functions.lastResult));
+          "%d passes in %d minutes: %s".formatted(passes, MINUTES, world.functions.lastResult),
+          Excuse.VOLUME_NEEDED.when(
+              world.drivers.followedBrokenTaskAt >= world.now - MINUTES * 60));
     }
   }
 

@@ -16,8 +16,12 @@ final class VolumeDrivers {
   /** A volume, by its zone and name, on a machine. */
   private record Mount(Machine machine, String volume) {}
 
+  /** When a volume last followed a task that cannot keep running to another machine. */
+  long followedBrokenTaskAt = -1;
+
   private final World world;
   private final Map<Mount, Task> mounted = new LinkedHashMap<>();
+  private final Map<String, Machine> lastMachines = new LinkedHashMap<>();
 
   /** The volumes that no task uses any more, until the enroll function knows that. */
   private final Set<Mount> released = new LinkedHashSet<>();
@@ -34,6 +38,11 @@ final class VolumeDrivers {
         && ask(mount, false) instanceof EnrollResponse.Text
         && isAttached(mount)) {
       mounted.put(mount, task);
+      Workload workload = world.workloads.of(task.service());
+      boolean hasMoved = lastMachines.put(mount.volume, mount.machine) != mount.machine;
+      if (hasMoved && (workload.startsNowhere() || workload.keepsEnding())) {
+        followedBrokenTaskAt = world.now;
+      }
       world.log(mount.machine + " mounts " + mount.volume);
     }
     return isHeldBy(mount, task);
