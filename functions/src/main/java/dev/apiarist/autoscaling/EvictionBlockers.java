@@ -281,7 +281,18 @@ final class EvictionBlockers {
         && current.stream()
             .anyMatch(
                 task ->
-                    task.hasFailed()
+                    (task.hasFailed() && !precedesUpdate(task, service))
                         || (task.desiredState() == Task.State.READY && !service.isUpdating()));
+  }
+
+  /**
+   * A rollback or a repeated release returns to a revision whose old failures Swarm still lists.
+   */
+  private static boolean precedesUpdate(Task task, Service service) {
+    return service.isUpdating()
+        && service
+            .updateStartedAt()
+            .flatMap(start -> task.statusUpdatedAt().filter(start::isAfter))
+            .isPresent();
   }
 }
