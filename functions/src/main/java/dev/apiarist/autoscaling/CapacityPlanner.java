@@ -104,7 +104,18 @@ public final class CapacityPlanner {
         refused,
         replacements(context, consolidation),
         context.unreserved,
-        relief.plan());
+        reliefWithSurplus(snapshot, context, relief.plan()));
+  }
+
+  /** Relief waits for a removal, but not to buy the node that is being removed as a surplus. */
+  private static ReliefPlan reliefWithSurplus(
+      ClusterSnapshot snapshot, PlanningContext context, ReliefPlan relief) {
+    return relief.waits().isEmpty()
+        ? relief
+        : NeededAfterAll.withoutSurplus(snapshot, context)
+            .map(after -> plan(after, context.runs).relief())
+            .filter(it -> it.duePurchase().isPresent())
+            .orElse(relief);
   }
 
   private static List<CapacityIncrease> growth(

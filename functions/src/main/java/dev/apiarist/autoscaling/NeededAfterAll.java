@@ -1,16 +1,20 @@
 package dev.apiarist.autoscaling;
 
 import dev.apiarist.cluster.ClusterSnapshot;
+import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.scheduler.Scenario;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Finds the nodes that leave as unneeded or surplus although the next plan would buy another. The
@@ -44,6 +48,15 @@ public final class NeededAfterAll {
     }
     if (surplusForHeadroom.contains(node.id())) {
       return Optional.of(new Need("the headroom may need it", false));
+    }
+    if (removal.hasReached(Removal.Step.DRAIN)
+        && isSurplus(node)
+        && context.groups.stream()
+            .filter(it -> !it.hasManagers())
+            .map(GroupForecast::facts)
+            .anyMatch(it -> it.hasInService(node) && it.desired() < it.max())
+        && ReliefPlanner.mayNeed(context, node, true)) {
+      return Optional.of(new Need(ReliefPlanner.MAY_NEED, false));
     }
     // Only a plan knows whether relief uses the node. It has judged one that was empty before.
     return removal.hasReached(Removal.Step.DRAIN)
@@ -88,6 +101,48 @@ public final class NeededAfterAll {
       }
     }
     return needed;
+  }
+
+  /**
+   * Returns the cluster without the surplus nodes whose tasks have left, if there are any. An
+   * increase that is planned for it gets those nodes back before it launches new ones.
+   */
+  static Optional<ClusterSnapshot> withoutSurplus(
+      ClusterSnapshot snapshot, PlanningContext context) {
+    SwarmState swarm = snapshot.swarm();
+    Set<NodeId> gone =
+        swarm.nodes().stream()
+            .filter(node -> isSurplus(node) && hasMoved(Removal.of(node).orElseThrow(), context))
+            .map(Node::id)
+            .collect(Collectors.toSet());
+    if (gone.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Group> groups = new ArrayList<>();
+    for (Group group : snapshot.groups()) {
+      Group rest = group.only(it -> it.node().filter(gone::contains).isEmpty());
+      if (group.members().size() - rest.members().size() > group.surplus()) {
+        // The group has grown, so they are coming back.
+        return Optional.empty();
+      }
+      groups.add(rest);
+    }
+    return Optional.of(
+        new ClusterSnapshot(
+            snapshot.takenAt(),
+            swarm.withoutNodes(gone),
+            groups,
+            snapshot.capacity(),
+            snapshot.restrictions(),
+            snapshot.usage()));
+  }
+
+  /** Whether the reports show the node's tasks in their new places. */
+  private static boolean hasMoved(Removal removal, PlanningContext context) {
+    return removal.hasReached(Removal.Step.DRAIN)
+        && (removal.moves().isEmpty()
+            || NodeLoads.hasLasted(
+                Optional.of(removal.stepSince()), ReliefPlan.TIME_TO_MEASURE, context));
   }
 
   /** Whether a node can be found at all. */
