@@ -67,6 +67,9 @@ public record NodeRemover(
   /** When an upgrade or a takeover first gave a node back to pending tasks. */
   static final Kind<Instant> GIVEN_BACK = Kind.since("GIVEN_BACK", Duration.ofHours(1));
 
+  /** The nodes that came back because their tasks would have lacked room. */
+  private static final Kind<Boolean> LACKED_ROOM = Kind.present("LACKED_ROOM", Duration.ofDays(1));
+
   /** Pauses a node that has passed the check. The next passes do the rest. */
   public static void begin(ClusterClients clients, ClusterState state, Node node, Cause cause) {
     state.change(node, Removal.begin(node, cause, clients.now()).change(Map.of()));
@@ -221,6 +224,11 @@ public record NodeRemover(
         }
         decision = RemovalDecision.refuse(known, overload.get(), clients.now());
       }
+      if (decision instanceof RemovalDecision.Cancel cancel
+          && cancel.lacksRoom()
+          && state.memory().has(LACKED_ROOM, node.id().value())) {
+        decision = RemovalDecision.giveUp(cancel, clients.now());
+      }
       switch (decision) {
         case RemovalDecision.Wait(Removal next, String why, List<Service> surges) -> {
           if (next.stepSince().plus(SLOW).isBefore(clients.now())) {
@@ -235,11 +243,14 @@ public record NodeRemover(
           }
         }
         case RemovalDecision.Advance(Removal next) -> advance(next);
-        case RemovalDecision.Cancel(String why) -> {
+        case RemovalDecision.Cancel(String why, boolean lacksRoom) -> {
           if (known.neededBy().isPresent() && removal.cause().addsNodes()) {
             state.memory().since(GIVEN_BACK, node.id().value(), clients.now());
           }
           comeBack(Outcome.DONE, why, Optional.empty());
+          if (lacksRoom) {
+            state.memory().put(LACKED_ROOM, node.id().value(), true);
+          }
         }
         case RemovalDecision.RollBack(Rollback rollback, boolean isNews) ->
             comeBack(

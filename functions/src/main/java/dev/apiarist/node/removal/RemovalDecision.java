@@ -45,8 +45,16 @@ sealed interface RemovalDecision {
 
   record Advance(Removal removal) implements RemovalDecision {}
 
-  /** The node stays although nothing has failed, so it may be chosen again. */
-  record Cancel(String why) implements RemovalDecision {}
+  /**
+   * The node stays although nothing has failed, so it may be chosen again.
+   *
+   * @param lacksRoom whether the plan that chose it was wrong about the room for its tasks
+   */
+  record Cancel(String why, boolean lacksRoom) implements RemovalDecision {
+    Cancel(String why) {
+      this(why, false);
+    }
+  }
 
   /**
    * The node comes back, and is not chosen again while the rollback is in force.
@@ -97,6 +105,23 @@ sealed interface RemovalDecision {
   static RemovalDecision refuse(Facts facts, String overload, Instant now) {
     String why = overload + ". Allow more or larger nodes, or raise capacity.maxUse";
     return new RollBack(delay(facts, Optional.empty(), why, now), true);
+  }
+
+  /**
+   * Keeps a node whose tasks have lacked room twice. A plan tries only some of Swarm's orders, and
+   * the same ones each time, so it would repeat its mistake.
+   */
+  static RemovalDecision giveUp(Cancel cancel, Instant now) {
+    return new RollBack(
+        new Rollback(
+            Optional.empty(),
+            "",
+            Duration.ZERO,
+            Optional.empty(),
+            now,
+            Optional.of(now.plus(Duration.ofDays(1))),
+            cancel.why + " in two attempts"),
+        false);
   }
 
   /** Finds the reasons that end a removal in every step. */
@@ -214,7 +239,7 @@ sealed interface RemovalDecision {
         service ->
             facts.removal.cause().addsNodes() || facts.isLaunching
                 ? await(facts, lacking, "no other node has room", facts.isLaunching, List.of(), now)
-                : new Cancel(service.name() + " would lack room"));
+                : new Cancel(service.name() + " would lack room", true));
   }
 
   private static RemovalDecision await(Facts facts, Connection connection, Instant now) {
