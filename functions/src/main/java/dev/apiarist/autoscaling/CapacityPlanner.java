@@ -107,14 +107,16 @@ public final class CapacityPlanner {
         reliefWithSurplus(snapshot, context, relief.plan()));
   }
 
-  /** Relief waits for a removal, but not to buy the node that is being removed as a surplus. */
+  /**
+   * Relief waits for a removal, but not for a drained surplus node, which may be waiting for it.
+   */
   private static ReliefPlan reliefWithSurplus(
       ClusterSnapshot snapshot, PlanningContext context, ReliefPlan relief) {
     return relief.waits().isEmpty()
         ? relief
         : NeededAfterAll.withoutSurplus(snapshot, context)
             .map(after -> plan(after, context.runs).relief())
-            .filter(it -> it.duePurchase().isPresent())
+            .filter(it -> it.isDue() || it.duePurchase().isPresent())
             .orElse(relief);
   }
 

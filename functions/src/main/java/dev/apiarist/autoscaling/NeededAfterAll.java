@@ -7,6 +7,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.scheduler.Scenario;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -22,6 +23,8 @@ import java.util.stream.Collectors;
  * meanwhile.
  */
 public final class NeededAfterAll {
+  private static final Duration TIME_TO_NEXT_RELIEF = ReliefPlan.TIME_TO_MEASURE.plusMinutes(1);
+
   private final PlanningContext context;
   private final Set<NodeId> forHeadroom;
   private final Set<NodeId> surplusForHeadroom;
@@ -31,8 +34,13 @@ public final class NeededAfterAll {
    *
    * @param isCertain false while additional tasks take room that they will give back, and for a
    *     surplus node, which comes back only if a plan raises the desired capacity
+   * @param isProgressing whether the answer is on its way, so that the node may wait longer for it
    */
-  public record Need(String why, boolean isCertain) {}
+  public record Need(String why, boolean isCertain, boolean isProgressing) {
+    Need(String why, boolean isCertain) {
+      this(why, isCertain, false);
+    }
+  }
 
   public NeededAfterAll(ClusterSnapshot snapshot) {
     this.context = new PlanningContext(snapshot, CapacityPlanner.DEFAULT_RUNS);
@@ -49,14 +57,12 @@ public final class NeededAfterAll {
     if (surplusForHeadroom.contains(node.id())) {
       return Optional.of(new Need("the headroom may need it", false));
     }
-    if (removal.hasReached(Removal.Step.DRAIN)
-        && isSurplus(node)
-        && context.groups.stream()
-            .filter(it -> !it.hasManagers())
-            .map(GroupForecast::facts)
-            .anyMatch(it -> it.hasInService(node) && it.desired() < it.max())
-        && ReliefPlanner.mayNeed(context, node, true)) {
-      return Optional.of(new Need(ReliefPlanner.MAY_NEED, false));
+    if (Removal.isDrainedSurplus(node) && isSurplus(node) && canGrow(node)) {
+      // A relief may take several rounds, and only the last one may lack room.
+      boolean isRelieving = ReliefPlanner.isRelieving(context, TIME_TO_NEXT_RELIEF);
+      if (isRelieving || ReliefPlanner.mayNeed(context, node, true)) {
+        return Optional.of(new Need(ReliefPlanner.MAY_NEED, false, isRelieving));
+      }
     }
     // Only a plan knows whether relief uses the node. It has judged one that was empty before.
     return removal.hasReached(Removal.Step.DRAIN)
@@ -64,6 +70,13 @@ public final class NeededAfterAll {
             && ReliefPlanner.mayNeed(context, node, !removal.moves().isEmpty())
         ? Optional.of(new Need(ReliefPlanner.MAY_NEED, true))
         : Optional.empty();
+  }
+
+  private boolean canGrow(Node node) {
+    return context.groups.stream()
+        .filter(it -> !it.hasManagers())
+        .map(GroupForecast::facts)
+        .anyMatch(it -> it.hasInService(node) && it.desired() < it.max());
   }
 
   static Set<NodeId> forHeadroom(PlanningContext context) {

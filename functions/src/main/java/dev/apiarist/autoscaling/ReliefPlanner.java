@@ -112,6 +112,14 @@ final class ReliefPlanner {
         .anyMatch(load -> NodeLoads.shareOf(empty, load) <= NodeLoads.HOT);
   }
 
+  /** Whether a relief is under way, or has moved a service within this time. */
+  static boolean isRelieving(PlanningContext context, Duration within) {
+    return Relief.isUnderWay(context.swarm.nodes())
+        || context.swarm.services().stream()
+            .flatMap(it -> context.lastRelief(it).stream())
+            .anyMatch(last -> !NodeLoads.hasLasted(Optional.of(last.at()), within, context));
+  }
+
   private static boolean isHeatingUp(Node node, PlanningContext context, Usage usage) {
     return node.isReady()
         && usage.of(node.id()).filter(Usage.NodeUse::isHot).isPresent()
@@ -186,11 +194,7 @@ final class ReliefPlanner {
   /** Other changes move tasks too, and reports do not show their result at once. */
   private Optional<String> conflict() {
     List<Node> nodes = context.swarm.nodes();
-    if (Relief.isUnderWay(nodes)
-        || context.swarm.services().stream()
-            .flatMap(it -> context.lastRelief(it).stream())
-            .map(last -> Optional.of(last.at()))
-            .anyMatch(at -> !NodeLoads.hasLasted(at, ReliefPlan.TIME_TO_MEASURE, context))) {
+    if (isRelieving(context, ReliefPlan.TIME_TO_MEASURE)) {
       return Optional.of("waits for the result of the last moves");
     }
     if (context.isStatePartlyUnknown()) {

@@ -150,6 +150,13 @@ public record Removal(
     return active(node).isPresent();
   }
 
+  /** Whether a node leaves as a surplus, is drained, and can still come back. */
+  public static boolean isDrainedSurplus(Node node) {
+    return active(node)
+        .filter(it -> it.cause() == Cause.SURPLUS && it.step() == Step.DRAIN)
+        .isPresent();
+  }
+
   /** Whether only its last step is left, and the time for that has run out. */
   public boolean isHeldUp(Instant now) {
     return step == Step.TERMINATE && !now.isBefore(deadline);

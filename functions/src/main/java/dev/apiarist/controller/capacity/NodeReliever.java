@@ -49,7 +49,7 @@ public record NodeReliever(ClusterClients clients, Duration watch) {
     ids.add(leading);
     // An operator or this pass may have changed a node since the plan.
     state.readNodesAgain();
-    if (state.nodes().stream().anyMatch(it -> Removal.of(it).isPresent())
+    if (state.nodes().stream().anyMatch(NodeReliever::holdsUpRelief)
         || !ids.stream().allMatch(id -> state.node(id).isPresent())
         || !plan.paused().stream().allMatch(id -> state.node(id).orElseThrow().isSchedulable())) {
       return;
@@ -92,6 +92,11 @@ public record NodeReliever(ClusterClients clients, Duration watch) {
           label(relief, Optional.of(Availability.PAUSE).filter(_ -> pauses)));
     }
     state.inProgress().put(NAME, "pausing hot nodes");
+  }
+
+  /** A drained surplus node waits for the relief, which may need it. */
+  static boolean holdsUpRelief(Node node) {
+    return Removal.of(node).isPresent() && !Removal.isDrainedSurplus(node);
   }
 
   /** Records what a plan does not carry out. */

@@ -14,7 +14,6 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Relief;
-import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Rollback;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
@@ -122,7 +121,7 @@ final class ReliefStep {
         && state.gate().whyPaused().isEmpty()
         && now.isBefore(relief.deadline())
         && relief.receivers().stream().allMatch(this::canReceive)
-        && state.nodes().stream().noneMatch(it -> Removal.of(it).isPresent());
+        && state.nodes().stream().noneMatch(NodeReliever::holdsUpRelief);
   }
 
   /**

@@ -271,7 +271,13 @@ sealed interface RemovalDecision {
     if (need.isPresent()) {
       return need.get().isCertain()
           ? new Cancel(need.get().why())
-          : new Wait(facts.removal, need.get().why(), List.of());
+          : await(
+              facts,
+              Optional.empty(),
+              need.get().why(),
+              need.get().isProgressing(),
+              List.of(),
+              now);
     }
     // A task that does not stop is no reason to come back: the termination hook limits its time.
     return facts.isEmpty || !now.isBefore(facts.removal.deadline())
