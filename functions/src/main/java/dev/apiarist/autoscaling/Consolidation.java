@@ -451,7 +451,8 @@ final class Consolidation {
 
   /**
    * An upgrade, a takeover or an update moves tasks that no plan foresees, and these change where
-   * Swarm puts a node's own. But an upgrade waits for a pool that is above its maximum.
+   * Swarm puts a node's own. A service that grows may need the room. But an upgrade waits for a
+   * pool that is above its maximum.
    */
   Optional<Gate.Wait> awaitsOtherMoves(Candidate candidate) {
     PoolForecast pool = context.pool(candidate.group());
@@ -460,6 +461,7 @@ final class Consolidation {
         .running()
         .filter(_ -> candidate.tasks() > 0 && pool.facts().desired() <= pool.facts().max())
         .or(() -> update(candidate))
+        .or(() -> GrowingServices.first(context).map(it -> "growth of " + it.name()))
         .filter(_ -> isOwnChoice)
         .map(it -> new Gate.Wait("waits for the end of the " + it, Optional.empty()));
   }

@@ -9,7 +9,7 @@ package dev.apiarist.autoscaling;
  */
 public record ReplicaDemand(Kind kind, double tasks, String reason) {
   /** The tolerance of Kubernetes' HorizontalPodAutoscaler. */
-  private static final double TOLERANCE = 1.1;
+  static final double TOLERANCE = 1.1;
 
   /** Keeps 3.0000000001, a result of rounding, from asking for a fourth task. */
   private static final double ROUNDING = 1e-9;
