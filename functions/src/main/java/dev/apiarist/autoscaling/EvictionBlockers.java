@@ -60,7 +60,14 @@ final class EvictionBlockers {
 
   /** Returns the first reason why a plan keeps the node. */
   Optional<Blocker> find(Node node) {
-    return all(node).stream().findFirst().or(() -> rejected(node));
+    return all(node).stream().findFirst().or(() -> rejected(node)).or(() -> lackedRoom(node));
+  }
+
+  /** Holds only against removals that add no nodes. */
+  Optional<Blocker> lackedRoom(Node node) {
+    return Optional.ofNullable(rollbacks.get(node.id()))
+        .filter(Rollback::isForLackOfRoom)
+        .map(it -> new Blocker(Kind.ROLLBACK, Optional.empty(), it.error(), "wait for a day"));
   }
 
   /** Returns the reasons that hold for every kind of removal, the gravest first. */
@@ -100,6 +107,7 @@ final class EvictionBlockers {
   private Optional<Blocker> rolledBack(Node node) {
     Set<ServiceId> here = tasksToMove(node.id()).keySet();
     return Optional.ofNullable(rollbacks.get(node.id()))
+        .filter(it -> !it.isForLackOfRoom())
         .filter(
             it ->
                 !it.isOvercome(

@@ -126,6 +126,11 @@ public final class RemovalCheck {
         .collect(Collectors.toSet());
   }
 
+  /** Returns why a node must stay unless nodes are added for its tasks. */
+  public Optional<Blocker> blockerWithoutNewNodes(Node node) {
+    return blocker(node).or(() -> blockers.lackedRoom(node));
+  }
+
   /** Returns the first of {@link #blockers}. */
   public Optional<Blocker> blocker(Node node) {
     return blockers(node).stream().findFirst();

@@ -53,6 +53,7 @@ final class RestartBlockers {
   /** After a move has failed, no other is tried. The node has one label for such failures. */
   Optional<Obstacle> find(Node hot) {
     return Rollback.inForce(hot, context.swarm.services(), context.now)
+        .filter(it -> !it.isForLackOfRoom())
         .flatMap(
             _ ->
                 blockers(hot.id()).stream()

@@ -25,6 +25,22 @@ public record Rollback(
     Instant at,
     Optional<Instant> until,
     String error) {
+  private static final String TWICE = " would lack room in two attempts";
+
+  /**
+   * Keeps a node whose tasks have lacked room twice. A plan tries only some of Swarm's orders, and
+   * the same ones each time, so it would repeat its mistake.
+   */
+  public static Rollback forLackOfRoom(Service lacking, Instant now) {
+    Optional<Instant> until = Optional.of(now.plus(Duration.ofDays(1)));
+    return new Rollback(
+        Optional.empty(), "", Duration.ZERO, Optional.empty(), now, until, lacking.name() + TWICE);
+  }
+
+  /** Such a rollback says nothing against an upgrade or a relief, which add the nodes they need. */
+  public boolean isForLackOfRoom() {
+    return service.isEmpty() && error.endsWith(TWICE);
+  }
 
   public static Optional<Rollback> of(Node node) {
     return LabelFields.read(

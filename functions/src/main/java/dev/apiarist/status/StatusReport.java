@@ -227,7 +227,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
     }
     if (node.role() == Node.Role.WORKER && node.instance().isPresent()) {
       check
-          .blocker(node)
+          .blockerWithoutNewNodes(node)
           .ifPresent(it -> shown.put("stays", Json.object("why", it.why(), "action", it.remedy())));
     }
     Removal.of(node).ifPresent(it -> shown.put("removal", removal(it)));

@@ -225,9 +225,10 @@ public record NodeRemover(
         decision = RemovalDecision.refuse(known, overload.get(), clients.now());
       }
       if (decision instanceof RemovalDecision.Cancel cancel
-          && cancel.lacksRoom()
+          && cancel.lacking().isPresent()
           && state.memory().has(LACKED_ROOM, node.id().value())) {
-        decision = RemovalDecision.giveUp(cancel, clients.now());
+        Rollback rollback = Rollback.forLackOfRoom(cancel.lacking().get(), clients.now());
+        decision = new RemovalDecision.RollBack(rollback, false);
       }
       switch (decision) {
         case RemovalDecision.Wait(Removal next, String why, List<Service> surges) -> {
@@ -243,12 +244,12 @@ public record NodeRemover(
           }
         }
         case RemovalDecision.Advance(Removal next) -> advance(next);
-        case RemovalDecision.Cancel(String why, boolean lacksRoom) -> {
+        case RemovalDecision.Cancel(String why, Optional<Service> lacking) -> {
           if (known.neededBy().isPresent() && removal.cause().addsNodes()) {
             state.memory().since(GIVEN_BACK, node.id().value(), clients.now());
           }
           comeBack(Outcome.DONE, why, Optional.empty());
-          if (lacksRoom) {
+          if (lacking.isPresent()) {
             state.memory().put(LACKED_ROOM, node.id().value(), true);
           }
         }

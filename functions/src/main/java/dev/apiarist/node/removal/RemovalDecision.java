@@ -48,11 +48,11 @@ sealed interface RemovalDecision {
   /**
    * The node stays although nothing has failed, so it may be chosen again.
    *
-   * @param lacksRoom whether the plan that chose it was wrong about the room for its tasks
+   * @param lacking the service whose tasks lack the room that the plan has seen
    */
-  record Cancel(String why, boolean lacksRoom) implements RemovalDecision {
+  record Cancel(String why, Optional<Service> lacking) implements RemovalDecision {
     Cancel(String why) {
-      this(why, false);
+      this(why, Optional.empty());
     }
   }
 
@@ -105,23 +105,6 @@ sealed interface RemovalDecision {
   static RemovalDecision refuse(Facts facts, String overload, Instant now) {
     String why = overload + ". Allow more or larger nodes, or raise capacity.maxUse";
     return new RollBack(delay(facts, Optional.empty(), why, now), true);
-  }
-
-  /**
-   * Keeps a node whose tasks have lacked room twice. A plan tries only some of Swarm's orders, and
-   * the same ones each time, so it would repeat its mistake.
-   */
-  static RemovalDecision giveUp(Cancel cancel, Instant now) {
-    return new RollBack(
-        new Rollback(
-            Optional.empty(),
-            "",
-            Duration.ZERO,
-            Optional.empty(),
-            now,
-            Optional.of(now.plus(Duration.ofDays(1))),
-            cancel.why + " in two attempts"),
-        false);
   }
 
   /** Finds the reasons that end a removal in every step. */
@@ -239,7 +222,7 @@ sealed interface RemovalDecision {
         service ->
             facts.removal.cause().addsNodes() || facts.isLaunching
                 ? await(facts, lacking, "no other node has room", facts.isLaunching, List.of(), now)
-                : new Cancel(service.name() + " would lack room", true));
+                : new Cancel(service.name() + " would lack room", lacking));
   }
 
   private static RemovalDecision await(Facts facts, Connection connection, Instant now) {

@@ -194,7 +194,10 @@ public record WorkerChooser(ClusterClients clients) {
             swarm,
             Math.min(count, MAX_REMOVALS),
             clients.now(),
-            (it, check) -> it.node().flatMap(check::blocker).map(RemovalCheck.Blocker::why),
+            (it, check) ->
+                it.node()
+                    .flatMap(cause.addsNodes() ? check::blocker : check::blockerWithoutNewNodes)
+                    .map(RemovalCheck.Blocker::why),
             (it, check) ->
                 (cause.addsNodes() || fits(it, check)) && it.node().filter(mustWait).isEmpty());
     List<Candidate> chosen = choice.chosen();
