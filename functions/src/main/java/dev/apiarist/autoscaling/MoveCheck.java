@@ -107,11 +107,12 @@ final class MoveCheck {
 
   /**
    * Returns an overload by the tasks that may outlast a surge. The drain makes Swarm replace the
-   * old tasks too, on further nodes, and the end of the surge often stops the additional ones.
+   * old tasks too, on further nodes, and the end of the surge often stops the additional ones. A
+   * service that is not measured yet counts too, because the node that it reaches may be full.
    */
   Optional<Obstacle> findAfterSurges(
       Scenario changed, SimulationRuns runs, SimulationResult first) {
-    if (loads.isEmpty()) {
+    if (loads.isEmpty() || context.usage.peaks().isEmpty()) {
       return Optional.empty();
     }
     Map<ServiceId, Integer> counts = new LinkedHashMap<>();
@@ -122,7 +123,6 @@ final class MoveCheck {
     for (Placement placement : afterSurges(context, counts, changed, runs, first)) {
       Optional<Obstacle> obstacle =
           counts.keySet().stream()
-              .filter(context.usage::isMeasured)
               .flatMap(it -> placement.nodes(it).stream())
               .distinct()
               .flatMap(it -> overload(node(it), placement).stream())
@@ -150,7 +150,7 @@ final class MoveCheck {
             it -> context.service(it.service()).filter(Service::allowsAdditionalTasks).isPresent());
   }
 
-  /** Returns the placements in which measured services keep the tasks that the drain starts. */
+  /** Returns the placements in which these services keep the tasks that the drain starts. */
   static List<Placement> afterSurges(
       PlanningContext context,
       Map<ServiceId, Integer> moves,
@@ -162,7 +162,7 @@ final class MoveCheck {
         (id, count) ->
             context
                 .service(id)
-                .filter(it -> context.usage.isMeasured(id) && it.allowsAdditionalTasks())
+                .filter(Service::allowsAdditionalTasks)
                 .ifPresent(it -> additional.put(it.currentRevision(), count)));
     if (additional.isEmpty()) {
       return List.of();

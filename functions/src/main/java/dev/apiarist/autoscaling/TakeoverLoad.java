@@ -13,6 +13,7 @@ import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationResult.Placement;
 import dev.apiarist.scheduler.SimulationRuns;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,9 +110,12 @@ public final class TakeoverLoad {
   private Optional<Obstacle> overload(
       Scenario scenario, SimulationRuns runs, Optional<GroupForecast> added) {
     SimulationResult result = scenario.run(runs);
+    // Tasks that may not stay are no reason to buy nodes while their need is a guess.
+    Map<ServiceId, Integer> measured = new LinkedHashMap<>(moves);
+    measured.keySet().removeIf(it -> !context.usage.isMeasured(it));
     return Stream.concat(
             result.placements().stream(),
-            MoveCheck.afterSurges(context, moves, scenario, runs, result).stream())
+            MoveCheck.afterSurges(context, measured, scenario, runs, result).stream())
         .flatMap(placement -> overloads(placement, added))
         .findFirst();
   }
