@@ -180,7 +180,7 @@ final class Workload {
     if (isReplicated()) {
       // An earlier change ends the move only when Apiarist has seen it, and may update the service.
       boolean moves =
-          service().surge().isPresent() || service().isUpdating() || world.isUnseen(scaledAt);
+          service().surge().isPresent() || service().isUpdating() || scaledAt > world.readAt;
       scaledAt = world.now;
       Optional<Surge> surge = Surge.of(service().labels(), replicas);
       if (replicas != wanted && moves && surge.isPresent()) {
