@@ -93,6 +93,12 @@ final class RemovalChecks {
 
   private void cameBack(Machine machine, List<Work> work) {
     machine.cameBackAt = world.now;
+    for (Work moved : work) {
+      if (moved.workload.crashedTaskCreatedAt >= moved.since) {
+        machine.ranFaultyAt = world.now;
+        moved.workload.keepsNodesUntil = world.now + 24 * 3600;
+      }
+    }
     if (work.stream().anyMatch(it -> it.workload.updatingAt >= it.since + LONGEST_UPDATE)) {
       machine.outlastedAt = world.now;
     }

@@ -68,6 +68,12 @@ final class Workload {
   /** The IDs of tasks that fail at once. */
   final Set<String> crashing = new HashSet<>();
 
+  /** When the youngest task that the story has crashed was created. */
+  long crashedTaskCreatedAt = -1;
+
+  /** Until when its nodes stay, because the story has crashed one of its new tasks in a move. */
+  long keepsNodesUntil;
+
   /** When its tasks have ended by themselves. */
   final List<Long> endings = new ArrayList<>();
 
@@ -211,6 +217,7 @@ final class Workload {
     Resources old = template.reservation();
     long cpus = milliCpus.isPresent() ? milliCpus.getAsInt() * 1_000_000L : old.nanoCpus();
     homes = Set.of();
+    keepsNodesUntil = 0;
     world.swarm.edit(
         id,
         it ->

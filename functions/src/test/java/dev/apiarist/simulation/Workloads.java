@@ -132,7 +132,13 @@ final class Workloads implements Agent {
   }
 
   private Optional<Report> keepRunning(Workload workload, Task task, long seconds) {
-    boolean crashes = workload.crashing.remove(task.id()) || seconds >= workload.crashesAfter;
+    boolean isHit = workload.crashing.remove(task.id());
+    if (isHit) {
+      Duration age = Duration.between(task.createdAt().orElseThrow(), world.clock.instant());
+      workload.crashedTaskCreatedAt =
+          Math.max(workload.crashedTaskCreatedAt, world.now - age.toSeconds());
+    }
+    boolean crashes = isHit || seconds >= workload.crashesAfter;
     if (crashes || seconds >= workload.completesAfter) {
       workload.disturbedAt = world.now;
       workload.endings.add(world.now);
@@ -150,7 +156,7 @@ final class Workloads implements Agent {
     if (workload.pinsNodes()) {
       machine.pinnedAt = world.now;
     }
-    if (workload.isFaulty()) {
+    if (workload.isFaulty() || world.now < workload.keepsNodesUntil) {
       machine.ranFaultyAt = world.now;
     }
     if (task.isActive()
