@@ -186,7 +186,8 @@ final class ServiceChecks {
             task.isPending()
                 && workload.service().isUpdating()
                 && !task.revision().equals(workload.service().currentRevision())
-                && workload.tasks().stream().anyMatch(it -> lacksRoomForGood(workload, it))),
+                && ((!needsNode && workload.service().updateStatus() == Service.UpdateStatus.PAUSED)
+                    || workload.tasks().stream().anyMatch(it -> lacksRoomForGood(workload, it)))),
         Excuse.FITS_NO_GROUP.when(needsNode && suitable.isEmpty()),
         Excuse.AT_MAXIMUM.when(needsNode && suitable.stream().allMatch(Pool::isAtMaximum)),
         Excuse.AT_CEILING.when(needsNode && lacksRoomForGood(workload, task)));
