@@ -13,6 +13,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.Usage.NodeUse;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationResult.Fit;
@@ -49,6 +50,9 @@ final class Consolidation {
    * A node that waits for an update keeps others from being chosen, so it does not wait for ever.
    */
   private static final Duration LONGEST_UPDATE = Duration.ofHours(1);
+
+  /** One task on a hot node is too many, and a rare tie can send it there: so try more orders. */
+  private static final int ORDERS_FACTOR_IF_HOT = 5;
 
   private final PlanningContext context;
   private final EvictionBlockers evictionBlockers;
@@ -349,7 +353,18 @@ final class Consolidation {
                   .or(() -> unsafeMove(changed, runs, result, leaving, by)));
         };
     Trial first = run.apply(new SimulationRuns(1, context.runs.seed()));
-    return first.obstacle.isPresent() ? first : run.apply(context.runs);
+    Trial usual = first.obstacle.isPresent() ? first : run.apply(context.runs);
+    return usual.obstacle.isEmpty() && !moved.isEmpty() && hasHotNode()
+        ? run.apply(
+            new SimulationRuns(context.runs.count() * ORDERS_FACTOR_IF_HOT, context.runs.seed()))
+        : usual;
+  }
+
+  private boolean hasHotNode() {
+    return context.swarm.nodes().stream()
+        .filter(Node::isSchedulable)
+        .flatMap(node -> context.usage.of(node.id()).stream())
+        .anyMatch(NodeUse::isHot);
   }
 
   private Optional<Obstacle> unsafeMove(
