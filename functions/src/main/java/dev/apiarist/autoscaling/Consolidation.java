@@ -51,6 +51,8 @@ final class Consolidation {
    */
   private static final Duration LONGEST_UPDATE = Duration.ofHours(1);
 
+  private static final Duration LONGEST_GROWTH = Duration.ofHours(1);
+
   /** One task on a hot node is too many, and a rare tie can send it there: so try more orders. */
   private static final int ORDERS_FACTOR_IF_HOT = 5;
 
@@ -476,9 +478,22 @@ final class Consolidation {
         .running()
         .filter(_ -> candidate.tasks() > 0 && pool.facts().desired() <= pool.facts().max())
         .or(() -> update(candidate))
-        .or(() -> GrowingServices.first(context).map(it -> "growth of " + it.name()))
+        .or(() -> growth(candidate))
         .filter(_ -> isOwnChoice)
         .map(it -> new Gate.Wait("waits for the end of the " + it, Optional.empty()));
+  }
+
+  /** A service whose new tasks keep failing never stops looking as if it grew. */
+  private Optional<String> growth(Candidate candidate) {
+    Instant unneededSince =
+        context
+            .restrictions
+            .unneededSince()
+            .getOrDefault(candidate.node().id().value(), context.now);
+    Instant due = unneededSince.plus(candidate.group().policy().consolidateAfter());
+    return GrowingServices.first(context)
+        .filter(_ -> context.now.isBefore(due.plus(LONGEST_GROWTH)))
+        .map(it -> "growth of " + it.name());
   }
 
   private Optional<String> update(Candidate candidate) {
