@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * The services that are on their way to more replicas. Busy tasks hide how much CPU they need, so a
- * service reaches its size in several steps, and nobody knows before how much room it will take.
+ * service reaches its size in several steps, and its final need for room is not known yet.
  */
 final class GrowingServices {
   /** Until then, a task's CPU use adds no replicas. */
