@@ -5,14 +5,11 @@ import dev.apiarist.autoscaling.CapacityPlan.Rejection;
 import dev.apiarist.autoscaling.CapacityPlan.Rejection.About;
 import dev.apiarist.autoscaling.CapacityPlan.TaskMove;
 import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
-import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
-import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
-import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Usage.NodeUse;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
@@ -21,8 +18,6 @@ import dev.apiarist.scheduler.SimulationResult.Placement;
 import dev.apiarist.scheduler.SimulationResult.TaskGroupResult;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.CapacitySettings.ScaleDown;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -46,18 +41,12 @@ final class Consolidation {
   /** The search stops after this many nodes that turned out to be needed. */
   private static final int MAX_FAILED_CANDIDATES = 200;
 
-  /**
-   * A node that waits for an update keeps others from being chosen, so it does not wait for ever.
-   */
-  private static final Duration LONGEST_UPDATE = Duration.ofHours(1);
-
-  private static final Duration LONGEST_GROWTH = Duration.ofHours(1);
-
   /** One task on a hot node is too many, and a rare tie can send it there: so try more orders. */
   private static final int ORDERS_FACTOR_IF_HOT = 5;
 
   private final PlanningContext context;
   private final EvictionBlockers evictionBlockers;
+  private final RemovalWaits waits;
   private final Predicate<GroupForecast> hasPendingTasksFor;
   private final Map<NodeId, TaskSpecRevision> nodesForPendingTasks;
   private final Map<NodeId, String> keptForRelief;
@@ -111,6 +100,7 @@ final class Consolidation {
     this.hasPendingTasksFor = hasPendingTasksFor;
     this.nodesForPendingTasks = context.nodesForPendingTasks(baseline);
     this.evictionBlockers = new EvictionBlockers(context);
+    this.waits = new RemovalWaits(context, isOwnChoice);
     this.refused = refused;
     Scenario present = context.currentState.withoutPendingTasks();
     Scenario remaining =
@@ -273,6 +263,10 @@ final class Consolidation {
     return all;
   }
 
+  RemovalWaits waits() {
+    return waits;
+  }
+
   /** Whether no node of a pool arrives or leaves, and no pending task may need one. */
   boolean isSettled(PoolForecast pool) {
     return pool.sum(group -> group.arriving() + group.leaving()) == 0
@@ -426,97 +420,15 @@ final class Consolidation {
             : ResourceText.count(candidate.tasks(), "task")
                 + (candidate.tasks() == 1 ? " fits" : " fit")
                 + " elsewhere in every simulated order";
-    Optional<Instant> unneededSince =
-        Optional.ofNullable(
-            context.restrictions.unneededSince().get(candidate.node().id().value()));
     return new NodeRemoval(
         candidate.node().id(),
         candidate.group().facts(),
         adviceOnly,
         moves,
         why,
-        unneededSince,
-        unneededSince
-            .filter(since -> !adviceOnly)
-            .map(since -> since.plus(candidate.group().policy().consolidateAfter()))
-            .flatMap(due -> whyWait(candidate, due).map(Gate.Wait::until).orElse(Optional.of(due))),
-        whyWait(candidate, context.now)
-            .map(Gate.Wait::why)
-            .or(() -> awaitsRelief(candidate))
-            .filter(_ -> !adviceOnly));
-  }
-
-  /** The node stays unneeded meanwhile, so short peaks on other nodes do not keep it for ever. */
-  private Optional<String> awaitsRelief(Candidate candidate) {
-    return isOwnChoice
-            && candidate.moves().isEmpty()
-            && ReliefPlanner.mayNeed(context, candidate.node(), false)
-        ? Optional.of("waits to see whether a busy node becomes hot")
-        : Optional.empty();
-  }
-
-  private Optional<Gate.Wait> whyWait(Candidate candidate, Instant time) {
-    return awaitsOtherMoves(candidate)
-        .or(
-            () ->
-                context
-                    .gate
-                    .at(time)
-                    .whyWait(candidate.group().pool())
-                    .filter(_ -> candidate.tasks() > 0));
-  }
-
-  /**
-   * An upgrade, a takeover or an update moves tasks that no plan foresees, and these change where
-   * Swarm puts a node's own. A service that grows may need the room. But an upgrade waits for a
-   * pool that is above its maximum.
-   */
-  Optional<Gate.Wait> awaitsOtherMoves(Candidate candidate) {
-    PoolForecast pool = context.pool(candidate.group());
-    return context
-        .restrictions
-        .running()
-        .filter(_ -> candidate.tasks() > 0 && pool.facts().desired() <= pool.facts().max())
-        .or(() -> update(candidate))
-        .or(() -> growth(candidate))
-        .filter(_ -> isOwnChoice)
-        .map(it -> new Gate.Wait("waits for the end of the " + it, Optional.empty()));
-  }
-
-  /** A service whose new tasks keep failing never stops looking as if it grew. */
-  private Optional<String> growth(Candidate candidate) {
-    Instant unneededSince =
-        context
-            .restrictions
-            .unneededSince()
-            .getOrDefault(candidate.node().id().value(), context.now);
-    Instant due = unneededSince.plus(candidate.group().policy().consolidateAfter());
-    return GrowingServices.first(context)
-        .filter(_ -> context.now.isBefore(due.plus(LONGEST_GROWTH)))
-        .map(it -> "growth of " + it.name());
-  }
-
-  private Optional<String> update(Candidate candidate) {
-    Instant earliest = context.now.minus(LONGEST_UPDATE);
-    return context.swarm.services().stream()
-        .filter(it -> it.updateStatus() == Service.UpdateStatus.IN_PROGRESS)
-        .filter(it -> it.updateStartedAt().filter(earliest::isBefore).isPresent())
-        .filter(it -> candidate.moves().containsKey(it.id()) || changesNeeds(it))
-        .findFirst()
-        .map(it -> "update of " + it.name());
-  }
-
-  /** Whether the tasks that an update has yet to start may not fit where the old ones run. */
-  private boolean changesNeeds(Service service) {
-    TaskTemplate next = service.currentRevision().template();
-    return !service.isGlobal()
-        && context.swarm.tasks().stream()
-            .filter(it -> it.isDesired() && it.service().equals(service.id()))
-            .map(it -> it.revision().template())
-            .anyMatch(
-                it ->
-                    !it.reservation().equals(next.reservation())
-                        || !it.requirements().equals(next.requirements()));
+        waits.unneededSince(candidate),
+        waits.leavesAt(candidate).filter(_ -> !adviceOnly),
+        waits.why(candidate).filter(_ -> !adviceOnly));
   }
 
   private String needed(TaskGroupResult lacking) {

@@ -2,35 +2,45 @@ package dev.apiarist.autoscaling;
 
 import dev.apiarist.cluster.ScalingLabels;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.UseTarget;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The services that are on their way to more replicas. Busy tasks hide how much CPU they need, so a
  * service reaches its size in several steps, and its final need for room is not known yet.
  */
 final class GrowingServices {
-  /** Until then, a task's CPU use adds no replicas. */
-  private static final Duration START = Duration.ofMinutes(2);
-
   /** Enough for the first task to get a node, to start and to be measured. */
   private static final Duration FIRST_STEP = Duration.ofMinutes(10);
 
   private GrowingServices() {}
 
   static Optional<Service> first(PlanningContext context) {
-    return context.swarm.services().stream().filter(it -> grows(context, it)).findFirst();
+    List<Service> byCpu =
+        context.swarm.services().stream()
+            .filter(it -> it.label("cpu").isPresent() && !it.isUpdating())
+            .toList();
+    if (byCpu.isEmpty() || context.usage.nodes().isEmpty()) {
+      return Optional.empty();
+    }
+    Map<ServiceId, List<Task>> placed =
+        context.swarm.tasks().stream()
+            .filter(it -> it.isDesired() && !it.isPending())
+            .collect(Collectors.groupingBy(Task::service));
+    return byCpu.stream()
+        .filter(it -> grows(context, it, placed.getOrDefault(it.id(), List.of())))
+        .findFirst();
   }
 
-  private static boolean grows(PlanningContext context, Service service) {
-    if (service.label("cpu").isEmpty() || service.isUpdating() || context.usage.nodes().isEmpty()) {
-      return false;
-    }
+  private static boolean grows(PlanningContext context, Service service, List<Task> placed) {
     ScalingLabels labels =
         ScalingLabels.of(service, bound(service, "scaleMin"), bound(service, "scaleMax"));
     int replicas = service.replicas().orElse(0);
@@ -39,16 +49,13 @@ final class GrowingServices {
         && replicas < labels.max().orElseThrow()
         && labels.useTargets().stream()
             .filter(it -> it.resource() == UseTarget.Resource.CPU)
-            .anyMatch(it -> isAbove(context, service, it));
+            .anyMatch(it -> isAbove(context, service, placed, it));
   }
 
   /** Tasks that keep restarting never add replicas, so they count only in a new service. */
-  private static boolean isAbove(PlanningContext context, Service service, UseTarget target) {
-    List<Task> placed =
-        context.swarm.tasks().stream()
-            .filter(it -> it.service().equals(service.id()) && it.isDesired() && !it.isPending())
-            .toList();
-    Instant started = context.now.minus(START);
+  private static boolean isAbove(
+      PlanningContext context, Service service, List<Task> placed, UseTarget target) {
+    Instant started = context.now.minus(context.capacity.use().scaled(ReplicaDemand.START));
     boolean isNew = service.createdAt().plus(FIRST_STEP).isAfter(context.now);
     double cpus =
         placed.stream()

@@ -247,7 +247,7 @@ final class Replacement {
         .or(
             () ->
                 option.nodes().stream()
-                    .flatMap(it -> consolidation.awaitsOtherMoves(it).stream())
+                    .flatMap(it -> consolidation.waits().otherMoves(it).stream())
                     .findFirst());
   }
 

@@ -1,5 +1,7 @@
 package dev.apiarist.autoscaling;
 
+import java.time.Duration;
+
 /**
  * How many tasks one scaling label of a service asks for at this moment.
  *
@@ -8,6 +10,9 @@ package dev.apiarist.autoscaling;
  *     each task"
  */
 public record ReplicaDemand(Kind kind, double tasks, String reason) {
+  /** Many programs need more CPU while they start, so a younger task's use adds no replicas. */
+  public static final Duration START = Duration.ofMinutes(2);
+
   /** The tolerance of Kubernetes' HorizontalPodAutoscaler. */
   static final double TOLERANCE = 1.1;
 

@@ -18,9 +18,6 @@ import java.util.Optional;
 
 /** How many tasks the labels {@code cpu} and {@code memory} ask for, by what the nodes report. */
 public record UseDemand(ClusterClients clients, ClusterState state) {
-  /** Many programs need more CPU while they start. */
-  private static final Duration START = Duration.ofMinutes(2);
-
   /** How long a new node may take to send its first report. */
   private static final Duration FIRST_REPORT = Duration.ofMinutes(3);
 
@@ -119,7 +116,7 @@ public record UseDemand(ClusterClients clients, ClusterState state) {
   private boolean isStarting(Task task, UseTarget target) {
     Instant started = task.statusUpdatedAt().orElse(Instant.EPOCH);
     return target.resource() == UseTarget.Resource.CPU
-        && started.plus(state.usePolicy().scaled(START)).isAfter(clients.now());
+        && started.plus(state.usePolicy().scaled(ReplicaDemand.START)).isAfter(clients.now());
   }
 
   /** Memory includes the cache, like the working set that Prometheus knows. */

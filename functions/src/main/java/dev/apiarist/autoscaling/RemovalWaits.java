@@ -1,0 +1,125 @@
+package dev.apiarist.autoscaling;
+
+import dev.apiarist.autoscaling.Consolidation.Candidate;
+import dev.apiarist.cluster.Gate;
+import dev.apiarist.cluster.Pool;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.TaskTemplate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** What an unneeded node waits for before it leaves. It stays unneeded meanwhile. */
+final class RemovalWaits {
+  /** A node that waits keeps others from being chosen, and an update or a growth may never end. */
+  private static final Duration LONGEST_WAIT = Duration.ofHours(1);
+
+  private final PlanningContext context;
+  private final boolean isOwnChoice;
+  private final List<Service> updating;
+  private final Optional<Service> growing;
+
+  /**
+   * @param isOwnChoice false if the user has asked for fewer nodes
+   */
+  RemovalWaits(PlanningContext context, boolean isOwnChoice) {
+    this.context = context;
+    this.isOwnChoice = isOwnChoice;
+    Instant earliest = context.now.minus(LONGEST_WAIT);
+    this.updating =
+        context.swarm.services().stream()
+            .filter(it -> it.updateStatus() == Service.UpdateStatus.IN_PROGRESS)
+            .filter(it -> it.updateStartedAt().filter(earliest::isBefore).isPresent())
+            .toList();
+    this.growing = GrowingServices.first(context);
+  }
+
+  Optional<Instant> unneededSince(Candidate candidate) {
+    return Optional.ofNullable(
+        context.restrictions.unneededSince().get(candidate.node().id().value()));
+  }
+
+  /** Empty if that is not known yet. */
+  Optional<Instant> leavesAt(Candidate candidate) {
+    return due(candidate)
+        .flatMap(due -> waitAt(candidate, due).map(Gate.Wait::until).orElse(Optional.of(due)));
+  }
+
+  /** Returns why the node would not leave now, even if it had been unneeded for long enough. */
+  Optional<String> why(Candidate candidate) {
+    return waitAt(candidate, context.now).map(Gate.Wait::why).or(() -> relief(candidate));
+  }
+
+  /**
+   * An upgrade, a takeover or an update moves tasks that no plan foresees, and these change where
+   * Swarm puts a node's own. But an upgrade waits for a pool that is above its maximum.
+   */
+  Optional<Gate.Wait> otherMoves(Candidate candidate) {
+    Pool pool = context.pool(candidate.group()).facts();
+    return context
+        .restrictions
+        .running()
+        .filter(_ -> candidate.tasks() > 0 && pool.desired() <= pool.max())
+        .or(() -> update(candidate))
+        .flatMap(this::endOf);
+  }
+
+  private Optional<Instant> due(Candidate candidate) {
+    return unneededSince(candidate)
+        .map(since -> since.plus(candidate.group().policy().consolidateAfter()));
+  }
+
+  private Optional<Gate.Wait> waitAt(Candidate candidate, Instant time) {
+    return otherMoves(candidate)
+        .or(() -> growth(candidate))
+        .or(
+            () ->
+                context
+                    .gate
+                    .at(time)
+                    .whyWait(candidate.group().pool())
+                    .filter(_ -> candidate.tasks() > 0));
+  }
+
+  private Optional<Gate.Wait> endOf(String change) {
+    return Optional.of(new Gate.Wait("waits for the end of the " + change, Optional.empty()))
+        .filter(_ -> isOwnChoice);
+  }
+
+  /** A service that grows may need the room. */
+  private Optional<Gate.Wait> growth(Candidate candidate) {
+    return growing
+        .filter(_ -> context.now.isBefore(due(candidate).orElse(context.now).plus(LONGEST_WAIT)))
+        .flatMap(it -> endOf("growth of " + it.name()));
+  }
+
+  private Optional<String> update(Candidate candidate) {
+    return updating.stream()
+        .filter(it -> candidate.moves().containsKey(it.id()) || changesNeeds(it))
+        .findFirst()
+        .map(it -> "update of " + it.name());
+  }
+
+  /** Whether the tasks that an update has yet to start may not fit where the old ones run. */
+  private boolean changesNeeds(Service service) {
+    TaskTemplate next = service.currentRevision().template();
+    return !service.isGlobal()
+        && context.swarm.tasks().stream()
+            .filter(it -> it.isDesired() && it.service().equals(service.id()))
+            .map(it -> it.revision().template())
+            .anyMatch(
+                it ->
+                    !it.reservation().equals(next.reservation())
+                        || !it.requirements().equals(next.requirements()));
+  }
+
+  /** Only a wait, so that short peaks on other nodes do not keep an empty node for ever. */
+  private Optional<String> relief(Candidate candidate) {
+    return isOwnChoice
+            && candidate.moves().isEmpty()
+            && ReliefPlanner.mayNeed(context, candidate.node(), false)
+        ? Optional.of("waits to see whether a busy node becomes hot")
+        : Optional.empty();
+  }
+}
