@@ -104,12 +104,16 @@ final class ReliefPlanner {
       return false;
     }
     NodeLoads loads = new NodeLoads(context, usage, counts);
-    RestartSearch search = RestartSearch.afterSurges(context, loads);
-    return loads.hot().stream()
-        .flatMap(hot -> search.candidates(hot).stream())
-        .filter(service -> Constraint.areMet(empty, service.constraints()))
+    RestartSearch later = RestartSearch.later(context, loads);
+    return loads.hot().stream().anyMatch(hot -> couldTakeAny(empty, later.candidates(hot), loads));
+  }
+
+  /** Whether a node, if it were empty, could run a task of one of the services. */
+  private static boolean couldTakeAny(Node node, List<Service> services, NodeLoads loads) {
+    return services.stream()
+        .filter(service -> Constraint.areMet(node, service.constraints()))
         .map(service -> loads.after(new NodeId("+"), Map.of(service.id(), 1)))
-        .anyMatch(load -> NodeLoads.shareOf(empty, load) <= NodeLoads.HOT);
+        .anyMatch(load -> NodeLoads.shareOf(node, load) <= NodeLoads.HOT);
   }
 
   /** Whether a relief is under way, or has moved a service within this time. */
@@ -178,6 +182,7 @@ final class ReliefPlanner {
     }
     if (mode == Relieve.ON) {
       keep(chosen, waits.isPresent(), kept);
+      keepForRestingServices(kept);
     }
     return describe(chosen, waits);
   }
@@ -231,6 +236,20 @@ final class ReliefPlanner {
     if (waits && loads.hot().stream().anyMatch(it -> !search.candidates(it).isEmpty())) {
       context.swarm.nodes().forEach(it -> kept.putIfAbsent(it.id(), MAY_NEED));
     }
+  }
+
+  /** No plan moves such a service yet, and the first one that may would buy the room back. */
+  private void keepForRestingServices(Map<NodeId, String> kept) {
+    RestartSearch later = RestartSearch.later(context, loads);
+    List<Service> services =
+        loads.hot().stream()
+            .map(later::candidates)
+            .filter(all -> all.stream().anyMatch(it -> blockers.rest(it).isPresent()))
+            .flatMap(List::stream)
+            .toList();
+    context.swarm.nodes().stream()
+        .filter(node -> couldTakeAny(node, services, loads))
+        .forEach(node -> kept.putIfAbsent(node.id(), MAY_NEED));
   }
 
   private ReliefPlan describe(Option chosen, Optional<String> waits) {

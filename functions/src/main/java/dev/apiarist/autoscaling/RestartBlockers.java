@@ -68,6 +68,15 @@ final class RestartBlockers {
 
   /** Leaves out pauses and windows. */
   Optional<Obstacle> findWithOpenGate(Service service) {
+    return apartFromTime(service).or(() -> rest(service));
+  }
+
+  /** Leaves out what ends by itself within an hour: a surge, and the rest after a relief. */
+  Optional<Obstacle> findLater(Service service) {
+    return service.hasSurge() ? gate(service) : apartFromTime(service).or(() -> gate(service));
+  }
+
+  private Optional<Obstacle> apartFromTime(Service service) {
     return byService.computeIfAbsent(
         service.id(),
         _ ->
@@ -173,12 +182,16 @@ final class RestartBlockers {
       return because(
           service, "does not run all its replicas", "docker service ps " + service.name());
     }
-    if (tasks.stream().allMatch(it -> usage.of(it).isEmpty())) {
-      return because(service, "has not been measured yet", "wait for the next report");
-    }
+    return tasks.stream().allMatch(it -> usage.of(it).isEmpty())
+        ? because(service, "has not been measured yet", "wait for the next report")
+        : Optional.empty();
+  }
+
+  /** Present while relief has restarted the service too often to do so again. */
+  Optional<Obstacle> rest(Service service) {
     return context
         .lastRelief(service)
-        .filter(last -> last.count() >= (tasks.size() == 1 ? 1 : MAX_RELIEFS))
+        .filter(last -> last.count() >= (RestartTrial.replicas(service) == 1 ? 1 : MAX_RELIEFS))
         .map(last -> last.at().plus(context.capacity.use().scaled(ReliefPlan.REPEAT_AFTER)))
         .filter(context.now::isBefore)
         .flatMap(until -> because(service, notBefore(until), reserve(service)));

@@ -77,8 +77,8 @@ final class RestartSearch {
         context, loads, trial, blockers, List.of(hot), blockers::findWithOpenGate);
   }
 
-  /** Returns the search as it will be when the services that are moving have arrived. */
-  static RestartSearch afterSurges(PlanningContext context, NodeLoads loads) {
+  /** Returns the search as it will be when services have arrived from their moves, and rested. */
+  static RestartSearch later(PlanningContext context, NodeLoads loads) {
     RestartBlockers blockers = new RestartBlockers(context, context.usage, loads);
     return new RestartSearch(
         context,
@@ -86,7 +86,7 @@ final class RestartSearch {
         new RestartTrial(context, loads, NodeLoads.HOT),
         blockers,
         loads.hot(),
-        it -> it.hasSurge() ? blockers.gate(it) : blockers.find(it));
+        blockers::findLater);
   }
 
   private RestartSearch(

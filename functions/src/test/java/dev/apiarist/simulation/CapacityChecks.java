@@ -73,8 +73,7 @@ final class CapacityChecks {
             Invariant.BOUGHT_BACK,
             lastGrowth.contains("headroom") ? "headroom" : "",
             "a node was removed at " + (sale.at - World.HISTORY) + ", and now " + lastGrowth,
-            Excuse.RELIEF_WAITS.when(isForRelief && world.gate.closedAt >= sale.at),
-            Excuse.RELIEF_RESTS.when(isForRelief && world.relief.hasLimitEndedAfter(sale.at)));
+            Excuse.RELIEF_WAITS.when(isForRelief && world.gate.closedAt >= sale.at));
       }
     }
   }

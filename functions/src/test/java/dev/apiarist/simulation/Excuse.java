@@ -56,9 +56,6 @@ enum Excuse {
       "pausing.md",
       "Growth, repairs, lifecycle hooks, and the removal of empty nodes or surplus managers never"
           + " wait."),
-  RELIEF_RESTS(
-      "planning.md",
-      "Relief restarts a service at most three times an hour, and a single replica once an hour."),
   AT_MAXIMUM("planning.md", "No group grows above its `max`."),
   AT_CEILING("costs.md", "Apiarist buys no node that takes the group above $500 a month."),
   TEMPORARY_NODE(

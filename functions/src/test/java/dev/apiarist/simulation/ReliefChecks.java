@@ -95,14 +95,6 @@ final class ReliefChecks {
     }
   }
 
-  /** Whether the hour has ended, after this second, in which a service could not move again. */
-  boolean hasLimitEndedAfter(long second) {
-    return restartedAt.entrySet().stream()
-        .filter(it -> it.getKey().wanted == 1 || it.getValue().size() >= 3)
-        .map(it -> it.getValue().getLast() + HOUR)
-        .anyMatch(end -> second < end && end <= world.now);
-  }
-
   /** Both replace the label that records the last relief. */
   private boolean isRedeployed(Workload workload) {
     return Stream.of(Kind.DEPLOY, Kind.ROLLBACK)
