@@ -67,7 +67,7 @@ final class EvictionBlockers {
   Optional<Blocker> lackedRoom(Node node) {
     return Optional.ofNullable(rollbacks.get(node.id()))
         .filter(Rollback::isForLackOfRoom)
-        .map(it -> new Blocker(Kind.ROLLBACK, Optional.empty(), it.error(), "wait for a day"));
+        .map(it -> new Blocker(Kind.ROLLBACK, Optional.empty(), it.error(), it.remedy()));
   }
 
   /** Returns the reasons that hold for every kind of removal, the gravest first. */
@@ -125,7 +125,7 @@ final class EvictionBlockers {
                     Kind.ROLLBACK,
                     it.service(),
                     it.describe(context.swarm.services()),
-                    "fix the cause, then update the service or repeat the upgrade or takeover"));
+                    it.remedy() + " or repeat the upgrade or takeover"));
   }
 
   /** Upgrades and takeovers bring new nodes, which may accept the tasks. */

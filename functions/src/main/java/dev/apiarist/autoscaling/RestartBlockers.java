@@ -55,11 +55,11 @@ final class RestartBlockers {
     return Rollback.inForce(hot, context.swarm.services(), context.now)
         .filter(it -> !it.isForLackOfRoom())
         .flatMap(
-            _ ->
+            rollback ->
                 blockers(hot.id()).stream()
                     .filter(it -> it.kind() == Blocker.Kind.ROLLBACK)
-                    .findFirst())
-        .map(it -> new Obstacle(it.why(), "fix the cause, then update the service"));
+                    .findFirst()
+                    .map(it -> new Obstacle(it.why(), rollback.remedy())));
   }
 
   Optional<Obstacle> find(Service service) {
@@ -165,10 +165,7 @@ final class RestartBlockers {
         .flatMap(node -> Rollback.inForce(node, List.of(service), context.now).stream())
         .filter(it -> it.service().isPresent() && it.isFailure())
         .findFirst()
-        .map(
-            it ->
-                new Obstacle(
-                    it.describe(List.of(service)), "fix the cause, then update the service"));
+        .map(it -> new Obstacle(it.describe(List.of(service)), it.remedy()));
   }
 
   private Optional<Obstacle> state(Service service) {

@@ -100,6 +100,14 @@ public record Rollback(
         .orElse(error);
   }
 
+  /** Returns what lets Apiarist try again. An update helps only if tasks have failed. */
+  public String remedy() {
+    return until
+        .filter(_ -> !isFailure())
+        .map(it -> "fix the cause, then wait until " + Pause.format(it))
+        .orElse("fix the cause, then update the service");
+  }
+
   public String labelValue() {
     return "service=%s template=%s watch=%d buyingSince=%s at=%s until=%s"
             .formatted(

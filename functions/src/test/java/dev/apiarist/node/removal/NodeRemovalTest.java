@@ -313,6 +313,11 @@ class NodeRemovalTest {
 
     group.assertBack();
     group.assertFailures().singleElement().matches(it -> it.reason().contains("the time ran out"));
+    assertThat(
+            new RemovalCheck(group.cluster.swarm.state(), group.cluster.clock.instant())
+                .blocker(group.cluster.swarm.node(group.node)))
+        .get()
+        .matches(it -> it.remedy().startsWith("fix the cause, then wait until 20"));
   }
 
   @Test
