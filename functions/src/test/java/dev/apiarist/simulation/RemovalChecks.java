@@ -75,6 +75,10 @@ final class RemovalChecks {
     if (machine.is(Node.Availability.DRAIN)) {
       drained.add(machine);
       checkConnections(machine, before);
+      if (machine.cause() != Machine.Cause.CHOSEN) {
+        // It leaves even if its tasks fit nowhere, which is not the fault of an earlier removal.
+        givenBack.removeIf(it -> before.running(it.workload).stream().anyMatch(machine::has));
+      }
       if (!machine.isTerminating()) {
         checkPinned(machine, before);
       }
