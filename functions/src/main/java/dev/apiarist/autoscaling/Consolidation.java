@@ -10,7 +10,6 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
-import dev.apiarist.cluster.Usage.NodeUse;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationResult.Fit;
@@ -41,9 +40,6 @@ final class Consolidation {
   /** The search stops after this many nodes that turned out to be needed. */
   private static final int MAX_FAILED_CANDIDATES = 200;
 
-  /** One task on a hot node is too many, and a rare tie can send it there: so try more orders. */
-  private static final int ORDERS_FACTOR_IF_HOT = 5;
-
   private final PlanningContext context;
   private final EvictionBlockers evictionBlockers;
   private final RemovalWaits waits;
@@ -55,6 +51,7 @@ final class Consolidation {
   private final List<Candidate> all = new ArrayList<>();
   private final List<Candidate> chosen = new ArrayList<>();
   private final boolean isOwnChoice;
+  private final List<NodeId> fullNodes;
 
   /** How many nodes may still leave, by pool. */
   private final Map<String, Integer> allowed = new HashMap<>();
@@ -102,6 +99,12 @@ final class Consolidation {
     this.evictionBlockers = new EvictionBlockers(context);
     this.waits = new RemovalWaits(context, isOwnChoice);
     this.refused = refused;
+    Predicate<Node> isOwn =
+        node -> context.groups.stream().anyMatch(it -> it.facts().hasInService(node));
+    this.fullNodes =
+        FullNodes.toPause(context.observed, context.usage, context.capacity.use(), isOwn).stream()
+            .map(Node::id)
+            .toList();
     Scenario present = context.currentState.withoutPendingTasks();
     Scenario remaining =
         isOwnChoice ? SpareRoom.add(context, present) : context.withHeadroom(present);
@@ -336,7 +339,11 @@ final class Consolidation {
 
   /** Most needed nodes are needed in any order, so one order usually suffices. */
   private Trial simulate(
-      Scenario changed, Set<ServiceId> moved, List<Candidate> leaving, Optional<GroupForecast> by) {
+      Scenario open, Set<ServiceId> moved, List<Candidate> leaving, Optional<GroupForecast> by) {
+    Scenario changed =
+        isOwnChoice && leaving.stream().anyMatch(it -> it.tasks() > 0)
+            ? open.withPausedNodes(fullNodes)
+            : open;
     Function<SimulationRuns, Trial> run =
         runs -> {
           SimulationResult result = changed.run(runs);
@@ -349,18 +356,7 @@ final class Consolidation {
                   .or(() -> unsafeMove(changed, runs, result, leaving, by)));
         };
     Trial first = run.apply(new SimulationRuns(1, context.runs.seed()));
-    Trial usual = first.obstacle.isPresent() ? first : run.apply(context.runs);
-    return usual.obstacle.isEmpty() && !moved.isEmpty() && hasHotNode()
-        ? run.apply(
-            new SimulationRuns(context.runs.count() * ORDERS_FACTOR_IF_HOT, context.runs.seed()))
-        : usual;
-  }
-
-  private boolean hasHotNode() {
-    return context.swarm.nodes().stream()
-        .filter(Node::isSchedulable)
-        .flatMap(node -> context.usage.of(node.id()).stream())
-        .anyMatch(NodeUse::isHot);
+    return first.obstacle.isPresent() ? first : run.apply(context.runs);
   }
 
   private Optional<Obstacle> unsafeMove(

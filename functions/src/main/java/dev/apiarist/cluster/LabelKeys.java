@@ -41,7 +41,7 @@ public final class LabelKeys {
   /** Node label: the {@link Rollback} of its last removal. */
   public static final String ROLLBACK = "apiarist.rollback";
 
-  /** Node label: the service for whose failing task the node is paused during a rollback. */
+  /** Node label: why a node that stays is paused: {@code removal}, or the service of a rollback. */
   public static final String PAUSED_FOR = "apiarist.paused-for";
 
   /** Node label: the services that have {@link LocalData} on the node. */

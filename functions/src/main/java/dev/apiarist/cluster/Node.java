@@ -142,11 +142,11 @@ public record Node(
   public boolean isBeingVacated() {
     return availability != Availability.ACTIVE
         && nodeLabels.containsKey(LabelKeys.CORDONED)
-        && !isPausedForRollback();
+        && !isPausedForOthers();
   }
 
   /** Such a node is cordoned too, but it keeps its tasks, and soon takes new ones again. */
-  public boolean isPausedForRollback() {
+  public boolean isPausedForOthers() {
     return availability == Availability.PAUSE
         && nodeLabels.containsKey(LabelKeys.CORDONED)
         && nodeLabels.containsKey(LabelKeys.PAUSED_FOR)

@@ -63,13 +63,18 @@ public record Usage(
 
   /** The tasks of a full node may need more CPU or memory than they use. */
   public boolean isFull(Node node) {
+    return exceeds(node, FULL);
+  }
+
+  /** Whether a node now uses more than this share of its CPU or memory. */
+  public boolean exceeds(Node node, double share) {
     Resources size = node.resources();
     return of(node.id())
         .map(NodeUse::current)
         .filter(
             it ->
-                it.nanoCpus() > FULL * size.nanoCpus()
-                    || it.memoryBytes() > FULL * size.memoryBytes())
+                it.nanoCpus() > share * size.nanoCpus()
+                    || it.memoryBytes() > share * size.memoryBytes())
         .isPresent();
   }
 

@@ -38,6 +38,9 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
   /** After this time without a scale-down, a cordon is removed. */
   private static final Duration CORDON_TIMEOUT = Duration.ofMinutes(3);
 
+  /** The removal or rollback that has paused a node for other tasks usually ends the pause. */
+  private static final Duration PAUSE_TIMEOUT = Duration.ofMinutes(15);
+
   /** When an instance in service was first seen without a node. */
   private static final Kind<Instant> MISSING_NODE = Kind.since("MISSING_NODE", Duration.ofDays(2));
 
@@ -126,8 +129,9 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
         || node.nodeLabels().containsKey(LabelKeys.REMOVAL)) {
       return false;
     }
+    Duration timeout = node.isPausedForOthers() ? PAUSE_TIMEOUT : CORDON_TIMEOUT;
     try {
-      return Instant.parse(since).plus(CORDON_TIMEOUT).isBefore(clients.now());
+      return Instant.parse(since).plus(timeout).isBefore(clients.now());
     } catch (DateTimeException malformed) {
       return true;
     }

@@ -135,7 +135,7 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
       UsePolicy use,
       int count,
       Instant now) {
-    SwarmState swarm = observed.with(Node.Availability.ACTIVE, Node::isPausedForRollback);
+    SwarmState swarm = observed.with(Node.Availability.ACTIVE, Node::isPausedForOthers);
     CapacityPlan plan =
         CapacityPlanner.planRequest(snapshot(group, workers, swarm, use, count, now).with(usage));
     Map<NodeId, Integer> fitting = new HashMap<>();

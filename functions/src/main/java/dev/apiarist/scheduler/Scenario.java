@@ -8,6 +8,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.TaskSpecRevision;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ public final class Scenario {
   private final List<Node> addedNodes = new ArrayList<>();
   private final Set<NodeId> removedNodes = new LinkedHashSet<>();
   private final Set<NodeId> activatedNodes = new LinkedHashSet<>();
+  private final Set<NodeId> pausedNodes = new LinkedHashSet<>();
   private final Map<TaskSpecRevision, Integer> addedTasks = new LinkedHashMap<>();
   private boolean withoutPendingTasks;
 
@@ -48,6 +50,7 @@ public final class Scenario {
     copy.addedNodes.addAll(addedNodes);
     copy.removedNodes.addAll(removedNodes);
     copy.activatedNodes.addAll(activatedNodes);
+    copy.pausedNodes.addAll(pausedNodes);
     copy.addedTasks.putAll(addedTasks);
     copy.withoutPendingTasks = withoutPendingTasks;
     change.accept(copy);
@@ -90,6 +93,11 @@ public final class Scenario {
   /** Makes a node ready and active, and adds the tasks that global services create for it. */
   public Scenario withActiveNode(NodeId node) {
     return with(copy -> copy.activatedNodes.add(requireKnown(node)));
+  }
+
+  /** Closes nodes to new tasks. */
+  public Scenario withPausedNodes(Collection<NodeId> nodes) {
+    return with(copy -> nodes.forEach(node -> copy.pausedNodes.add(requireKnown(node))));
   }
 
   public Scenario withPendingTasks(TaskSpecRevision revision, int count) {
@@ -144,6 +152,7 @@ public final class Scenario {
         addedNodes.isEmpty()
             && removedNodes.isEmpty()
             && activatedNodes.isEmpty()
+            && pausedNodes.isEmpty()
             && addedTasks.isEmpty()
             && !withoutPendingTasks;
     SimulationBase base = buildBase();
@@ -202,8 +211,7 @@ public final class Scenario {
   public Iterator<Optional<SimulationResult.Placement>> restart(
       List<Service> services, Set<NodeId> paused, SimulationRuns runs) {
     services.forEach(service -> index.requirements(service.currentRevision()));
-    SimulationBase base = buildBase();
-    paused.forEach(node -> base.isSchedulable[index.indexOf(node)] = false);
+    SimulationBase base = withPausedNodes(paused).buildBase();
     return IntStream.range(0, runs.count())
         .mapToObj(run -> new UpdateRun(base, runs.random(run)).run(services))
         .iterator();
@@ -227,6 +235,7 @@ public final class Scenario {
     }
     SimulationBase base = new SimulationBase(index, addedNodes, removedNodes, pendingTasks);
     activatedNodes.forEach(node -> base.isSchedulable[index.indexOf(node)] = true);
+    pausedNodes.forEach(node -> base.isSchedulable[index.indexOf(node)] = false);
     return base;
   }
 }

@@ -1,22 +1,15 @@
 package dev.apiarist.node.removal;
 
 import dev.apiarist.autoscaling.RestartOrder;
-import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
-import dev.apiarist.store.Decision.Outcome;
-import dev.apiarist.store.DecisionKind;
-import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -29,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Brings failing tasks back to a node that was drained and has come back, by pausing the nodes that
- * Swarm would prefer. A pause stops no task, and changes no service.
+ * Swarm would prefer.
  *
  * <p>Swarm restarts a task on the node with the fewest tasks. It avoids a node only while five
  * tasks of the service have failed there within five minutes (moby/swarmkit {@code
@@ -46,6 +39,7 @@ final class TaskReturn {
   private final ClusterClients clients;
   private final ClusterState state;
   private final Duration watch;
+  private final NodePauses pauses;
   private final Map<NodeId, Service> awaited = new HashMap<>();
   private final Map<NodeId, Service> toPause = new LinkedHashMap<>();
   private final Map<ServiceId, List<Task>> histories = new HashMap<>();
@@ -55,6 +49,7 @@ final class TaskReturn {
     this.clients = clients;
     this.state = state;
     this.watch = watch;
+    this.pauses = new NodePauses(clients, state);
   }
 
   /** Pauses the nodes that are in the way, and activates those that no longer are. */
@@ -64,10 +59,7 @@ final class TaskReturn {
           .filter(it -> mayWait(node, it) && hasFailed(it))
           .ifPresent(it -> it.moves().forEach(move -> examine(node, it, move)));
     }
-    if (!toPause.isEmpty()) {
-      toPause.keySet().removeAll(neededByOthers());
-    }
-    state.nodes().forEach(this::update);
+    pauses.update(toPause);
     hasRun = true;
   }
 
@@ -147,72 +139,8 @@ final class TaskReturn {
         state
             .swarmState()
             .only(task -> !task.service().equals(service.id()) || !slots.contains(task.slot()));
-    List<NodeId> paused = state.nodes().stream().filter(this::isPaused).map(Node::id).toList();
+    List<NodeId> paused = state.nodes().stream().filter(pauses::isPaused).map(Node::id).toList();
     return RestartOrder.before(home.id(), service, others, paused, clients.now());
-  }
-
-  /** Returns the nodes that have room for a task of another service that Swarm cannot place. */
-  private Set<NodeId> neededByOthers() {
-    List<TaskSpecRevision> pending =
-        state.swarmState().tasks().stream()
-            .filter(task -> task.isPending() && task.hasNoSuitableNode())
-            .filter(
-                task -> toPause.values().stream().noneMatch(it -> it.id().equals(task.service())))
-            .map(Task::revision)
-            .distinct()
-            .toList();
-    SwarmState open = state.swarmState().with(Availability.ACTIVE, this::isPaused);
-    return pending.isEmpty() ? Set.of() : RestartOrder.withRoomFor(pending, open, clients.now());
-  }
-
-  /** The cordon makes a node active again after some minutes, should nothing else do it. */
-  private void update(Node node) {
-    Service service = toPause.get(node.id());
-    if (service != null
-        && isOwn(node)
-        && node.isSchedulable()
-        && !state.swarmState().isOverbooked(node)
-        && !node.nodeLabels().containsKey(LabelKeys.CORDONED)) {
-      String why =
-          "it is paused until a task of %s has returned to its node".formatted(service.name());
-      clients
-          .journalWriter(DecisionKind.REMOVAL, TIMEOUT)
-          .concerning(Subject.of(service))
-          .recordOnce(Subject.of(node), Outcome.DONE, why, Map.of("node", node.id()));
-      Map<String, String> labels =
-          Map.of(
-              LabelKeys.PAUSED_FOR,
-              service.id().value(),
-              LabelKeys.CORDONED,
-              clients.now().toString());
-      state.change(
-          node,
-          new NodeChange(Optional.of(Availability.PAUSE), Optional.empty(), labels, Set.of()));
-    } else if (service == null && node.nodeLabels().containsKey(LabelKeys.PAUSED_FOR)) {
-      state.change(
-          node,
-          isPaused(node)
-              ? new NodeChange(
-                  Optional.of(Availability.ACTIVE),
-                  Optional.empty(),
-                  Map.of(),
-                  Set.of(LabelKeys.PAUSED_FOR, LabelKeys.CORDONED))
-              : NodeChange.withoutLabel(LabelKeys.PAUSED_FOR));
-    }
-  }
-
-  /** Whether only this class keeps tasks from the node. */
-  private boolean isPaused(Node node) {
-    return node.nodeLabels().containsKey(LabelKeys.PAUSED_FOR)
-        && node.nodeLabels().containsKey(LabelKeys.CORDONED)
-        && node.availability() == Availability.PAUSE
-        && isOwn(node);
-  }
-
-  /** Nodes that leave, come back or belong to others are left alone. */
-  private boolean isOwn(Node node) {
-    return Removal.of(node).isEmpty()
-        && state.groups().stream().anyMatch(group -> group.hasInService(node));
   }
 
   private static boolean hasComeBack(Node node) {

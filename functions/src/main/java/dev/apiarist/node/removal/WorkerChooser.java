@@ -241,6 +241,10 @@ public record WorkerChooser(ClusterClients clients) {
     new ScaleDownJournal(clients).chosen(locked.group(), chosen, verb + cause.text() + details);
     if (cause == Cause.UNNEEDED) {
       state.memory().restart(UnneededNodes.SHRINKING, locked.group().pool());
+      chosen
+          .node()
+          .filter(_ -> chosen.tasks() > 0)
+          .ifPresent(new NodePauses(clients, state)::pauseFullNodes);
     }
     chosen
         .node()

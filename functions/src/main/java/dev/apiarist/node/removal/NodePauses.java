@@ -1,0 +1,143 @@
+package dev.apiarist.node.removal;
+
+import dev.apiarist.autoscaling.FullNodes;
+import dev.apiarist.autoscaling.RestartOrder;
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Node.Availability;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Removal;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SwarmClient.NodeChange;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Subject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Pauses nodes that stay, to steer the tasks of a removal or a rollback past them. A pause stops no
+ * task, and changes no service. Its cordon makes the node active again after some minutes, should
+ * nothing else do it.
+ */
+record NodePauses(ClusterClients clients, ClusterState state) {
+  /** The value of {@link LabelKeys#PAUSED_FOR} on {@link FullNodes}. */
+  private static final String REMOVAL = "removal";
+
+  /** Call it before the removal of an unneeded node with tasks begins: the plan counts on it. */
+  void pauseFullNodes(Node leaving) {
+    FullNodes.toPause(state.swarmState(), state.usage(), state.usePolicy(), this::isOwn).stream()
+        .filter(node -> !node.id().equals(leaving.id()))
+        // This pass may have changed them since it read the tasks.
+        .flatMap(node -> state.node(node.id()).stream())
+        .forEach(node -> pause(node, Optional.empty()));
+  }
+
+  /**
+   * Pauses the nodes that are in the way, and activates those that no longer are.
+   *
+   * @param forRollbacks nodes, each with the service whose failing task must not start there
+   */
+  void update(Map<NodeId, Service> forRollbacks) {
+    List<Removal> unneeded =
+        state.nodes().stream()
+            .flatMap(node -> Removal.active(node).stream())
+            .filter(it -> it.cause() == Removal.Cause.UNNEEDED)
+            .filter(it -> !it.hasReached(Removal.Step.TERMINATE))
+            .toList();
+    Set<NodeId> closed = new HashSet<>(forRollbacks.keySet());
+    state.nodes().stream()
+        .filter(node -> !unneeded.isEmpty() && Removal.of(node).isEmpty())
+        .filter(node -> REMOVAL.equals(node.nodeLabels().get(LabelKeys.PAUSED_FOR)))
+        .forEach(node -> closed.add(node.id()));
+    if (!closed.isEmpty()) {
+      Set<ServiceId> steered = new HashSet<>();
+      forRollbacks.values().forEach(it -> steered.add(it.id()));
+      if (!forRollbacks.keySet().containsAll(closed)) {
+        unneeded.forEach(it -> it.moves().forEach(move -> steered.add(move.service())));
+      }
+      closed.removeAll(neededByOthersThan(steered));
+    }
+    for (Node node : state.nodes()) {
+      if (closed.contains(node.id())) {
+        pause(node, Optional.ofNullable(forRollbacks.get(node.id())));
+      } else if (node.nodeLabels().containsKey(LabelKeys.PAUSED_FOR)) {
+        release(node);
+      }
+    }
+  }
+
+  /** Returns the nodes that have room for a task of another service that Swarm cannot place. */
+  private Set<NodeId> neededByOthersThan(Set<ServiceId> steered) {
+    List<TaskSpecRevision> pending =
+        state.swarmState().tasks().stream()
+            .filter(task -> task.isPending() && task.hasNoSuitableNode())
+            .filter(task -> !steered.contains(task.service()))
+            .map(Task::revision)
+            .distinct()
+            .toList();
+    SwarmState open = state.swarmState().with(Availability.ACTIVE, this::isPaused);
+    return pending.isEmpty() ? Set.of() : RestartOrder.withRoomFor(pending, open, clients.now());
+  }
+
+  /**
+   * @param returning the service of a rollback; empty for a full node
+   */
+  private void pause(Node node, Optional<Service> returning) {
+    if (!isOwn(node)
+        || !node.isSchedulable()
+        || state.swarmState().isOverbooked(node)
+        || node.nodeLabels().containsKey(LabelKeys.CORDONED)) {
+      return;
+    }
+    String why =
+        returning
+            .map(it -> "until a task of %s has returned to its node".formatted(it.name()))
+            .orElse("while the tasks of an unneeded node move, as it uses over capacity.maxUse");
+    clients
+        .journalWriter(DecisionKind.REMOVAL, TaskReturn.TIMEOUT)
+        .concerning(returning.map(Subject::of).stream())
+        .recordOnce(
+            Subject.of(node), Outcome.DONE, "it is paused " + why, Map.of("node", node.id()));
+    Map<String, String> labels =
+        Map.of(
+            LabelKeys.PAUSED_FOR,
+            returning.map(it -> it.id().value()).orElse(REMOVAL),
+            LabelKeys.CORDONED,
+            clients.now().toString());
+    state.change(
+        node, new NodeChange(Optional.of(Availability.PAUSE), Optional.empty(), labels, Set.of()));
+  }
+
+  private void release(Node node) {
+    state.change(
+        node,
+        isPaused(node)
+            ? new NodeChange(
+                Optional.of(Availability.ACTIVE),
+                Optional.empty(),
+                Map.of(),
+                Set.of(LabelKeys.PAUSED_FOR, LabelKeys.CORDONED))
+            : NodeChange.withoutLabel(LabelKeys.PAUSED_FOR));
+  }
+
+  /** Whether only this class keeps tasks from the node. */
+  boolean isPaused(Node node) {
+    return node.isPausedForOthers() && isOwn(node);
+  }
+
+  /** Nodes that leave, come back or belong to others are left alone. */
+  private boolean isOwn(Node node) {
+    return Removal.of(node).isEmpty()
+        && state.groups().stream().anyMatch(group -> group.hasInService(node));
+  }
+}
