@@ -10,6 +10,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.cluster.Usage.NodeUse;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationResult.Fit;
@@ -39,6 +40,9 @@ import java.util.stream.Stream;
 final class Consolidation {
   /** The search stops after this many nodes that turned out to be needed. */
   private static final int MAX_FAILED_CANDIDATES = 200;
+
+  /** One task on a hot node is too many, and a rare tie can send it there: so try more orders. */
+  private static final int ORDERS_FACTOR_IF_HOT = 5;
 
   private final PlanningContext context;
   private final EvictionBlockers evictionBlockers;
@@ -340,10 +344,9 @@ final class Consolidation {
   /** Most needed nodes are needed in any order, so one order usually suffices. */
   private Trial simulate(
       Scenario open, Set<ServiceId> moved, List<Candidate> leaving, Optional<GroupForecast> by) {
-    Scenario changed =
-        isOwnChoice && leaving.stream().anyMatch(it -> it.tasks() > 0)
-            ? open.withPausedNodes(fullNodes)
-            : open;
+    List<NodeId> paused =
+        isOwnChoice && leaving.stream().anyMatch(it -> it.tasks() > 0) ? fullNodes : List.of();
+    Scenario changed = open.withPausedNodes(paused);
     Function<SimulationRuns, Trial> run =
         runs -> {
           SimulationResult result = changed.run(runs);
@@ -356,7 +359,18 @@ final class Consolidation {
                   .or(() -> unsafeMove(changed, runs, result, leaving, by)));
         };
     Trial first = run.apply(new SimulationRuns(1, context.runs.seed()));
-    return first.obstacle.isPresent() ? first : run.apply(context.runs);
+    Trial usual = first.obstacle.isPresent() ? first : run.apply(context.runs);
+    return usual.obstacle.isEmpty() && !moved.isEmpty() && hasHotNodeBesides(paused)
+        ? run.apply(
+            new SimulationRuns(context.runs.count() * ORDERS_FACTOR_IF_HOT, context.runs.seed()))
+        : usual;
+  }
+
+  private boolean hasHotNodeBesides(List<NodeId> paused) {
+    return context.swarm.nodes().stream()
+        .filter(node -> node.isSchedulable() && !paused.contains(node.id()))
+        .flatMap(node -> context.usage.of(node.id()).stream())
+        .anyMatch(NodeUse::isHot);
   }
 
   private Optional<Obstacle> unsafeMove(

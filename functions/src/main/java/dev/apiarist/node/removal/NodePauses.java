@@ -13,6 +13,7 @@ import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.store.Decision.Outcome;
@@ -68,10 +69,16 @@ record NodePauses(ClusterClients clients, ClusterState state) {
       closed.removeAll(neededByOthersThan(steered));
     }
     for (Node node : state.nodes()) {
-      if (closed.contains(node.id())) {
-        pause(node, Optional.ofNullable(forRollbacks.get(node.id())));
-      } else if (node.nodeLabels().containsKey(LabelKeys.PAUSED_FOR)) {
-        release(node);
+      Optional<Service> returning = Optional.ofNullable(forRollbacks.get(node.id()));
+      if (!closed.contains(node.id())) {
+        if (node.nodeLabels().containsKey(LabelKeys.PAUSED_FOR)) {
+          release(node);
+        }
+      } else if (returning.isPresent() || FullNodes.mayPause(state.swarmState(), node)) {
+        pause(node, returning);
+      } else if (isPaused(node)) {
+        // It keeps its other label, so it is paused again once it has its global tasks.
+        state.change(node, GroupScaleDown.uncordon());
       }
     }
   }
