@@ -104,7 +104,9 @@ public final class Scenario {
     return withPendingTasks(Map.of(revision, count));
   }
 
-  /** Adds pending tasks of existing or hypothetical services: their number by revision. */
+  /**
+   * Adds pending tasks: their number by revision. Those of hypothetical services are placed last.
+   */
   public Scenario withPendingTasks(Map<TaskSpecRevision, Integer> counts) {
     if (counts.values().stream().anyMatch(count -> count < 0)) {
       throw new IllegalArgumentException("the number of added tasks must not be negative");

@@ -89,11 +89,19 @@ final class SchedulerRun {
   private int[] groupOrder() {
     int[] shuffled = state.shuffled(base.taskGroups.size());
     Comparator<Integer> bySize = Comparator.comparing(base.taskGroups::get, BY_RESERVATION);
-    return switch (run) {
-      case 1 -> sorted(shuffled, bySize);
-      case 2 -> sorted(shuffled, bySize.reversed());
-      default -> shuffled;
-    };
+    int[] order =
+        switch (run) {
+          case 1 -> sorted(shuffled, bySize);
+          case 2 -> sorted(shuffled, bySize.reversed());
+          default -> shuffled;
+        };
+    return sorted(order, Comparator.comparing(this::isHypothetical));
+  }
+
+  /** Such tasks, like those of the headroom, do not exist yet, so they take no real task's room. */
+  private boolean isHypothetical(int group) {
+    return !base.index.services.containsKey(
+        base.taskGroups.get(group).requirements().revision.service());
   }
 
   private static int[] sorted(int[] row, Comparator<Integer> by) {

@@ -1,5 +1,5 @@
 # The end of a surge stops a task on another node than planned. The headroom gets the leaving node back.
-cluster seed=2004783 consolidateAfter=180
+cluster seed=1 consolidateAfter=180
 group name=g0 min=2 headroom=3
 group name=data zonal min=1 headroom=1
 service name=s0 replicas=9 cpu=250 memory=2500 rollback start=15
