@@ -3,6 +3,7 @@ package dev.apiarist.autoscaling;
 import dev.apiarist.autoscaling.CapacityPlan.CapacityIncrease;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Relief;
+import dev.apiarist.cluster.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,22 @@ public record ReliefPlan(
 
   /** After this time, the reports show where moved tasks run and what they use. */
   public static final Duration TIME_TO_MEASURE = Duration.ofMinutes(2);
+
+  /** Before a rest. The replicas of a full node may need another move when their need shows. */
+  private static final int MOVES_AT_ONCE = 3;
+
+  /** So many moves in a row have not helped, for whatever reason, and more are unlikely to. */
+  private static final int MOVES_IN_VAIN = 6;
+
+  /** Returns how long relief leaves a service alone after its last move. */
+  public static Duration rest(Service service, Relief.Last last) {
+    if (last.count() >= MOVES_IN_VAIN) {
+      return Duration.ofDays(1);
+    }
+    return RestartTrial.replicas(service) == 1 || last.count() % MOVES_AT_ONCE == 0
+        ? REPEAT_AFTER
+        : Duration.ZERO;
+  }
 
   /**
    * A hot node.

@@ -32,9 +32,6 @@ final class RestartBlockers {
 
   private static final Duration MAX_WAITING_TIME = Duration.ofHours(1);
 
-  /** In a row. The replicas of a full node may need another move when their need shows. */
-  private static final int MAX_RELIEFS = 3;
-
   private final PlanningContext context;
   private final Usage usage;
   private final NodeLoads loads;
@@ -71,7 +68,7 @@ final class RestartBlockers {
     return apartFromTime(service).or(() -> rest(service));
   }
 
-  /** Leaves out what ends by itself within an hour: a surge, and the rest after a relief. */
+  /** Leaves out what ends by itself within an hour: a surge, and a short rest after a relief. */
   Optional<Obstacle> findLater(Service service) {
     return service.hasSurge() ? gate(service) : apartFromTime(service).or(() -> gate(service));
   }
@@ -83,7 +80,8 @@ final class RestartBlockers {
             kind(service)
                 .or(() -> keepsNode(service))
                 .or(() -> updateConfig(service))
-                .or(() -> state(service)));
+                .or(() -> state(service))
+                .or(() -> rest(service, ReliefPlan.REPEAT_AFTER)));
   }
 
   /** Returns the pools in which a restart of the service stops tasks. */
@@ -186,10 +184,14 @@ final class RestartBlockers {
 
   /** Present while relief has restarted the service too often to do so again. */
   Optional<Obstacle> rest(Service service) {
+    return rest(service, Duration.ZERO);
+  }
+
+  private Optional<Obstacle> rest(Service service, Duration longerThan) {
     return context
         .lastRelief(service)
-        .filter(last -> last.count() >= (RestartTrial.replicas(service) == 1 ? 1 : MAX_RELIEFS))
-        .map(last -> last.at().plus(context.capacity.use().scaled(ReliefPlan.REPEAT_AFTER)))
+        .filter(last -> ReliefPlan.rest(service, last).compareTo(longerThan) > 0)
+        .map(last -> last.at().plus(context.capacity.use().scaled(ReliefPlan.rest(service, last))))
         .filter(context.now::isBefore)
         .flatMap(until -> because(service, notBefore(until), reserve(service)));
   }

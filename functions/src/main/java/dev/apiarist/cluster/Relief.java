@@ -61,7 +61,7 @@ public record Relief(
    * The last relief that restarted a service. The forced update itself stores it in the service's
    * label {@link #LABEL}.
    *
-   * @param count how many reliefs have followed each other within an hour
+   * @param count how many reliefs have followed each other within an hour, rests not counted
    */
   public record Last(Instant at, int count, Move move) {
     public static final String LABEL = LabelKeys.PREFIX + "relieved";

@@ -213,7 +213,7 @@ final class ReliefStep {
   private void force(Service service, Relief.Move move) {
     int before =
         Relief.Last.of(service, state.memory().get(RELIEVED, service.id().value()))
-            .filter(it -> now.isBefore(it.at().plus(use.scaled(ReliefPlan.REPEAT_AFTER))))
+            .filter(it -> now.isBefore(endOfRow(service, it)))
             .map(Relief.Last::count)
             .orElse(0);
     try {
@@ -224,6 +224,11 @@ final class ReliefStep {
       }
       blame(service, move, "Swarm refuses its update: " + failed.getMessage(), false);
     }
+  }
+
+  /** A rest does not end a row of moves, or those that never help would go on for ever. */
+  private Instant endOfRow(Service service, Relief.Last last) {
+    return last.at().plus(use.scaled(ReliefPlan.rest(service, last).plus(ReliefPlan.REPEAT_AFTER)));
   }
 
   /** The nodes are active meanwhile, so that a task that fails can return. */
