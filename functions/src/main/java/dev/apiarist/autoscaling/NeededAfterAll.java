@@ -40,6 +40,10 @@ public final class NeededAfterAll {
     Need(String why, boolean isCertain) {
       this(why, isCertain, false);
     }
+
+    public boolean isForRelief() {
+      return why.equals(ReliefPlanner.MAY_NEED);
+    }
   }
 
   public NeededAfterAll(ClusterSnapshot snapshot) {
@@ -48,9 +52,14 @@ public final class NeededAfterAll {
     this.surplusForHeadroom = surplusForHeadroom(context);
   }
 
-  public Optional<Need> find(Node node, Removal removal) {
+  /**
+   * Returns why a node comes back.
+   *
+   * @param wasOffered whether it has come back for a relief before, which has left it unneeded
+   */
+  public Optional<Need> find(Node node, Removal removal, boolean wasOffered) {
+    boolean isCertain = !SurplusTasks.holdRoom(context.swarm, context.now);
     if (forHeadroom.contains(node.id())) {
-      boolean isCertain = !SurplusTasks.holdRoom(context.swarm, context.now);
       String why = "the headroom needs it" + (isCertain ? "" : " until the surges end");
       return Optional.of(new Need(why, isCertain));
     }
@@ -65,10 +74,11 @@ public final class NeededAfterAll {
       }
     }
     // Only a plan knows whether relief uses the node. It has judged one that was empty before.
+    boolean isJudged = wasOffered || removal.moves().isEmpty();
     return removal.hasReached(Removal.Step.DRAIN)
             && isUnneeded(node)
-            && ReliefPlanner.mayNeed(context, node, !removal.moves().isEmpty())
-        ? Optional.of(new Need(ReliefPlanner.MAY_NEED, true))
+            && ReliefPlanner.mayNeed(context, node, !isJudged)
+        ? Optional.of(new Need(ReliefPlanner.MAY_NEED, isCertain))
         : Optional.empty();
   }
 

@@ -74,6 +74,7 @@ class SavedFactsTest {
           Map.entry("UPGRADE_SEEN", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
           Map.entry("GIVEN_BACK", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
           Map.entry("LACKED_ROOM", "{}"),
+          Map.entry("FOR_RELIEF", "{}"),
           Map.entry("HOOK_ENDED", "{}"),
           Map.entry("OUT_OF_DATE", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
           Map.entry("UPGRADE_ATTEMPT", "{}"),

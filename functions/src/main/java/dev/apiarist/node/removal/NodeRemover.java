@@ -70,6 +70,9 @@ public record NodeRemover(
   /** The nodes that came back because their tasks would have lacked room. */
   private static final Kind<Boolean> LACKED_ROOM = Kind.present("LACKED_ROOM", Duration.ofDays(1));
 
+  /** The nodes that came back because a relief might have needed them. */
+  static final Kind<Boolean> FOR_RELIEF = Kind.present("FOR_RELIEF", Duration.ofDays(1));
+
   /** Pauses a node that has passed the check. The next passes do the rest. */
   public static void begin(ClusterClients clients, ClusterState state, Node node, Cause cause) {
     state.change(node, Removal.begin(node, cause, clients.now()).change(Map.of()));
@@ -251,6 +254,9 @@ public record NodeRemover(
           comeBack(Outcome.DONE, why, Optional.empty());
           if (lacking.isPresent()) {
             state.memory().put(LACKED_ROOM, node.id().value(), true);
+          }
+          if (known.need().filter(it -> it.isForRelief() && it.isCertain()).isPresent()) {
+            state.memory().put(FOR_RELIEF, node.id().value(), true);
           }
         }
         case RemovalDecision.RollBack(Rollback rollback, boolean isNews) ->

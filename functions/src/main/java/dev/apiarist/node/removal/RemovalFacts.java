@@ -176,7 +176,10 @@ final class RemovalFacts {
         removal.step() == Step.DEREGISTER
             && state.nodes().stream().anyMatch(other -> isAboutToEnd(other, moves.keySet())),
         tasksOn(node).allMatch(Task::hasEnded),
-        afterAll.flatMap(it -> it.find(node, removal)));
+        afterAll.flatMap(
+            it ->
+                it.find(
+                    node, removal, state.memory().has(NodeRemover.FOR_RELIEF, node.id().value()))));
   }
 
   /** Plans count on the replacement of a node that has just died, and may be skipped for a time. */
