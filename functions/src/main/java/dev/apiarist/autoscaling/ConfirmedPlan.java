@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Plans a snapshot that lacks ended tasks. Only these show which nodes have rejected a task, and
  * which tasks keep restarting. They are slow to read, so the history is asked for only if the plan
- * moves tasks or may cut headroom.
+ * moves tasks or may cut the room of headroom or stuck tasks.
  */
 public final class ConfirmedPlan {
   private ConfirmedPlan() {}
@@ -52,21 +52,23 @@ public final class ConfirmedPlan {
     if (withAdvice || relief.isDue() || relief.duePurchase().isPresent()) {
       relief.restarts().forEach(it -> moving.add(it.move().service()));
     }
-    boolean risksHeadroom =
+    boolean risksRoom =
         Stream.concat(
                     plan.scaleDown().stream().map(it -> it.adviceOnly()),
                     plan.replacements().stream().map(it -> it.adviceOnly()))
                 .anyMatch(isAdvice -> withAdvice || !isAdvice)
-            && current.groups().stream()
-                .anyMatch(it -> current.capacity().of(it.pool()).headroom().isPresent());
-    if (moving.isEmpty() && !risksHeadroom) {
+            && (current.groups().stream()
+                    .anyMatch(it -> current.capacity().of(it.pool()).headroom().isPresent())
+                || plan.pending().stream()
+                    .anyMatch(it -> it.schedulability() == CapacityPlan.Schedulability.FITS));
+    if (moving.isEmpty() && !risksRoom) {
       return plan;
     }
     SwarmState whole = history.get();
     boolean matters =
         whole.tasks().stream()
                 .anyMatch(it -> it.state() == Task.State.REJECTED && moving.contains(it.service()))
-            || (risksHeadroom && SpareRoom.restartingTasks(whole, current.takenAt()) > 0);
+            || (risksRoom && SpareRoom.restartingTasks(whole, current.takenAt()) > 0);
     return matters ? CapacityPlanner.plan(current.with(whole), runs) : plan;
   }
 }

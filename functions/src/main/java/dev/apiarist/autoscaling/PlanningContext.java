@@ -377,11 +377,23 @@ final class PlanningContext {
    * Returns the nodes that pending tasks could run on if the replicated tasks there made room, each
    * with the revision of such a task. They may have more than the group's next node, such as a
    * label that was set by hand.
+   *
+   * <p>A task that has room needs no such node, unless it is stuck while other tasks keep
+   * restarting. Sooner or later these take its room, and the plan would buy the node again.
    */
   Map<NodeId, TaskSpecRevision> nodesForPendingTasks(SimulationResult baseline) {
+    Set<ServiceId> waiting =
+        swarm.tasks().stream()
+            .filter(it -> it.isPending() && it.hasNoSuitableNode())
+            .map(Task::service)
+            .collect(Collectors.toSet());
+    boolean isRoomUnsafe = !waiting.isEmpty() && SpareRoom.restartingTasks(observed, now) > 0;
     List<TaskSpecRevision> pending =
         baseline.groups().stream()
-            .filter(taskResult -> taskResult.fit() != SimulationResult.Fit.ALWAYS)
+            .filter(
+                it ->
+                    it.fit() != SimulationResult.Fit.ALWAYS
+                        || (isRoomUnsafe && waiting.contains(it.revision().service())))
             .map(SimulationResult.TaskGroupResult::revision)
             .toList();
     if (pending.isEmpty()) {

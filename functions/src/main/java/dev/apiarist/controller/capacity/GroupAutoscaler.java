@@ -13,6 +13,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Pool;
 import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmClient;
@@ -101,7 +102,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
       releaseStuckTasks(state, guard);
     }
     report(plan, state.services());
-    describeProgress(plan).ifPresent(why -> state.inProgress().put(NAME, why));
+    describeProgress(plan, state.services()).ifPresent(why -> state.inProgress().put(NAME, why));
   }
 
   private void relieve(
@@ -126,15 +127,24 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
     NodeReliever.report(clients, state, relief);
   }
 
-  /** Tasks that wait for joining nodes are left out, as the launches are in progress. */
-  private static Optional<String> describeProgress(CapacityPlan plan) {
+  /**
+   * Tasks that wait for joining nodes are left out, as the launches are in progress. So are those
+   * that no further pass could release, should they be stuck.
+   */
+  private static Optional<String> describeProgress(CapacityPlan plan, List<Service> services) {
     if (!plan.scaleUp().isEmpty()) {
       return Optional.of(
           ResourceText.count(plan.scaleUp().size(), "group") + " grow for pending tasks");
     }
+    Set<ServiceId> releasable =
+        services.stream()
+            .filter(it -> !it.isUpdating() && it.surgeRefusal().isEmpty())
+            .map(Service::id)
+            .collect(Collectors.toSet());
     long fitting =
         plan.pending().stream()
             .filter(task -> task.schedulability() == Schedulability.FITS)
+            .filter(task -> releasable.contains(task.service()))
             .count();
     return fitting > 0
             && plan.rejections().stream().noneMatch(it -> it.about() == About.STUCK_TASKS)
