@@ -163,20 +163,20 @@ sealed interface RemovalDecision {
                     now),
                 true)
             : new Cancel("pending tasks of " + service.name() + " need it");
+    // The room may have been lost by chance, as with a node that dies, so one more attempt follows.
     // The drain also restarts the tasks of surges, which may have taken the room. They stay away
     // from the node, so the next attempt knows how much room is left, and the plan adds the rest.
-    boolean isCrowdedOut =
+    boolean triesAgain =
         facts.removal.cause().addsNodes()
-            && facts.services.stream()
-                .anyMatch(it -> it.canSurge() && !it.service().equals(service));
+            && (facts.givenBackAt.isEmpty()
+                || facts.services.stream()
+                    .anyMatch(it -> it.canSurge() && !it.service().equals(service)));
     return facts.services.stream()
         .filter(it -> it.service().equals(service) && facts.removal.hasReached(Step.DRAIN))
         .flatMap(it -> it.lackOfRoom().stream())
         .map(
             it ->
-                isCrowdedOut
-                    ? back
-                    : new RollBack(delay(facts, Optional.of(service), it, now), true))
+                triesAgain ? back : new RollBack(delay(facts, Optional.of(service), it, now), true))
         .findFirst()
         .or(() -> Optional.of(back).filter(_ -> !hasMadeRoom));
   }
