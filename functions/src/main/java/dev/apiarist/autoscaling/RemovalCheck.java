@@ -8,6 +8,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.scheduler.Constraint;
+import dev.apiarist.scheduler.SimulationResult;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -175,13 +176,22 @@ public final class RemovalCheck {
    * a surge have their successors already.
    */
   public Optional<Service> withoutRoom(NodeId node) {
+    return withoutRoom(node, _ -> false);
+  }
+
+  /** A task also lacks room if Swarm may put it on one of the overloaded nodes. */
+  public Optional<Service> withoutRoom(NodeId node, Predicate<NodeId> isOverloaded) {
     Set<ServiceId> moving =
         context.swarm.tasks().stream()
             .filter(task -> isOn(node, task) && task.isDesired())
             .map(Task::service)
             .collect(Collectors.toSet());
-    return context.afterRemovals(Set.of(node)).groups().stream()
-        .filter(result -> result.shortfall() > 0 && moving.contains(result.revision().service()))
+    SimulationResult after = context.afterRemovals(Set.of(node));
+    Predicate<ServiceId> overloads =
+        id -> after.placements().stream().anyMatch(it -> it.nodes(id).stream().anyMatch(isOverloaded));
+    return after.groups().stream()
+        .filter(result -> moving.contains(result.revision().service()))
+        .filter(result -> result.shortfall() > 0 || overloads.test(result.revision().service()))
         .flatMap(result -> context.service(result.revision().service()).stream())
         .filter(service -> service.surge().isEmpty())
         .findFirst();

@@ -14,6 +14,7 @@ import dev.apiarist.cluster.ScalingRestrictions;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.store.Upgrade;
 import java.time.Duration;
@@ -170,7 +171,7 @@ final class RemovalFacts {
         servicesOn(node)
             .filter(service -> service.updateStatus() == Service.UpdateStatus.IN_PROGRESS)
             .toList(),
-        () -> check.withoutRoom(node.id()),
+        () -> check.withoutRoom(node.id(), other -> mustSpare(other, removal)),
         deregister,
         state.groups().stream().anyMatch(Group::awaitsWorkers) || isGrowthDelayed(),
         removal.step() == Step.DEREGISTER
@@ -180,6 +181,13 @@ final class RemovalFacts {
             it ->
                 it.find(
                     node, removal, state.memory().has(NodeRemover.FOR_RELIEF, node.id().value()))));
+  }
+
+  /** The plan has kept the tasks off hot nodes, but others may have taken their room since. */
+  private boolean mustSpare(NodeId other, Removal removal) {
+    return removal.cause() == Removal.Cause.UNNEEDED
+        && state.usePolicy().maxPercent().isPresent()
+        && state.usage().of(other).filter(Usage.NodeUse::isHot).isPresent();
   }
 
   /** Plans count on the replacement of a node that has just died, and may be skipped for a time. */
