@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Usage;
+import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.UsePolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,8 @@ final class NodeLoads {
   private static final Duration FACTOR_HOLDS = Duration.ofMinutes(30);
 
   private static final double MAX_FACTOR = 16;
+
+  private static final NodeId EMPTY = new NodeId("+");
 
   private final PlanningContext context;
   private final Usage usage;
@@ -246,6 +249,23 @@ final class NodeLoads {
     return load;
   }
 
+  /** Whether a node, if it were empty, could run a task of a service without becoming hot. */
+  boolean couldTake(Node node, Service service) {
+    return Constraint.areMet(node, service.constraints()) && isLargeEnough(node, service);
+  }
+
+  /** Returns the groups whose new nodes a task of a service would not make hot. */
+  List<GroupForecast> largeEnough(List<GroupForecast> groups, Service service) {
+    return groups.stream()
+        .filter(
+            it -> isLargeEnough(it.template().orElseThrow().node(EMPTY, Node.Role.WORKER), service))
+        .toList();
+  }
+
+  private boolean isLargeEnough(Node node, Service service) {
+    return shareOf(node, after(EMPTY, Map.of(service.id(), 1))) <= HOT;
+  }
+
   /** Tasks that no report has yet count with what plans assume for them. */
   private Resources load(NodeId node) {
     Resources reported = usage.of(node).map(Usage.NodeUse::current).orElse(idle);
@@ -289,7 +309,10 @@ final class NodeLoads {
             : used * source.factors.getOrDefault(resource, 1.0);
     double limit = resource.of(task.revision().template().limit());
     double most = Math.min(limit > 0 ? limit : size, 0.95 * (HOT * size - resource.of(idle)));
-    return Math.max(used, Math.min(guess, most));
+    // What a task gets on a full node depends on its neighbours. It needs at least what it got
+    // before.
+    double seen = usage.isFull(source.node) ? context.needs().peak(task.service(), resource) : 0;
+    return Math.max(Math.max(used, seen), Math.min(guess, most));
   }
 
   /** Returns the share of a node that a load takes, in the resource where it is highest. */

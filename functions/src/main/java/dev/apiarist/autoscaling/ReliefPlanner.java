@@ -17,7 +17,6 @@ import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Usage;
-import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.UsePolicy.Relieve;
 import java.time.Duration;
 import java.util.Comparator;
@@ -110,10 +109,7 @@ final class ReliefPlanner {
 
   /** Whether a node, if it were empty, could run a task of one of the services. */
   private static boolean couldTakeAny(Node node, List<Service> services, NodeLoads loads) {
-    return services.stream()
-        .filter(service -> Constraint.areMet(node, service.constraints()))
-        .map(service -> loads.after(new NodeId("+"), Map.of(service.id(), 1)))
-        .anyMatch(load -> NodeLoads.shareOf(node, load) <= NodeLoads.HOT);
+    return services.stream().anyMatch(it -> loads.couldTake(node, it));
   }
 
   /** Whether a relief is under way, or has moved a service within this time. */
@@ -382,21 +378,9 @@ final class ReliefPlanner {
     if (groups.isEmpty()) {
       return fit.obstacles(service.currentRevision()).getFirst().of(none + ", and ");
     }
-    Map<ServiceId, Integer> one = Map.of(service.id(), 1);
-    NodeId next = new NodeId("+");
-    List<GroupForecast> largeEnough =
-        groups.stream()
-            .filter(
-                it ->
-                    NodeLoads.HOT
-                        >= NodeLoads.shareOf(
-                            it.template().orElseThrow().node(next, Node.Role.WORKER),
-                            loads.after(next, one)))
-            .toList();
+    List<GroupForecast> largeEnough = loads.largeEnough(groups, service);
     if (largeEnough.isEmpty()) {
-      return new Obstacle(
-          "a task of " + service.name() + " would make a new node hot too",
-          "limit it, give the service more replicas, or " + LARGER);
+      return RestartBlockers.tooLarge(service);
     }
     return largeEnough.stream()
         .flatMap(

@@ -188,7 +188,9 @@ public final class RemovalCheck {
             .collect(Collectors.toSet());
     SimulationResult after = context.afterRemovals(Set.of(node));
     Predicate<ServiceId> overloads =
-        id -> after.placements().stream().anyMatch(it -> it.nodes(id).stream().anyMatch(isOverloaded));
+        id ->
+            after.placements().stream()
+                .anyMatch(it -> it.nodes(id).stream().anyMatch(isOverloaded));
     return after.groups().stream()
         .filter(result -> moving.contains(result.revision().service()))
         .filter(result -> result.shortfall() > 0 || overloads.test(result.revision().service()))

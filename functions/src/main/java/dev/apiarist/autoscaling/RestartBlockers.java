@@ -4,6 +4,7 @@ import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
 import dev.apiarist.autoscaling.RemovalCheck.Blocker;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Rollback;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -47,8 +48,12 @@ final class RestartBlockers {
     this.eviction = new EvictionBlockers(context);
   }
 
-  /** After a move has failed, no other is tried. The node has one label for such failures. */
   Optional<Obstacle> find(Node hot) {
+    return failedMove(hot).or(() -> fillsAnyNode(hot));
+  }
+
+  /** After a move has failed, no other is tried. The node has one label for such failures. */
+  private Optional<Obstacle> failedMove(Node hot) {
     return Rollback.inForce(hot, context.swarm.services(), context.now)
         .filter(it -> !it.isForLackOfRoom())
         .flatMap(
@@ -121,6 +126,32 @@ final class RestartBlockers {
     return service.replicas().orElse(0) > MAX_REPLICAS
         ? because(service, "has more than " + MAX_REPLICAS + " tasks to restart", reserve(service))
         : Optional.empty();
+  }
+
+  /** Such a task would take the room that others leave, so it is in vain to move them. */
+  private Optional<Obstacle> fillsAnyNode(Node hot) {
+    return loads.servicesOn(hot.id()).stream()
+        .filter(
+            it -> !it.isGlobal() && NodeLoads.shareOf(hot, loads.useOfOne(it.id(), hot.id())) > 0.5)
+        .filter(it -> apartFromTime(it).isEmpty() && isTooLarge(it))
+        .findFirst()
+        .map(RestartBlockers::tooLarge);
+  }
+
+  private boolean isTooLarge(Service service) {
+    List<GroupForecast> groups =
+        new GroupCompatibility(context).compatibleGroups(service.currentRevision());
+    return !groups.isEmpty()
+        && loads.largeEnough(groups, service).isEmpty()
+        && context.swarm.nodes().stream()
+            .filter(it -> it.availability() != Node.Availability.DRAIN || Removal.isLeaving(it))
+            .noneMatch(it -> loads.couldTake(it, service));
+  }
+
+  static Obstacle tooLarge(Service service) {
+    return new Obstacle(
+        "a task of " + service.name() + " would make a new node hot too",
+        "limit it, give the service more replicas, or choose larger instances");
   }
 
   private static Optional<Obstacle> updateConfig(Service service) {
