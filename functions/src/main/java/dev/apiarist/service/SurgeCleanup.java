@@ -7,11 +7,14 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.node.ServiceEvacuator;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
+import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.JournalWriter;
@@ -165,11 +168,26 @@ public record SurgeCleanup(ClusterClients clients) {
    * Whether a pending task may get a node at any moment, and then be kept in place of a running one
    * that shares its node with another.
    */
-  private static boolean mayBeDisplaced(ClusterState state, List<Task> tasks, Surge surge) {
+  private boolean mayBeDisplaced(ClusterState state, List<Task> tasks, Surge surge) {
     List<Task> running = tasks.stream().filter(Task::isRunning).toList();
     return running.stream().map(Task::node).distinct().count()
             < Math.min(running.size(), surge.replicas())
-        && ServiceEvacuator.isFreeingRoom(state);
+        && (hasRoom(state, tasks) || ServiceEvacuator.isFreeingRoom(state));
+  }
+
+  /**
+   * Whether a pending task has room that Swarm has yet to notice. The task that freed it may be
+   * gone without a trace. An older pending task may be stuck instead.
+   */
+  private boolean hasRoom(ClusterState state, List<Task> tasks) {
+    List<TaskSpecRevision> pending =
+        tasks.stream()
+            .filter(task -> task.isDesired() && task.hasNoSuitableNode())
+            .filter(task -> isWithin(SHORT_RUN, task.createdAt()))
+            .map(Task::revision)
+            .toList();
+    SwarmState afterStops = state.swarmState().only(Task::isActive);
+    return !Scenario.of(afterStops, clients.now()).nodesFor(pending).isEmpty();
   }
 
   /** While tasks of a service fail, one that has just started may be the next. */

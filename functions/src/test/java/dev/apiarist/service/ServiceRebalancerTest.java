@@ -254,7 +254,6 @@ class ServiceRebalancerTest {
       cluster.swarm.nodes().forEach(node -> put(node, Node.Availability.PAUSE));
       put(newNode, Node.Availability.DRAIN);
       cluster.swarm.settle();
-      put(newNode, Node.Availability.ACTIVE);
       cluster.clock.advance(Duration.ofSeconds(5));
 
       cluster.pass();
