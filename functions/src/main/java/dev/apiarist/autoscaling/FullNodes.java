@@ -26,6 +26,8 @@ public final class FullNodes {
   private FullNodes() {}
 
   /**
+   * Returns the full nodes that may be paused.
+   *
    * @param isOwn whether a node belongs to one of the cluster's groups
    */
   public static List<Node> toPause(
