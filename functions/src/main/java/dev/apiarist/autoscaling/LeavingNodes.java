@@ -26,11 +26,10 @@ public final class LeavingNodes {
 
   /** Returns each of these nodes with a service that needs it. Nodes that left last come first. */
   static Map<NodeId, Service> neededByPendingTasks(PlanningContext context) {
-    Set<ServiceId> pending =
+    List<Task> pending =
         context.swarm.tasks().stream()
             .filter(task -> task.isPending() && task.hasNoSuitableNode())
-            .map(Task::service)
-            .collect(Collectors.toSet());
+            .toList();
     List<Node> leaving =
         context.swarm.nodes().stream()
             .filter(node -> !pending.isEmpty() && node.isReady() && canComeBack(node))
@@ -54,7 +53,14 @@ public final class LeavingNodes {
     Map<ServiceId, Integer> missing = shortfalls(scenario, context);
     for (Node node : leaving) {
       Scenario with = scenario.withActiveNode(node.id());
-      boolean addsNodes = Removal.of(node).orElseThrow().cause().addsNodes();
+      Removal removal = Removal.of(node).orElseThrow();
+      boolean addsNodes = removal.cause().addsNodes();
+      // A task that did not start here before the pause may be stuck, so it waits for a new node.
+      Set<ServiceId> waiting =
+          pending.stream()
+              .filter(it -> !addsNodes || it.createdAt().filter(removal.since()::isAfter).isEmpty())
+              .map(Task::service)
+              .collect(Collectors.toSet());
       Set<NodeId> back = new HashSet<>(needed.keySet());
       back.add(node.id());
       Map<ServiceId, Integer> before = missing;
@@ -64,7 +70,7 @@ public final class LeavingNodes {
               task -> after.computeIfPresent(task.service(), (_, count) -> Math.max(0, count - 1)));
       Optional<Service> helped =
           context.swarm.services().stream()
-              .filter(it -> pending.contains(it.id()))
+              .filter(it -> waiting.contains(it.id()))
               .filter(it -> after.getOrDefault(it.id(), 0) < before.getOrDefault(it.id(), 0))
               // In an upgrade or a takeover, the tasks of a surge wait for a new node.
               .filter(it -> !addsNodes || it.surge().isEmpty())

@@ -37,6 +37,8 @@ public record WorkerChooser(ClusterClients clients) {
   /** Limits the time of one change, so that its locks do not expire. */
   private static final int MAX_REMOVALS = 20;
 
+  private static final Duration TIME_TO_PLACE = Duration.ofMinutes(1);
+
   /**
    * Starts to remove workers that a plan does not need, but not below the group's minimum. Does
    * nothing if the group is locked, other nodes are being removed, or desired capacity has changed
@@ -188,7 +190,8 @@ public record WorkerChooser(ClusterClients clients) {
     Predicate<Node> mustWait =
         it ->
             it.state() == Node.State.UNKNOWN
-                || LeavingNodes.wouldComeBack(swarm, it.id(), clients.now());
+                || ((!cause.addsNodes() || hasJustChanged(it))
+                    && LeavingNodes.wouldComeBack(swarm, it.id(), clients.now()));
     RemovalOrder.Choice choice =
         order.choose(
             swarm,
@@ -212,6 +215,11 @@ public record WorkerChooser(ClusterClients clients) {
     chosen.forEach(candidate -> begin(state, locked, candidate, cause, ""));
     return Optional.of(new Refusal(why, !blocked.isEmpty()))
         .filter(_ -> blocked.size() == order.instances().size());
+  }
+
+  /** Pending tasks that have not taken a node by then are stuck, and hold up no upgrade. */
+  private boolean hasJustChanged(Node node) {
+    return node.updatedAt().filter(clients.now().minus(TIME_TO_PLACE)::isBefore).isPresent();
   }
 
   /**
