@@ -78,15 +78,16 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
         plant(
             Invariant.OVERLOADED,
             "reports of a tenth of the use are believed",
-            "cluster measured; group name=web min=2; service name=a useCpu=1000;"
-                + " service name=b useCpu=1000; bounds at=3000 group=web min=1; expect at=4500 service=a running=1",
+            "cluster measured; group name=web min=2; service name=a useCpu=1000; service name=b"
+                + " useCpu=1000; bounds at=3000 group=web min=1; expect at=4500 service=a"
+                + " running=1",
             on("read", PlantedBug::understateUse)),
         plant(
             Invariant.RELIEF_REPEATS,
-            "a relief does not count itself",
+            "a relief is dated an hour back",
             "cluster measured relieve; group name=web sizes; service name=app useMemory=500;"
                 + " use at=0 service=app memory=3200; use at=1500 service=app memory=14200",
-            on("relieve", PlantedBug::forgetRelief)),
+            on("relieve", PlantedBug::backdateRelief)),
         plant(
             Invariant.SECOND_SWARM,
             "every manager is taken for the first",
@@ -121,19 +122,23 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
         plant(
             Invariant.GATE,
             "a relief does not read the pause",
-            "cluster managers=1 measured relieve; group name=web min=1; service name=a; service name=b;"
-                + " pause at=0 for=900; use at=0 service=a cpu=1000; use at=0 service=b cpu=850",
+            "cluster managers=1 measured relieve; group name=web min=1; service name=a; service"
+                + " name=b; pause at=0 for=900; use at=0 service=a cpu=1000; use at=0 service=b"
+                + " cpu=850",
             on("get", PlantedBug::hidePause)),
         plant(
             Invariant.GATE,
             "a group's window is looked up under another name",
-            "cluster managers=1; group name=web min=2 advise closedAt=0 closedFor=1200; service name=app replicas=4; bounds at=60 group=web min=1; desired at=90 group=web by=-1",
+            "cluster managers=1; group name=web min=2 advise closedAt=0 closedFor=1200; service"
+                + " name=app replicas=4; bounds at=60 group=web min=1; desired at=90 group=web"
+                + " by=-1",
             misread(Group.class, it -> with(it, "shortName", it.shortName() + "2"))),
         new PlantedBug(
             Invariant.UNFINISHED,
             "a pause stops all work on tasks",
             story(
-                "cluster managers=1; group name=web min=1; service name=app replicas=2; upgrade at=0; pause at=0 when=surge for=3600"),
+                "cluster managers=1; group name=web min=1; service name=app replicas=2; upgrade"
+                    + " at=0; pause at=0 when=surge for=3600"),
             PlantedBug::freezeDuringPause),
         plant(
             Invariant.UPGRADE,
@@ -184,7 +189,8 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
         plant(
             Invariant.CONNECTIONS_CUT,
             "the deregistration delay of a group's own target group is ignored",
-            "cluster managers=1 targetGroups=300; group name=web min=1; service name=app; upgrade at=0",
+            "cluster managers=1 targetGroups=300; group name=web min=1; service name=app; upgrade"
+                + " at=0",
             on(
                 "deregisterTargets",
                 call -> {
@@ -220,7 +226,8 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
         plant(
             Invariant.WORK_LOST,
             "new tasks are not watched",
-            "group name=web min=1; service name=app; only-here at=0 service=app exits=40; upgrade at=0",
+            "group name=web min=1; service name=app; only-here at=0 service=app exits=40; upgrade"
+                + " at=0",
             misread(Task.class, it -> with(it, "statusUpdatedAt", Optional.of(Instant.EPOCH)))),
         plant(
             Invariant.BOUGHT_BACK,
@@ -478,10 +485,10 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
     return all;
   }
 
-  private static @Nullable Object forgetRelief(Call call) {
+  private static @Nullable Object backdateRelief(Call call) {
     Relief.Last last = call.argument(Relief.Last.class);
     return call.instead(
-        "relieve", call.argument(Service.class), new Relief.Last(last.at(), 0, last.move()));
+        "relieve", call.argument(Service.class), with(last, "at", last.at().minusSeconds(3600)));
   }
 
   private static Call.Interceptor on(String method, Call.Interceptor handler) {
