@@ -1,5 +1,6 @@
 package dev.apiarist.simulation;
 
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.fake.FakeAutoScalingGroups;
@@ -69,6 +70,11 @@ final class RemovalChecks {
       if (drained.remove(machine) && work != null) {
         givenBack.addAll(work);
       }
+      return;
+    }
+    if (machine.node.filter(it -> "removal".equals(it.nodeLabels.get(LabelKeys.PAUSED_FOR))).isPresent()
+        && machine.is(Node.Availability.PAUSE)) {
+      // It is only full. It does not leave, so it does not come back either.
       return;
     }
     begin(machine, before);
