@@ -309,10 +309,9 @@ final class NodeLoads {
             : used * source.factors.getOrDefault(resource, 1.0);
     double limit = resource.of(task.revision().template().limit());
     double most = Math.min(limit > 0 ? limit : size, 0.95 * (HOT * size - resource.of(idle)));
-    // What a task gets on a full node depends on its neighbours. It needs at least what it got
-    // before.
+    // What a task gets on a full node depends on its neighbours, so its earlier peak counts too.
     double seen = usage.isFull(source.node) ? context.needs().peak(task.service(), resource) : 0;
-    return Math.max(Math.max(used, seen), Math.min(guess, most));
+    return Math.max(Math.max(used, limit > 0 ? Math.min(seen, limit) : seen), Math.min(guess, most));
   }
 
   /** Returns the share of a node that a load takes, in the resource where it is highest. */

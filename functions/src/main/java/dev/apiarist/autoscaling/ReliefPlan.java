@@ -36,6 +36,8 @@ public record ReliefPlan(
   /** After this time, the reports show where moved tasks run and what they use. */
   public static final Duration TIME_TO_MEASURE = Duration.ofMinutes(2);
 
+  public static final Duration LONGEST_REST = Duration.ofDays(1);
+
   /** Before a rest. The replicas of a full node may need another move when their need shows. */
   private static final int MOVES_AT_ONCE = 3;
 
@@ -45,7 +47,7 @@ public record ReliefPlan(
   /** Returns how long relief leaves a service alone after its last move. */
   public static Duration rest(Service service, Relief.Last last) {
     if (last.count() >= MOVES_IN_VAIN) {
-      return Duration.ofDays(1);
+      return LONGEST_REST;
     }
     return RestartTrial.replicas(service) == 1 || last.count() % MOVES_AT_ONCE == 0
         ? REPEAT_AFTER
