@@ -9,6 +9,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult.TaskGroupResult;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,6 +23,9 @@ import java.util.stream.Collectors;
 
 /** Finds the leaving nodes that pending tasks get back, which is faster than a new instance. */
 public final class LeavingNodes {
+  /** By then Swarm has noticed new room. */
+  public static final Duration TIME_TO_PLACE = Duration.ofMinutes(1);
+
   private LeavingNodes() {}
 
   /** Returns each of these nodes with a service that needs it. Nodes that left last come first. */
@@ -55,10 +59,10 @@ public final class LeavingNodes {
       Scenario with = scenario.withActiveNode(node.id());
       Removal removal = Removal.of(node).orElseThrow();
       boolean addsNodes = removal.cause().addsNodes();
-      // A task that did not start here before the pause may be stuck, so it waits for a new node.
+      // A task that was stuck before the pause would not start here, so it waits for a new node.
       Set<ServiceId> waiting =
           pending.stream()
-              .filter(it -> !addsNodes || it.createdAt().filter(removal.since()::isAfter).isEmpty())
+              .filter(it -> !addsNodes || !mayBeStuck(it, context.swarm, removal.since()))
               .map(Task::service)
               .collect(Collectors.toSet());
       Set<NodeId> back = new HashSet<>(needed.keySet());
@@ -119,6 +123,17 @@ public final class LeavingNodes {
     Map<ServiceId, Integer> missing = shortfalls(Scenario.of(with, now), context);
     return shortfalls(Scenario.of(without, now), context).entrySet().stream()
         .anyMatch(it -> it.getValue() > missing.getOrDefault(it.getKey(), 0));
+  }
+
+  /**
+   * Whether a pending task had waited for long at some time. In an update, or for a while after its
+   * creation, it may only wait for the room of a task that is stopping.
+   */
+  public static boolean mayBeStuck(Task task, SwarmState swarm, Instant at) {
+    return swarm.services().stream()
+        .filter(it -> it.id().equals(task.service()) && !it.isUpdating())
+        .map(it -> at.minus(it.stopGracePeriod()).minus(TIME_TO_PLACE))
+        .anyMatch(early -> task.createdAt().filter(early::isAfter).isPresent());
   }
 
   static boolean canComeBack(Node node) {

@@ -72,7 +72,10 @@ final class RemovalChecks {
       }
       return;
     }
-    if (machine.node.filter(it -> "removal".equals(it.nodeLabels.get(LabelKeys.PAUSED_FOR))).isPresent()
+    if (machine
+            .node
+            .filter(it -> "removal".equals(it.nodeLabels.get(LabelKeys.PAUSED_FOR)))
+            .isPresent()
         && machine.is(Node.Availability.PAUSE)) {
       // It is only full. It does not leave, so it does not come back either.
       return;

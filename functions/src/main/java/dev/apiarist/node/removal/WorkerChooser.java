@@ -23,6 +23,7 @@ import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +37,6 @@ import java.util.stream.Collectors;
 public record WorkerChooser(ClusterClients clients) {
   /** Limits the time of one change, so that its locks do not expire. */
   private static final int MAX_REMOVALS = 20;
-
-  private static final Duration TIME_TO_PLACE = Duration.ofMinutes(1);
 
   /**
    * Starts to remove workers that a plan does not need, but not below the group's minimum. Does
@@ -190,7 +189,7 @@ public record WorkerChooser(ClusterClients clients) {
     Predicate<Node> mustWait =
         it ->
             it.state() == Node.State.UNKNOWN
-                || ((!cause.addsNodes() || hasJustChanged(it))
+                || ((!cause.addsNodes() || mayGetPendingTask(it, swarm))
                     && LeavingNodes.wouldComeBack(swarm, it.id(), clients.now()));
     RemovalOrder.Choice choice =
         order.choose(
@@ -217,9 +216,12 @@ public record WorkerChooser(ClusterClients clients) {
         .filter(_ -> blocked.size() == order.instances().size());
   }
 
-  /** Pending tasks that have not taken a node by then are stuck, and hold up no upgrade. */
-  private boolean hasJustChanged(Node node) {
-    return node.updatedAt().filter(clients.now().minus(TIME_TO_PLACE)::isBefore).isPresent();
+  /** Tasks that are stuck hold up no upgrade. */
+  private boolean mayGetPendingTask(Node node, SwarmState swarm) {
+    Instant now = clients.now();
+    return node.updatedAt().filter(now.minus(LeavingNodes.TIME_TO_PLACE)::isBefore).isPresent()
+        || swarm.tasks().stream()
+            .anyMatch(it -> it.hasNoSuitableNode() && !LeavingNodes.mayBeStuck(it, swarm, now));
   }
 
   /**
