@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the leaving nodes that pending tasks get back, which is faster than a new instance. */
@@ -106,9 +107,19 @@ public final class LeavingNodes {
         .toList();
   }
 
-  /** Whether pending tasks would get a node back as soon as it was paused. */
-  public static boolean wouldComeBack(SwarmState swarm, NodeId node, Instant now) {
-    if (swarm.tasks().stream().noneMatch(Task::hasNoSuitableNode)) {
+  /**
+   * Whether pending tasks would get a node back as soon as it was paused.
+   *
+   * @param counts which of them are considered
+   */
+  public static boolean wouldComeBack(
+      SwarmState swarm, NodeId node, Predicate<Task> counts, Instant now) {
+    Set<ServiceId> waiting =
+        swarm.tasks().stream()
+            .filter(it -> it.hasNoSuitableNode() && counts.test(it))
+            .map(Task::service)
+            .collect(Collectors.toSet());
+    if (waiting.isEmpty()) {
       return false;
     }
     PlanningContext context = CapacityPlanner.context(swarm, now);
@@ -122,16 +133,21 @@ public final class LeavingNodes {
             with.unreadable());
     Map<ServiceId, Integer> missing = shortfalls(Scenario.of(with, now), context);
     return shortfalls(Scenario.of(without, now), context).entrySet().stream()
+        .filter(it -> waiting.contains(it.getKey()))
         .anyMatch(it -> it.getValue() > missing.getOrDefault(it.getKey(), 0));
   }
 
   /**
-   * Whether a pending task had waited for long at some time. In an update, or for a while after its
-   * creation, it may only wait for the room of a task that is stopping.
+   * Whether a pending task had waited for long at some time. In a running update, or for a while
+   * after its creation, it may only wait for the room of a task that is stopping.
    */
   public static boolean mayBeStuck(Task task, SwarmState swarm, Instant at) {
     return swarm.services().stream()
-        .filter(it -> it.id().equals(task.service()) && !it.isUpdating())
+        .filter(it -> it.id().equals(task.service()))
+        .filter(
+            it ->
+                it.updateStatus() != Service.UpdateStatus.IN_PROGRESS
+                    || !task.revision().equals(it.currentRevision()))
         .map(it -> at.minus(it.stopGracePeriod()).minus(TIME_TO_PLACE))
         .anyMatch(early -> task.createdAt().filter(early::isAfter).isPresent());
   }

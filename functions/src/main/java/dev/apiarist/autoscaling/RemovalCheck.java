@@ -173,13 +173,9 @@ public final class RemovalCheck {
 
   /**
    * Returns a service on the node that may lack room when all leaving nodes are gone. The tasks of
-   * a surge have their successors already.
+   * a surge have their successors already. A task also lacks room if Swarm may put it on one of the
+   * overloaded nodes.
    */
-  public Optional<Service> withoutRoom(NodeId node) {
-    return withoutRoom(node, _ -> false);
-  }
-
-  /** A task also lacks room if Swarm may put it on one of the overloaded nodes. */
   public Optional<Service> withoutRoom(NodeId node, Predicate<NodeId> isOverloaded) {
     Set<ServiceId> moving =
         context.swarm.tasks().stream()

@@ -33,4 +33,11 @@ class LeavingNodesTest {
 
     assertThat(mayBeStuckAfter(Duration.ofHours(1))).isFalse();
   }
+
+  @Test
+  void aTaskOfAPausedUpdateMayBeStuck() {
+    cluster.swarm.setUpdateStatus(db.id(), Service.UpdateStatus.PAUSED);
+
+    assertThat(mayBeStuckAfter(Duration.ofHours(1))).isTrue();
+  }
 }

@@ -11,6 +11,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Removal.Cause;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.node.RemovalOrder;
@@ -189,8 +190,11 @@ public record WorkerChooser(ClusterClients clients) {
     Predicate<Node> mustWait =
         it ->
             it.state() == Node.State.UNKNOWN
-                || ((!cause.addsNodes() || mayGetPendingTask(it, swarm))
-                    && LeavingNodes.wouldComeBack(swarm, it.id(), clients.now()));
+                || LeavingNodes.wouldComeBack(
+                    swarm,
+                    it.id(),
+                    task -> !cause.addsNodes() || mayGet(it, task, swarm),
+                    clients.now());
     RemovalOrder.Choice choice =
         order.choose(
             swarm,
@@ -217,11 +221,10 @@ public record WorkerChooser(ClusterClients clients) {
   }
 
   /** Tasks that are stuck hold up no upgrade. */
-  private boolean mayGetPendingTask(Node node, SwarmState swarm) {
+  private boolean mayGet(Node node, Task pending, SwarmState swarm) {
     Instant now = clients.now();
     return node.updatedAt().filter(now.minus(LeavingNodes.TIME_TO_PLACE)::isBefore).isPresent()
-        || swarm.tasks().stream()
-            .anyMatch(it -> it.hasNoSuitableNode() && !LeavingNodes.mayBeStuck(it, swarm, now));
+        || !LeavingNodes.mayBeStuck(pending, swarm, now);
   }
 
   /**
@@ -235,7 +238,7 @@ public record WorkerChooser(ClusterClients clients) {
         .map(
             node ->
                 (candidate.fitting() || !node.isSchedulable())
-                    && check.withoutRoom(node.id()).isEmpty())
+                    && check.withoutRoom(node.id(), _ -> false).isEmpty())
         .orElse(true);
   }
 
