@@ -53,7 +53,8 @@ final class ReliefStep {
 
   /** A copy of a service's {@link Relief.Last}, which outlasts Swarm's rollback of the update. */
   static final Kind<String> RELIEVED =
-      Kind.text("RELIEVED", ReliefPlan.LONGEST_REST, "label").in("unneeded");
+      Kind.text("RELIEVED", ReliefPlan.LONGEST_REST.plus(ReliefPlan.REPEAT_AFTER), "label")
+          .in("unneeded");
 
   private final ClusterClients clients;
   private final Duration watch;
