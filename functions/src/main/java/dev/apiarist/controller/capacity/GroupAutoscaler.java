@@ -6,6 +6,7 @@ import dev.apiarist.autoscaling.CapacityPlan.Schedulability;
 import dev.apiarist.autoscaling.ConfirmedPlan;
 import dev.apiarist.autoscaling.ReliefPlan;
 import dev.apiarist.autoscaling.ResourceText;
+import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
@@ -371,10 +372,36 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
     }
     grow(
         new CapacityPlan.CapacityIncrease(
-            by, by.desired(), by.desired() + replacement.count(), what, Set.of()),
+            by, by.desired(), by.desired() + launches(replacement, observation), what, Set.of()),
         observation,
         plan,
         Optional.of(replacement));
+  }
+
+  /**
+   * Auto Scaling chooses the zone, and an old node stays if it is then the last in its own. So
+   * after a failed replacement, each zone gets a node. The spare ones leave again.
+   */
+  private static int launches(CapacityPlan.NodeReplacement replacement, Observation observation) {
+    Group by = replacement.by();
+    ClusterSnapshot snapshot = observation.snapshot();
+    Pool pool = Pool.named(by.pool(), snapshot.groups()).orElseThrow();
+    List<Group.Member> members =
+        pool.sizes().stream().flatMap(it -> it.members().stream()).toList();
+    if (members.stream()
+        .flatMap(it -> it.node().stream())
+        .noneMatch(snapshot.restrictions().replaced()::contains)) {
+      return replacement.count();
+    }
+    long zones =
+        Stream.concat(by.zones().stream(), members.stream().map(Group.Member::zone))
+            .distinct()
+            .count();
+    int room =
+        Math.min(
+            pool.max() - pool.desired(),
+            StoredPrice.ceiling(pool, observation.memory()).room(by, Group::desired));
+    return Math.max(replacement.count(), (int) Math.min(zones, room));
   }
 
   private static Stream<Subject> nodes(
