@@ -8,9 +8,11 @@ import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.Usage.NodeUse;
+import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationResult.Fit;
@@ -55,7 +57,7 @@ final class Consolidation {
   private final List<Candidate> all = new ArrayList<>();
   private final List<Candidate> chosen = new ArrayList<>();
   private final boolean isOwnChoice;
-  private final List<NodeId> fullNodes;
+  private final List<Node> fullNodes;
 
   /** How many nodes may still leave, by pool. */
   private final Map<String, Integer> allowed = new HashMap<>();
@@ -106,9 +108,7 @@ final class Consolidation {
     Predicate<Node> isOwn =
         node -> context.groups.stream().anyMatch(it -> it.facts().hasInService(node));
     this.fullNodes =
-        FullNodes.toPause(context.observed, context.usage, context.capacity.use(), isOwn).stream()
-            .map(Node::id)
-            .toList();
+        FullNodes.toPause(context.observed, context.usage, context.capacity.use(), isOwn);
     Scenario present = context.currentState.withoutPendingTasks();
     Scenario remaining =
         isOwnChoice ? SpareRoom.add(context, present) : context.withHeadroom(present);
@@ -132,7 +132,7 @@ final class Consolidation {
             .map(PoolForecast::name)
             .filter(pool -> context.gate.whyWait(pool).isPresent())
             .collect(Collectors.toSet());
-    // Either a replaced node leaves, or its empty successor. A third node may be cheaper than both.
+    // If a replaced node must stay, no node that is cheaper than its empty successor leaves first.
     Predicate<Node> isReplaced = it -> context.restrictions.replaced().contains(it.id());
     boolean isReplacing =
         context.swarm.nodes().stream().filter(Node::isSchedulable).anyMatch(isReplaced);
@@ -142,6 +142,7 @@ final class Consolidation {
         Comparator.comparing((Candidate it) -> it.tasks() > 0 && closed.contains(it.group().pool()))
             .thenComparing(it -> !isReplaced.test(it.node()))
             .thenComparing(this::wasUnneededBefore, Comparator.reverseOrder())
+            .thenComparingDouble(it -> isReplacing ? -it.group().price().orElse(0.0) : 0)
             .thenComparing(it -> isReplacing && it.tasks() > 0)
             .thenComparingInt(it -> -nodesInZone("pool", it.group().pool(), it))
             .thenComparingInt(it -> -nodesInZone("size", it.group().name(), it));
@@ -344,8 +345,16 @@ final class Consolidation {
   /** Most needed nodes are needed in any order, so one order usually suffices. */
   private Trial simulate(
       Scenario open, Set<ServiceId> moved, List<Candidate> leaving, Optional<GroupForecast> by) {
+    List<Service> moving =
+        leaving.stream()
+            .flatMap(it -> it.moves().keySet().stream())
+            .flatMap(it -> context.service(it).stream())
+            .toList();
     List<NodeId> paused =
-        isOwnChoice && leaving.stream().anyMatch(it -> it.tasks() > 0) ? fullNodes : List.of();
+        fullNodes.stream()
+            .filter(it -> isOwnChoice && Constraint.admitsAny(it, moving))
+            .map(Node::id)
+            .toList();
     Scenario changed = open.withPausedNodes(paused);
     Function<SimulationRuns, Trial> run =
         runs -> {

@@ -34,19 +34,43 @@ public final class FullNodes {
       SwarmState swarm, Usage usage, UsePolicy policy, Predicate<Node> isOwn) {
     return swarm.nodes().stream()
         .filter(node -> policy.maxPercent().isPresent() && usage.exceeds(node, policy.maxShare()))
+        .filter(node -> node.isSchedulable() && isOwn.test(node))
         .limit(MAX_PAUSED)
-        .filter(node -> node.isSchedulable() && isOwn.test(node) && mayPause(swarm, node))
+        .filter(node -> mayPause(swarm, node) && globalUpdates(swarm, node).isEmpty())
+        .toList();
+  }
+
+  /**
+   * Returns the global services whose task Swarm replaces when a node becomes active. It ignores
+   * their {@code update_config}, and whether the update is paused (moby/swarmkit {@code
+   * manager/orchestrator/global/global.go}: {@code reconcileOneNode}).
+   */
+  public static Set<ServiceId> globalUpdates(SwarmState swarm, Node node) {
+    List<Task> here = tasksOn(swarm, node);
+    return swarm.services().stream()
+        .filter(it -> it.mode() == Service.Mode.GLOBAL)
+        .filter(it -> here.stream().anyMatch(task -> isOld(task, it)))
+        .map(Service::id)
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isOld(Task task, Service service) {
+    return task.service().equals(service.id())
+        && !task.revision().equals(service.currentRevision());
+  }
+
+  private static List<Task> tasksOn(SwarmState swarm, Node node) {
+    return swarm.tasks().stream()
+        .filter(it -> it.isActive() && !it.hasEnded() && it.node().equals(Optional.of(node.id())))
         .toList();
   }
 
   /** Saving a node is not worth a service's data, or a task that stays down. */
   public static boolean mayPause(SwarmState swarm, Node node) {
-    Set<ServiceId> here =
-        swarm.tasks().stream()
-            .filter(task -> task.isDesired() && task.node().equals(Optional.of(node.id())))
-            .map(Task::service)
-            .collect(Collectors.toSet());
+    List<Task> tasks = tasksOn(swarm, node);
+    Set<ServiceId> here = tasks.stream().map(Task::service).collect(Collectors.toSet());
     return !swarm.isOverbooked(node)
+        && tasks.stream().noneMatch(Task::isPendingOnItsNode)
         && swarm.services().stream()
             .noneMatch(
                 it ->

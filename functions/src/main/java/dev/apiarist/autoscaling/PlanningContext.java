@@ -17,6 +17,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Usage;
+import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationRuns;
@@ -248,7 +249,8 @@ final class PlanningContext {
   /**
    * The state after all launches and stops in progress have finished. Resources of stopping tasks
    * count as free, so that a rolling update that stops first does not add nodes. Active nodes in
-   * state unknown count as ready, because a new leader has not heard from them yet.
+   * state unknown count as ready, because a new leader has not heard from them yet. Nodes that are
+   * paused for others count as active, because pending tasks get them back.
    */
   Scenario expectedState() {
     List<Task> unattached =
@@ -266,7 +268,10 @@ final class PlanningContext {
       scenario = scenario.withPendingTasks(task.revision(), 1);
     }
     for (Node node : swarm.nodes()) {
-      if (node.state() == Node.State.UNKNOWN && node.availability() == Node.Availability.ACTIVE) {
+      boolean isUnheard =
+          node.state() == Node.State.UNKNOWN && node.availability() == Node.Availability.ACTIVE;
+      if (isUnheard
+          || (node.isReady() && node.isPausedForOthers() && !leaving().contains(node.id()))) {
         scenario = scenario.withActiveNode(node.id());
       }
     }
@@ -379,7 +384,8 @@ final class PlanningContext {
    * label that was set by hand.
    *
    * <p>A task that has room needs no such node, unless it is stuck while other tasks keep
-   * restarting. Sooner or later these take its room, and the plan would buy the node again.
+   * restarting on its nodes. Sooner or later these take its room, and the plan would buy the node
+   * again.
    */
   Map<NodeId, TaskSpecRevision> nodesForPendingTasks(SimulationResult baseline) {
     Set<ServiceId> waiting =
@@ -387,13 +393,19 @@ final class PlanningContext {
             .filter(it -> it.isPending() && it.hasNoSuitableNode())
             .map(Task::service)
             .collect(Collectors.toSet());
-    boolean isRoomUnsafe = !waiting.isEmpty() && SpareRoom.restartingTasks(observed, now) > 0;
+    List<Service> restarting = waiting.isEmpty() ? List.of() : SpareRoom.restarting(observed, now);
+    List<Node> unsafe =
+        swarm.nodes().stream().filter(it -> Constraint.admitsAny(it, restarting)).toList();
+    Predicate<TaskSpecRevision> mayLoseRoom =
+        task ->
+            waiting.contains(task.service())
+                && unsafe.stream()
+                    .anyMatch(
+                        it -> Constraint.areMet(it, task.template().requirements().constraints()));
     List<TaskSpecRevision> pending =
         baseline.groups().stream()
             .filter(
-                it ->
-                    it.fit() != SimulationResult.Fit.ALWAYS
-                        || (isRoomUnsafe && waiting.contains(it.revision().service())))
+                it -> it.fit() != SimulationResult.Fit.ALWAYS || mayLoseRoom.test(it.revision()))
             .map(SimulationResult.TaskGroupResult::revision)
             .toList();
     if (pending.isEmpty()) {

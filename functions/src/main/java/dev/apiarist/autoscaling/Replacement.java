@@ -233,7 +233,7 @@ final class Replacement {
         whyWait(option).filter(_ -> !option.isAdviceOnly()).map(Gate.Wait::why));
   }
 
-  /** The new node is bought only if the old ones can leave when it has made them unneeded. */
+  /** The new node is bought only if no pause, window or other move would keep the old ones. */
   private Optional<Gate.Wait> whyWait(Option option) {
     List<GroupForecast> old = option.nodes().stream().map(Candidate::group).toList();
     return old.stream()

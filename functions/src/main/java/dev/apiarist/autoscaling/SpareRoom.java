@@ -8,6 +8,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.scheduler.Scenario;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -33,8 +34,12 @@ final class SpareRoom {
     return with;
   }
 
-  /** Counts the replicas with reservations whose service has lost several tasks lately. */
   static int restartingTasks(SwarmState history, Instant now) {
+    return restarting(history, now).stream().mapToInt(it -> it.replicas().orElse(0)).sum();
+  }
+
+  /** Returns the services with replicas and reservations that have lost several tasks lately. */
+  static List<Service> restarting(SwarmState history, Instant now) {
     Instant since = now.minus(RECENTLY);
     Map<ServiceId, Long> exits =
         history.tasks().stream()
@@ -45,7 +50,7 @@ final class SpareRoom {
     return history.services().stream()
         .filter(it -> it.mode() == Service.Mode.REPLICATED && it.restartsTasks())
         .filter(it -> exits.getOrDefault(it.id(), 0L) > 1)
-        .mapToInt(it -> it.replicas().orElse(0))
-        .sum();
+        .filter(it -> it.replicas().orElse(0) > 0)
+        .toList();
   }
 }

@@ -2,6 +2,7 @@ package dev.apiarist.scheduler;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Platform;
+import dev.apiarist.cluster.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +98,11 @@ public record Constraint(Key key, String label, boolean isEqual, String value) {
 
   public static boolean areMet(Node node, List<String> constraints) {
     return firstUnmet(node, constraints).isEmpty();
+  }
+
+  /** Whether a node meets the constraints of one of these services. */
+  public static boolean admitsAny(Node node, List<Service> services) {
+    return services.stream().anyMatch(it -> areMet(node, it.constraints()));
   }
 
   /**

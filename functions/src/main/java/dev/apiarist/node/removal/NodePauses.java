@@ -16,14 +16,18 @@ import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Pauses nodes that stay, to steer the tasks of a removal or a rollback past them. A pause stops no
@@ -36,8 +40,17 @@ record NodePauses(ClusterClients clients, ClusterState state) {
 
   /** Call it before the removal of an unneeded node with tasks begins: the plan counts on it. */
   void pauseFullNodes(Node leaving) {
-    FullNodes.toPause(state.swarmState(), state.usage(), state.usePolicy(), this::isOwn).stream()
-        .filter(node -> !node.id().equals(leaving.id()))
+    // This pass may have ended the pauses of the last removal.
+    SwarmState swarm = withoutPauses();
+    Set<ServiceId> ids =
+        swarm.tasks().stream()
+            .filter(task -> task.isDesired() && task.node().equals(Optional.of(leaving.id())))
+            .map(Task::service)
+            .collect(Collectors.toSet());
+    List<Service> moving =
+        swarm.services().stream().filter(it -> !it.isGlobal() && ids.contains(it.id())).toList();
+    FullNodes.toPause(swarm, state.usage(), state.usePolicy(), this::isOwn).stream()
+        .filter(node -> !node.id().equals(leaving.id()) && Constraint.admitsAny(node, moving))
         // This pass may have changed them since it read the tasks.
         .flatMap(node -> state.node(node.id()).stream())
         .forEach(node -> pause(node, Optional.empty()));
@@ -55,32 +68,58 @@ record NodePauses(ClusterClients clients, ClusterState state) {
             .filter(it -> it.cause() == Removal.Cause.UNNEEDED)
             .filter(it -> !it.hasReached(Removal.Step.TERMINATE))
             .toList();
-    Set<NodeId> closed = new HashSet<>(forRollbacks.keySet());
-    state.nodes().stream()
-        .filter(node -> !unneeded.isEmpty() && Removal.of(node).isEmpty())
-        .filter(node -> REMOVAL.equals(node.nodeLabels().get(LabelKeys.PAUSED_FOR)))
-        .forEach(node -> closed.add(node.id()));
-    if (!closed.isEmpty()) {
-      Set<ServiceId> steered = new HashSet<>();
-      forRollbacks.values().forEach(it -> steered.add(it.id()));
-      if (!forRollbacks.keySet().containsAll(closed)) {
-        unneeded.forEach(it -> it.moves().forEach(move -> steered.add(move.service())));
-      }
-      closed.removeAll(neededByOthersThan(steered));
+    List<Node> nodes =
+        state.nodes().stream()
+            .filter(
+                it ->
+                    forRollbacks.containsKey(it.id())
+                        || it.nodeLabels().containsKey(LabelKeys.PAUSED_FOR))
+            .toList();
+    if (nodes.isEmpty()) {
+      return;
     }
-    for (Node node : state.nodes()) {
+    Predicate<Node> isFull =
+        it ->
+            !unneeded.isEmpty()
+                && REMOVAL.equals(it.nodeLabels().get(LabelKeys.PAUSED_FOR))
+                && isOwn(it);
+    Set<ServiceId> steered = new HashSet<>();
+    forRollbacks.values().forEach(it -> steered.add(it.id()));
+    if (nodes.stream().filter(isFull).anyMatch(it -> !forRollbacks.containsKey(it.id()))) {
+      unneeded.forEach(it -> it.moves().forEach(move -> steered.add(move.service())));
+    }
+    Set<NodeId> needed = neededByOthersThan(steered);
+    Set<ServiceId> starting = startingServices();
+    for (Node node : nodes) {
       Optional<Service> returning = Optional.ofNullable(forRollbacks.get(node.id()));
-      if (!closed.contains(node.id())) {
-        if (node.nodeLabels().containsKey(LabelKeys.PAUSED_FOR)) {
+      boolean mayStayPaused =
+          !needed.contains(node.id())
+              && (returning.isPresent() || FullNodes.mayPause(state.swarmState(), node));
+      if (returning.isEmpty() && !isFull.test(node)) {
+        // The global tasks of a new version start one node at a time.
+        Set<ServiceId> updated = FullNodes.globalUpdates(state.swarmState(), node);
+        if (!mayStayPaused || !isPaused(node) || Collections.disjoint(updated, starting)) {
+          starting.addAll(updated);
           release(node);
         }
-      } else if (returning.isPresent() || FullNodes.mayPause(state.swarmState(), node)) {
+      } else if (mayStayPaused) {
         pause(node, returning);
       } else if (isPaused(node)) {
-        // It keeps its other label, so it is paused again once it has its global tasks.
+        // It keeps its other label, so it is paused again once it has those tasks.
         state.change(node, GroupScaleDown.uncordon());
       }
     }
+  }
+
+  private Set<ServiceId> startingServices() {
+    return state.swarmState().tasks().stream()
+        .filter(task -> task.isDesired() && !task.isRunning())
+        .map(Task::service)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private SwarmState withoutPauses() {
+    return state.swarmState().with(Availability.ACTIVE, this::isPaused);
   }
 
   /** Returns the nodes that have room for a task of another service that Swarm cannot place. */
@@ -92,8 +131,9 @@ record NodePauses(ClusterClients clients, ClusterState state) {
             .map(Task::revision)
             .distinct()
             .toList();
-    SwarmState open = state.swarmState().with(Availability.ACTIVE, this::isPaused);
-    return pending.isEmpty() ? Set.of() : RestartOrder.withRoomFor(pending, open, clients.now());
+    return pending.isEmpty()
+        ? Set.of()
+        : RestartOrder.withRoomFor(pending, withoutPauses(), clients.now());
   }
 
   /**
