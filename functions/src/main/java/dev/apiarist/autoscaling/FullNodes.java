@@ -40,6 +40,18 @@ public final class FullNodes {
         .toList();
   }
 
+  /** Returns a test for the other nodes on which Swarm may start the tasks of a leaving node. */
+  public static Predicate<Node> attractsTasksOf(Node leaving, SwarmState swarm) {
+    Set<ServiceId> ids =
+        tasksOn(swarm, leaving).stream()
+            .filter(Task::isDesired)
+            .map(Task::service)
+            .collect(Collectors.toSet());
+    List<Service> moving =
+        swarm.services().stream().filter(it -> !it.isGlobal() && ids.contains(it.id())).toList();
+    return node -> !node.id().equals(leaving.id()) && Constraint.admitsAny(node, moving);
+  }
+
   /**
    * Returns the global services whose task Swarm replaces when a node becomes active. It ignores
    * their {@code update_config}, and whether the update is paused (moby/swarmkit {@code

@@ -16,7 +16,6 @@ import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
-import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
@@ -42,15 +41,8 @@ record NodePauses(ClusterClients clients, ClusterState state) {
   void pauseFullNodes(Node leaving) {
     // This pass may have ended the pauses of the last removal.
     SwarmState swarm = withoutPauses();
-    Set<ServiceId> ids =
-        swarm.tasks().stream()
-            .filter(task -> task.isDesired() && task.node().equals(Optional.of(leaving.id())))
-            .map(Task::service)
-            .collect(Collectors.toSet());
-    List<Service> moving =
-        swarm.services().stream().filter(it -> !it.isGlobal() && ids.contains(it.id())).toList();
     FullNodes.toPause(swarm, state.usage(), state.usePolicy(), this::isOwn).stream()
-        .filter(node -> !node.id().equals(leaving.id()) && Constraint.admitsAny(node, moving))
+        .filter(FullNodes.attractsTasksOf(leaving, swarm))
         // This pass may have changed them since it read the tasks.
         .flatMap(node -> state.node(node.id()).stream())
         .forEach(node -> pause(node, Optional.empty()));
