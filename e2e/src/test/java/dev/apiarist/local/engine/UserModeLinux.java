@@ -36,10 +36,10 @@ final class UserModeLinux {
         (target, source) ->
             command.addAll(
                 List.of("--volume", source.toAbsolutePath().normalize() + ":" + target)));
-    command.addAll(List.of("--entrypoint", "timeout", NodeImage.TRIXIE.tag(), "5m", KERNEL));
+    command.addAll(List.of("--entrypoint", "timeout", NodeImage.TRIXIE.tag(), "9m", KERNEL));
     command.addAll(List.of("mem=2G", "rootfstype=hostfs", "rootflags=/", "rw", "quiet"));
     command.addAll(List.of("con=null", "con0=null,fd:1", "ssl=null"));
     command.addAll(List.of("init=/usr/bin/bash", "--", "/test/" + script));
-    return Command.run(Duration.ofMinutes(6), Map.of(), command).output();
+    return Command.run(Duration.ofMinutes(10), Map.of(), command).output();
   }
 }

@@ -1,22 +1,12 @@
 #!/usr/bin/env bash
 # The first process of a user-mode Linux machine, whose kernel has IPVS. It is the router between three nodes and a client, each
 # in a network namespace, and lets through only what /shared/rules allows. It writes its results to /shared.
-trap 'tail -n 15 /tmp/*/log; busybox poweroff -f' EXIT
-set -euo pipefail
-export PATH=/tmp/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root
-
-mount -t proc proc /proc
-mount -t sysfs sys /sys
-mount -t devtmpfs dev /dev
+# shellcheck source=machine.sh
+. /test/machine.sh
 mount -t cgroup2 cgroup /sys/fs/cgroup
-for folder in /run /tmp; do mount -t tmpfs tmpfs "$folder"; done
-mkdir -p /dev/pts /dev/shm /dev/mqueue /tmp/bin /etc/docker /etc/apiarist/tls
-ln -s /proc/self/fd /dev/fd
-mount -t devpts devpts /dev/pts
-ln -s /usr/sbin/iptables-legacy /tmp/bin/iptables
+mkdir -p /etc/docker /etc/apiarist/tls
 ln -s "$(command -v busybox)" /tmp/bin/modprobe
 echo /tmp/bin/modprobe >/proc/sys/kernel/modprobe
-echo nameserver 127.0.0.1 >/etc/resolv.conf # fails at once
 
 # These functions are the node script's own.
 # shellcheck disable=SC1090
@@ -24,7 +14,7 @@ echo nameserver 127.0.0.1 >/etc/resolv.conf # fails at once
 # shellcheck disable=SC2034
 root='' data_port=4789
 export data_port
-export -f isolate_networks
+export -f isolate_networks run_engine
 enlarge_neighbour_table
 load_modules
 
@@ -49,6 +39,11 @@ while read -ra rule; do iptables -A FORWARD "${rule[@]}" -j ACCEPT; done </share
 cd /etc/apiarist/tls
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=manager -keyout server-key.pem -out server.pem 2>/dev/null
 cp server.pem ca.pem
+
+# on <node> <arguments of docker>
+on() { docker --host "unix:///tmp/$1/run/docker.sock" "${@:2}"; }
+api() { curl -fsS --unix-socket "/tmp/$1/run/docker.sock" "http://engine/$2"; }
+
 for name in manager idle busy; do
   mkdir -p "/tmp/$name/run"
   # shellcheck disable=SC2016
@@ -57,26 +52,14 @@ for name in manager idle busy; do
     mount -t tmpfs tmpfs /var/lib/docker
     isolate_networks
     [[ -z $warning ]]
-    exec dockerd --config-file "/shared/$0.json"' "$name" >"/tmp/$name/log" 2>&1 &
+    run_engine --config-file "/shared/$0.json"' "$name" >"/tmp/$name.log" 2>&1 &
+  await api "$name" _ping
 done
 
-# on <node> <arguments of docker>
-on() { docker --host "unix:///tmp/$1/run/docker.sock" "${@:2}"; }
-api() { curl -fsS --unix-socket "/tmp/$1/run/docker.sock" "http://engine/$2"; }
-# await <command>
-await() {
-  until "$@" >/dev/null 2>&1; do
-    ((SECONDS < 270)) || { echo "timed out: $*" && exit 1; }
-    sleep 1
-  done
-}
-
-await api manager _ping
 on manager swarm init --advertise-addr 10.0.1.10 --availability drain --default-addr-pool 100.64.0.0/10 \
   --default-addr-pool-mask-length 20 >/dev/null
 token=$(on manager swarm join-token --quiet worker)
 for name in idle busy; do
-  await api "$name" _ping
   on "$name" swarm join --advertise-addr "10.0.${subnet[$name]}.10" --token "$token" 10.0.1.10:2377
 done
 

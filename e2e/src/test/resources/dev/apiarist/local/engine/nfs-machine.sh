@@ -1,19 +1,11 @@
 #!/usr/bin/env bash
 # The first process of a user-mode Linux machine, whose kernel has the NFS client and server that this host may lack. It
 # serves a folder by NFS, as Amazon EFS does, and deploys /stacks/database.yml to two engines, one after the other.
-trap 'busybox poweroff -f' EXIT
-set -euo pipefail
-export PATH=/run/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root
-
-mount -t proc proc /proc
-mount -t sysfs sys /sys
-mount -t devtmpfs dev /dev
+# shellcheck source=machine.sh
+. /test/machine.sh
 mount -t cgroup2 cgroup /sys/fs/cgroup
-for folder in /run /tmp /srv; do mount -t tmpfs tmpfs "$folder"; done
-mkdir -p /dev/pts /dev/shm /dev/mqueue /run/bin /var/lib/nfs/v4recovery
-ln -s /proc/self/fd /dev/fd
-mount -t devpts devpts /dev/pts
-ln -s /usr/sbin/iptables-legacy /run/bin/iptables
+mount -t tmpfs tmpfs /srv
+mkdir -p /var/lib/nfs/v4recovery
 for module in nfsd nfs nfsv4 dummy overlay veth bridge br_netfilter vxlan ip_vs ip_vs_rr ip6table_filter iptable_{filter,mangle,nat} \
   xt_{addrtype,comment,conntrack,ipvs,mark,MASQUERADE,nat,REDIRECT,tcpudp}; do
   busybox modprobe "$module"
@@ -24,7 +16,6 @@ ip link add eth0 type dummy
 ip address add 10.0.0.1/24 dev eth0
 ip link set eth0 up
 ip route add default dev eth0
-echo nameserver 127.0.0.1 >/etc/resolv.conf # fails at once
 
 # The kernel asks a daemon who may mount what. These are the answers (Documentation/filesystems/nfs/rpc-cache.rst): all
 # clients may mount /srv as the root (fsid 0, 0x2000) from any port (0x2), without checks of subfolders (0x400).
@@ -51,19 +42,21 @@ programs=(/usr/bin/{sh,flock,mkdir,cat,sleep})
 mapfile -t libraries < <(ldd "${programs[@]}" | grep -o '/[^ :]*\.so[^ :]*' | sort -u)
 tar -chPf /tmp/image.tar --transform 's|^/||' "${programs[@]}" "${libraries[@]}" -C /tmp/image usr/local/bin/docker-entrypoint.sh
 
+has_started() { timeout 20 docker service logs --raw shop_database | tee /tmp/database.log | grep "on the $1 node"; }
+
 export FILE_SYSTEM=127.0.0.1 POSTGRES_IMAGE=database
 for node in first second; do
   mount -t tmpfs tmpfs /var/lib/docker
-  dockerd >/tmp/dockerd.log 2>&1 &
-  until docker info >/dev/null 2>&1; do sleep 0.2; done
+  run_engine --pidfile /run/docker.pid >/tmp/dockerd.log 2>&1 &
+  await docker info
   docker import --change "ENV NODE=$node" /tmp/image.tar database >/dev/null
   docker swarm init --advertise-addr 10.0.0.1 >/dev/null
   echo password | docker secret create database-password - >/dev/null
   docker stack deploy --detach --resolve-image never -c /stacks/database.yml shop >/dev/null
-  until docker service logs --raw shop_database 2>&1 | grep "on the $node node" >/dev/null; do sleep 0.5; done
-  docker service logs --raw shop_database | sed "s/^/$node: /"
+  await has_started "$node"
+  sed "s/^/$node: /" /tmp/database.log
   docker swarm leave --force >/dev/null
-  kill %%
+  kill "$(</run/docker.pid)"
   wait
   umount -l /var/lib/docker
 done

@@ -1,13 +1,8 @@
 #!/usr/bin/env bash
 # The first process of a user-mode Linux machine, whose kernel gives values to "docker stats". Its argument is the version of
 # cgroups. It runs /shared/apiarist-usage and the command in /shared/command, and writes their results to that folder.
-trap 'tail /tmp/dockerd.log; busybox poweroff -f' EXIT
-set -euo pipefail
-export PATH=/run/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root
-
-mount -t proc proc /proc
-mount -t sysfs sys /sys
-mount -t devtmpfs dev /dev
+# shellcheck source=machine.sh
+. /test/machine.sh
 if [[ $1 == 2 ]]; then
   mount -t cgroup2 cgroup /sys/fs/cgroup
 else
@@ -18,13 +13,10 @@ else
     mount -t cgroup -o "$name" cgroup "/sys/fs/cgroup/$name"
   done <<<"$(</proc/cgroups)"
 fi
-for folder in /run /tmp /var/lib/docker; do mount -t tmpfs tmpfs "$folder"; done
-mkdir -p /dev/pts /dev/shm /dev/mqueue /run/bin
-ln -s /proc/self/fd /dev/fd
-mount -t devpts devpts /dev/pts
+mount -t tmpfs tmpfs /var/lib/docker
 
 # The machine has no network. This answers in place of the metadata service, STS and DynamoDB.
-cat >/run/bin/curl <<'SH'
+cat >/tmp/bin/curl <<'SH'
 #!/bin/bash
 case $* in
   *PutItem*) sed -E 's/.*"use":\{"S":"([^"]*).*/\1\n/' /run/request >>/run/reports && printf '{}\n200' ;;
@@ -32,7 +24,7 @@ case $* in
   *) echo '{"AccessKeyId":"a","SecretAccessKey":"b","Token":"c"}' ;;
 esac
 SH
-chmod +x /run/bin/curl
+chmod +x /tmp/bin/curl
 touch /run/reports
 
 # await_reports <count>
@@ -41,13 +33,9 @@ await_reports() {
   until (($(wc -l </run/reports) >= wanted)); do sleep 1; done
 }
 
-dockerd --host unix:///run/host-1.sock --bridge none --iptables=false --ip6tables=false --storage-driver vfs >/tmp/dockerd.log 2>&1 &
-engine=$!
+run_engine --host unix:///run/host-1.sock --bridge none --iptables=false --ip6tables=false --storage-driver vfs >/tmp/dockerd.log 2>&1 &
 docker() { command docker --host unix:///run/host-1.sock "$@"; }
-until [[ -S /run/host-1.sock ]]; do
-  kill -0 "$engine"
-  sleep 0.5
-done
+await docker info
 programs=(/usr/bin/{sh,dd,sleep})
 mapfile -t libraries < <(ldd "${programs[@]}" | grep -o '/[^ :]*\.so[^ :]*' | sort -u)
 tar -chP --transform 's|^/||' "${programs[@]}" "${libraries[@]}" | docker import - probe >/dev/null
@@ -67,6 +55,6 @@ docker wait killed >/dev/null
 mapfile -t command </shared/command
 command "${command[@]}" >/shared/stats
 
-kill -STOP "$engine"
+kill -STOP "$(</run/docker.pid)"
 await_reports 2
 tail -n 1 /run/reports >/shared/report
