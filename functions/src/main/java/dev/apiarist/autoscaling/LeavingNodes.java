@@ -7,6 +7,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult.TaskGroupResult;
 import java.time.Duration;
@@ -55,28 +56,27 @@ public final class LeavingNodes {
                         && (load.contains(task.id())
                             || task.node().filter(ids::contains).isPresent())),
             context.now);
-    Map<ServiceId, Integer> missing = shortfalls(scenario, context);
+    Map<TaskSpecRevision, Integer> missing = shortfalls(scenario, context);
     for (Node node : leaving) {
       Scenario with = scenario.withActiveNode(node.id());
       Removal removal = Removal.of(node).orElseThrow();
       boolean addsNodes = removal.cause().addsNodes();
       // A task that was stuck before the pause would not start here, so it waits for a new node.
-      Set<ServiceId> waiting =
+      Set<TaskSpecRevision> waiting =
           pending.stream()
               .filter(it -> !addsNodes || !mayBeStuck(it, context.swarm, removal.since()))
-              .map(Task::service)
+              .map(Task::revision)
               .collect(Collectors.toSet());
       Set<NodeId> back = new HashSet<>(needed.keySet());
       back.add(node.id());
-      Map<ServiceId, Integer> before = missing;
-      Map<ServiceId, Integer> after = shortfalls(with, context);
+      Map<TaskSpecRevision, Integer> after = shortfalls(with, context);
       replacing(context, back)
           .forEach(
-              task -> after.computeIfPresent(task.service(), (_, count) -> Math.max(0, count - 1)));
+              task -> after.computeIfPresent(task.revision(), (_, count) -> Math.max(0, count - 1)));
+      Set<ServiceId> services = helped(waiting, missing, after);
       Optional<Service> helped =
           context.swarm.services().stream()
-              .filter(it -> waiting.contains(it.id()))
-              .filter(it -> after.getOrDefault(it.id(), 0) < before.getOrDefault(it.id(), 0))
+              .filter(it -> services.contains(it.id()))
               // In an upgrade or a takeover, the tasks of a surge wait for a new node.
               .filter(it -> !addsNodes || it.surge().isEmpty())
               .findFirst();
@@ -114,10 +114,10 @@ public final class LeavingNodes {
    */
   public static boolean wouldComeBack(
       SwarmState swarm, NodeId node, Predicate<Task> counts, Instant now) {
-    Set<ServiceId> waiting =
+    Set<TaskSpecRevision> waiting =
         swarm.tasks().stream()
             .filter(it -> it.hasNoSuitableNode() && counts.test(it))
-            .map(Task::service)
+            .map(Task::revision)
             .collect(Collectors.toSet());
     if (waiting.isEmpty()) {
       return false;
@@ -131,10 +131,19 @@ public final class LeavingNodes {
             with.only(task -> !task.node().equals(Optional.of(node))).tasks(),
             with.volumes(),
             with.unreadable());
-    Map<ServiceId, Integer> missing = shortfalls(Scenario.of(with, now), context);
-    return shortfalls(Scenario.of(without, now), context).entrySet().stream()
-        .filter(it -> waiting.contains(it.getKey()))
-        .anyMatch(it -> it.getValue() > missing.getOrDefault(it.getKey(), 0));
+    Map<TaskSpecRevision, Integer> before = shortfalls(Scenario.of(without, now), context);
+    return !helped(waiting, before, shortfalls(Scenario.of(with, now), context)).isEmpty();
+  }
+
+  /** Returns the services of those waiting revisions whose shortfall shrinks. */
+  private static Set<ServiceId> helped(
+      Set<TaskSpecRevision> waiting,
+      Map<TaskSpecRevision, Integer> before,
+      Map<TaskSpecRevision, Integer> after) {
+    return waiting.stream()
+        .filter(it -> after.getOrDefault(it, 0) < before.getOrDefault(it, 0))
+        .map(TaskSpecRevision::service)
+        .collect(Collectors.toSet());
   }
 
   /**
@@ -159,11 +168,11 @@ public final class LeavingNodes {
         .isPresent();
   }
 
-  static Map<ServiceId, Integer> shortfalls(Scenario scenario, PlanningContext context) {
+  static Map<TaskSpecRevision, Integer> shortfalls(Scenario scenario, PlanningContext context) {
     return scenario.run(context.runs).groups().stream()
         .collect(
             Collectors.toMap(
-                result -> result.revision().service(),
+                TaskGroupResult::revision,
                 TaskGroupResult::shortfall,
                 Integer::sum,
                 HashMap::new));
