@@ -150,7 +150,10 @@ final class MoveCheck {
             it -> context.service(it.service()).filter(Service::allowsAdditionalTasks).isPresent());
   }
 
-  /** Returns the placements in which these services keep the tasks that the drain starts. */
+  /**
+   * Returns the placements in which these services keep the tasks that the drain starts. The other
+   * services start before those tasks, or get the room that they leave.
+   */
   static List<Placement> afterSurges(
       PlanningContext context,
       Map<ServiceId, Integer> moves,
@@ -182,6 +185,11 @@ final class MoveCheck {
         kept.put(revision.service(), second);
       }
       placements.add(new Placement(kept));
+      Map<ServiceId, Map<NodeId, Integer>> late = new LinkedHashMap<>(both.get(i).tasks());
+      additional.keySet().forEach(it -> late.put(it.service(), kept.getOrDefault(it.service(), Map.of())));
+      if (!late.equals(kept)) {
+        placements.add(new Placement(late));
+      }
     }
     return placements;
   }
