@@ -380,7 +380,8 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
 
   /**
    * Auto Scaling chooses the zone, and an old node stays if it is then the last in its own. So
-   * after a failed replacement, each zone gets a node. The spare ones leave again.
+   * after a failed replacement, each zone gets a node. The spare ones leave again. One of them may
+   * turn out to be needed, so the saving must cover it: otherwise replacements go round in circles.
    */
   private static int launches(CapacityPlan.NodeReplacement replacement, Observation observation) {
     Group by = replacement.by();
@@ -388,7 +389,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
     Pool pool = Pool.named(by.pool(), snapshot.groups()).orElseThrow();
     List<Group.Member> members =
         pool.sizes().stream().flatMap(it -> it.members().stream()).toList();
-    if (members.stream()
+    if (replacement.dollarsSavedPerMonth() < CapacityPlan.dollarsPerMonth(by, 1).orElse(0L) || members.stream()
         .flatMap(it -> it.node().stream())
         .noneMatch(snapshot.restrictions().replaced()::contains)) {
       return replacement.count();
