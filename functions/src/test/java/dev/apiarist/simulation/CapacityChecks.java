@@ -99,11 +99,20 @@ final class CapacityChecks {
 
   /** False if all tasks that wait need another pool, whose launches may have failed until now. */
   private boolean wouldHelp(Pool pool) {
-    List<Task> pending = world.swarm.tasks().stream().filter(Task::isPending).toList();
+    List<Task> pending =
+        world.swarm.tasks().stream().filter(it -> it.isPending() && !isSurplus(it)).toList();
     return pending.isEmpty()
         || lastGrowth.contains("headroom")
         || pending.stream()
             .anyMatch(it -> world.services.suits(pool, world.workloads.of(it.service()), it));
+  }
+
+  /** Whether a task belongs to a surge whose service already runs its replicas. */
+  private boolean isSurplus(Task pending) {
+    Workload workload = world.workloads.of(pending.service());
+    return workload.service().hasSurge()
+        && !grewFor.contains(workload)
+        && workload.running().size() >= workload.wanted;
   }
 
   /**
