@@ -72,7 +72,8 @@ public final class LeavingNodes {
       Map<TaskSpecRevision, Integer> after = shortfalls(with, context);
       replacing(context, back)
           .forEach(
-              task -> after.computeIfPresent(task.revision(), (_, count) -> Math.max(0, count - 1)));
+              task ->
+                  after.computeIfPresent(task.revision(), (_, count) -> Math.max(0, count - 1)));
       Set<ServiceId> services = helped(waiting, missing, after);
       Optional<Service> helped =
           context.swarm.services().stream()
@@ -172,9 +173,6 @@ public final class LeavingNodes {
     return scenario.run(context.runs).groups().stream()
         .collect(
             Collectors.toMap(
-                TaskGroupResult::revision,
-                TaskGroupResult::shortfall,
-                Integer::sum,
-                HashMap::new));
+                TaskGroupResult::revision, TaskGroupResult::shortfall, Integer::sum, HashMap::new));
   }
 }

@@ -186,7 +186,9 @@ final class MoveCheck {
       }
       placements.add(new Placement(kept));
       Map<ServiceId, Map<NodeId, Integer>> late = new LinkedHashMap<>(both.get(i).tasks());
-      additional.keySet().forEach(it -> late.put(it.service(), kept.getOrDefault(it.service(), Map.of())));
+      additional
+          .keySet()
+          .forEach(it -> late.put(it.service(), kept.getOrDefault(it.service(), Map.of())));
       if (!late.equals(kept)) {
         placements.add(new Placement(late));
       }

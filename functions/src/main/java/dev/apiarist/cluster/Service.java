@@ -140,13 +140,12 @@ public record Service(
 
   /**
    * Returns whether additional tasks may run for a moment, so that others can stop. A single
-   * replica must opt in with a label. So must a service with a local volume, because Swarm may keep
-   * an additional task in place of one that has data. Other services can opt out.
+   * replica must opt in with a label. Other services can opt out.
    */
   public boolean allowsAdditionalTasks() {
     return mode == Mode.REPLICATED
         && surgeRefusal().isEmpty()
-        && isOn("evacuate", replicas.orElse(0) > 1 && !hasLocalVolumes);
+        && isOn("evacuate", replicas.orElse(0) > 1);
   }
 
   /**
@@ -160,6 +159,9 @@ public record Service(
     }
     if (!currentRevision.template().blockMounts().isEmpty()) {
       return Optional.of("a block volume can have only one task");
+    }
+    if (hasLocalVolumes && !isOn("evacuate", false)) {
+      return Optional.of("additional tasks could share or replace its local volumes");
     }
     return slotUse == SlotUse.NAME && !isOn("evacuate", false)
         ? Optional.of("its tasks are named by their slots")

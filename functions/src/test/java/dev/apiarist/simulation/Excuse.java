@@ -65,7 +65,10 @@ enum Excuse {
       "planning.md",
       "get no additional task. The plan and the journal tell you to run `docker service update"
           + " --force`."),
-  /** Only while the update is paused, or itself waits for room that no group can add. */
+  /**
+   * Only while the update is paused, or itself waits for room that no group can add, or has just
+   * got it.
+   */
   STUCK_IN_UPDATE(
       "runbook.md", "*its stuck tasks cannot be released* | The service is being updated"),
   UPDATE_GOES_ON(

@@ -181,13 +181,18 @@ final class ServiceChecks {
         (needsNode ? "no-growth" : task.isPending() ? "has-room" : "starting")
             + (workload.service().isUpdating() ? "/updating" : ""),
         workload.describe(),
-        Excuse.STUCK.when(task.isPending() && !needsNode && workload.line.has("block")),
+        Excuse.STUCK.when(
+            task.isPending()
+                && !needsNode
+                && (workload.line.has("block") || workload.staysWithItsData())),
         Excuse.STUCK_IN_UPDATE.when(
             task.isPending()
                 && workload.service().isUpdating()
                 && !task.revision().equals(workload.service().currentRevision())
                 && ((!needsNode && workload.service().updateStatus() == Service.UpdateStatus.PAUSED)
-                    || workload.tasks().stream().anyMatch(it -> lacksRoomForGood(workload, it)))),
+                    || workload.tasks().stream()
+                        .anyMatch(
+                            it -> lacksRoomForGood(workload, it) || hasJustGotRoom(workload, it)))),
         Excuse.FITS_NO_GROUP.when(needsNode && suitable.isEmpty()),
         Excuse.AT_MAXIMUM.when(needsNode && suitable.stream().allMatch(Pool::isAtMaximum)),
         Excuse.AT_CEILING.when(needsNode && lacksRoomForGood(workload, task)));

@@ -389,9 +389,10 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
     Pool pool = Pool.named(by.pool(), snapshot.groups()).orElseThrow();
     List<Group.Member> members =
         pool.sizes().stream().flatMap(it -> it.members().stream()).toList();
-    if (replacement.dollarsSavedPerMonth() < CapacityPlan.dollarsPerMonth(by, 1).orElse(0L) || members.stream()
-        .flatMap(it -> it.node().stream())
-        .noneMatch(snapshot.restrictions().replaced()::contains)) {
+    if (replacement.dollarsSavedPerMonth() < CapacityPlan.dollarsPerMonth(by, 1).orElse(0L)
+        || members.stream()
+            .flatMap(it -> it.node().stream())
+            .noneMatch(snapshot.restrictions().replaced()::contains)) {
       return replacement.count();
     }
     long zones =
