@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # The first process of a user-mode Linux machine, whose kernel has IPVS. It is the router between three nodes and a client, each
 # in a network namespace, and lets through only what /shared/rules allows. It writes its results to /shared.
-# shellcheck source=machine.sh
-. /test/machine.sh
+# shellcheck source=user-mode-linux.sh
+. /test/user-mode-linux.sh
 mount -t cgroup2 cgroup /sys/fs/cgroup
 mkdir -p /etc/docker /etc/apiarist/tls
 ln -s "$(command -v busybox)" /tmp/bin/modprobe
@@ -14,7 +14,7 @@ echo /tmp/bin/modprobe >/proc/sys/kernel/modprobe
 # shellcheck disable=SC2034
 root='' data_port=4789
 export data_port
-export -f isolate_networks run_engine
+export -f isolate_networks run_engine await
 enlarge_neighbour_table
 load_modules
 

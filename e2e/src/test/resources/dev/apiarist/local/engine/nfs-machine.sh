@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # The first process of a user-mode Linux machine, whose kernel has the NFS client and server that this host may lack. It
 # serves a folder by NFS, as Amazon EFS does, and deploys /stacks/database.yml to two engines, one after the other.
-# shellcheck source=machine.sh
-. /test/machine.sh
+# shellcheck source=user-mode-linux.sh
+. /test/user-mode-linux.sh
 mount -t cgroup2 cgroup /sys/fs/cgroup
 mount -t tmpfs tmpfs /srv
 mkdir -p /var/lib/nfs/v4recovery

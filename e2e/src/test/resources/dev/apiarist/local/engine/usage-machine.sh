@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # The first process of a user-mode Linux machine, whose kernel gives values to "docker stats". Its argument is the version of
 # cgroups. It runs /shared/apiarist-usage and the command in /shared/command, and writes their results to that folder.
-# shellcheck source=machine.sh
-. /test/machine.sh
+# shellcheck source=user-mode-linux.sh
+. /test/user-mode-linux.sh
 if [[ $1 == 2 ]]; then
   mount -t cgroup2 cgroup /sys/fs/cgroup
 else

@@ -19,7 +19,7 @@ echo nameserver 127.0.0.1 >/etc/resolv.conf # fails at once
 run_engine() {
   printf '%s\n' 'version = 2' 'disabled_plugins = ["io.containerd.grpc.v1.cri"]' >/run/containerd.toml
   containerd --config /run/containerd.toml --root /var/lib/docker/containerd &
-  until ctr version >/dev/null 2>&1; do sleep 1; done
+  await ctr version
   dockerd --containerd /run/containerd/containerd.sock "$@"
   kill "$!"
   wait
