@@ -71,6 +71,7 @@ sealed interface RemovalDecision {
    * @param whyStay why the node must stay or no longer has to leave
    * @param neededBy a service whose pending tasks fit on the node
    * @param isBacklog whether that service already had pending tasks before the pause
+   * @param isRestart whether they replace tasks that have ended, so that the load has not grown
    * @param givenBackAt when this upgrade or takeover first gave the node back to pending tasks
    * @param updating the services with tasks on the node that are being updated
    * @param withoutRoom simulates which service would lack room after the drain
@@ -88,6 +89,7 @@ sealed interface RemovalDecision {
       Optional<String> whyStay,
       Optional<Service> neededBy,
       boolean isBacklog,
+      boolean isRestart,
       Optional<Instant> givenBackAt,
       List<Service> updating,
       Supplier<Optional<Service>> withoutRoom,
@@ -162,7 +164,10 @@ sealed interface RemovalDecision {
                     "the time ran out: its pending tasks keep needing the node",
                     now),
                 true)
-            : new Cancel("pending tasks of " + service.name() + " need it");
+            : new Cancel(
+                "pending tasks of " + service.name() + " need it",
+                Optional.of(service)
+                    .filter(_ -> facts.isRestart && !facts.removal.cause().addsNodes()));
     // The room may have been lost by chance, as with a node that dies, so one more attempt follows.
     // The drain also restarts the tasks of surges, which may have taken the room. They stay away
     // from the node, so the next attempt knows how much room is left, and the plan adds the rest.

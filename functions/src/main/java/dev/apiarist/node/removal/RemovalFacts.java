@@ -164,6 +164,7 @@ final class RemovalFacts {
             .filter(Task::isPending)
             .flatMap(it -> it.createdAt().stream())
             .anyMatch(removal.since()::isAfter),
+        Stream.ofNullable(needed.get(node.id())).anyMatch(this::lacksRoomToRestart),
         state
             .memory()
             .get(NodeRemover.GIVEN_BACK, node.id().value())
@@ -181,6 +182,15 @@ final class RemovalFacts {
             it ->
                 it.find(
                     node, removal, state.memory().has(NodeRemover.FOR_RELIEF, node.id().value()))));
+  }
+
+  /** A task and its successor have the same slot. */
+  private boolean lacksRoomToRestart(Service service) {
+    List<Task> tasks = history(service);
+    return tasks.stream()
+        .filter(Task::hasNoSuitableNode)
+        .anyMatch(
+            task -> tasks.stream().anyMatch(it -> it.hasEnded() && it.slot() == task.slot()));
   }
 
   /** The plan has kept the tasks off hot nodes, but others may have taken their room since. */
