@@ -99,6 +99,11 @@ enum Excuse {
       "still runs a service's old version, and the update to the new version is paused or failing"),
   ONE_MORE("upgrade.md", "So a group may exceed its `max` by one node"),
   MUST_STAY("planning.md", "Apiarist never chooses a node for removal in these cases"),
+  /** Only for a node that had another reason to stay until then. */
+  DOWN_FOR_LONG(
+      "planning.md",
+      "| has been Down for 23 hours | Swarm then deletes the node's tasks, so Apiarist cannot tell"
+          + " whether the node has a volume."),
   LAST_TARGET(
       "rescheduling.md",
       "if the node is a port's last healthy target and no other target becomes healthy."),

@@ -121,6 +121,8 @@ final class Heartbeats {
       world.log(machine + " is Down");
       world.workloads.on(machine).forEach(workload -> workload.disturbedAt = world.now);
       world.swarm.state(node.id, Node.State.DOWN);
+    } else if (world.now == machine.downAt + Node.TASK_HISTORY_LIMIT.toSeconds()) {
+      machine.wasKeptForLong = world.workloads.pins(machine);
     }
   }
 }

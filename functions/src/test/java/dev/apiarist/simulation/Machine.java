@@ -45,6 +45,9 @@ final class Machine {
   long revivedAt;
   long registersAt;
   long downAt;
+
+  /** Whether it had to stay until it had been Down for {@link Node#TASK_HISTORY_LIMIT}. */
+  boolean wasKeptForLong;
   long interruptedAt = World.NEVER;
   long unhealthyAt = World.NEVER;
 

@@ -91,7 +91,8 @@ record RestChecks(World world) {
           Invariant.DEAD_NODE,
           node.role.word(),
           machine + " stays " + node.state,
-          mustStay(machine::equals),
+          Excuse.MUST_STAY.when(world.workloads.pins(machine)),
+          isDownForLong(machine),
           Excuse.FOREIGN.when(!machine.isOwn()));
     } else {
       checkAvailability(machine, node);
@@ -202,6 +203,7 @@ record RestChecks(World world) {
             .anyMatch(it -> it.cameBackAt >= since && it.ranFaultyAt >= since);
     return new Excuse.Claim[] {
       Excuse.MUST_STAY.when(machine.pinnedAt >= since || world.workloads.pins(machine)),
+      isDownForLong(machine),
       Excuse.CAME_BACK.when(hasStopped && anyCameBack && machine.ranFaultyAt >= since),
       Excuse.EARLIER_REVISION.when(hasStopped && machine.ranEarlierRevisionAt >= since),
       Excuse.OPERATOR.when(machine.chosenByOperator.isPresent()),
@@ -218,9 +220,8 @@ record RestChecks(World world) {
     };
   }
 
-  private Excuse.Claim mustStay(Predicate<Machine> which) {
-    return Excuse.MUST_STAY.when(
-        world.machines.stream().filter(which).anyMatch(world.workloads::pins));
+  private static Excuse.Claim isDownForLong(Machine machine) {
+    return Excuse.DOWN_FOR_LONG.when(machine.is(Node.State.DOWN) && machine.wasKeptForLong);
   }
 
   private void report(Invariant invariant, String detail, String what, Excuse.Claim... excuses) {
