@@ -173,25 +173,21 @@ final class MoveCheck {
     List<Placement> placements = new ArrayList<>();
     List<Placement> both = changed.withPendingTasks(additional).run(runs).placements();
     for (int i = 0; i < Math.min(both.size(), first.placements().size()); i++) {
-      Map<ServiceId, Map<NodeId, Integer>> kept =
-          new LinkedHashMap<>(first.placements().get(i).tasks());
+      Map<ServiceId, Map<NodeId, Integer>> early = new LinkedHashMap<>(first.placements().get(i).tasks());
+      Map<ServiceId, Map<NodeId, Integer>> late = new LinkedHashMap<>(both.get(i).tasks());
+      Map<ServiceId, Map<NodeId, Integer>> kept = new LinkedHashMap<>();
       for (TaskSpecRevision revision : additional.keySet()) {
         Map<NodeId, Integer> second =
-            new LinkedHashMap<>(both.get(i).tasks().getOrDefault(revision.service(), Map.of()));
-        kept.getOrDefault(revision.service(), Map.of())
+            new LinkedHashMap<>(late.getOrDefault(revision.service(), Map.of()));
+        early.getOrDefault(revision.service(), Map.of())
             .forEach(
                 (node, count) ->
                     second.computeIfPresent(node, (_, all) -> all > count ? all - count : null));
         kept.put(revision.service(), second);
       }
-      placements.add(new Placement(kept));
-      Map<ServiceId, Map<NodeId, Integer>> late = new LinkedHashMap<>(both.get(i).tasks());
-      additional
-          .keySet()
-          .forEach(it -> late.put(it.service(), kept.getOrDefault(it.service(), Map.of())));
-      if (!late.equals(kept)) {
-        placements.add(new Placement(late));
-      }
+      early.putAll(kept);
+      late.putAll(kept);
+      Stream.of(early, late).distinct().map(Placement::new).forEach(placements::add);
     }
     return placements;
   }

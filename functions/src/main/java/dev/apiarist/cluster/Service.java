@@ -160,10 +160,13 @@ public record Service(
     if (!currentRevision.template().blockMounts().isEmpty()) {
       return Optional.of("a block volume can have only one task");
     }
-    if (hasLocalVolumes && !isOn("evacuate", false)) {
+    if (isOn("evacuate", false)) {
+      return Optional.empty();
+    }
+    if (hasLocalVolumes) {
       return Optional.of("additional tasks could share or replace its local volumes");
     }
-    return slotUse == SlotUse.NAME && !isOn("evacuate", false)
+    return slotUse == SlotUse.NAME
         ? Optional.of("its tasks are named by their slots")
         : Optional.empty();
   }

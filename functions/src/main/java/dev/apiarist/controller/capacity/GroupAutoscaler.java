@@ -370,9 +370,10 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
               ADVICE_INTERVAL);
       return;
     }
+    int count = launches(replacement, observation);
+    String why = what + (count > replacement.count() ? "; the spare nodes leave again" : "");
     grow(
-        new CapacityPlan.CapacityIncrease(
-            by, by.desired(), by.desired() + launches(replacement, observation), what, Set.of()),
+        new CapacityPlan.CapacityIncrease(by, by.desired(), by.desired() + count, why, Set.of()),
         observation,
         plan,
         Optional.of(replacement));
@@ -387,16 +388,19 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
     Group by = replacement.by();
     ClusterSnapshot snapshot = observation.snapshot();
     Pool pool = Pool.named(by.pool(), snapshot.groups()).orElseThrow();
-    List<Group.Member> members =
-        pool.sizes().stream().flatMap(it -> it.members().stream()).toList();
-    if (replacement.dollarsSavedPerMonth() < CapacityPlan.dollarsPerMonth(by, 1).orElse(0L)
-        || members.stream()
+    boolean followsFailure =
+        pool.members().stream()
             .flatMap(it -> it.node().stream())
-            .noneMatch(snapshot.restrictions().replaced()::contains)) {
+            .anyMatch(snapshot.restrictions().replaced()::contains);
+    boolean coversSpare =
+        CapacityPlan.dollarsPerMonth(by, 1)
+            .filter(price -> price <= replacement.dollarsSavedPerMonth())
+            .isPresent();
+    if (!followsFailure || !coversSpare) {
       return replacement.count();
     }
     long zones =
-        Stream.concat(by.zones().stream(), members.stream().map(Group.Member::zone))
+        Stream.concat(by.zones().stream(), pool.members().stream().map(Group.Member::zone))
             .distinct()
             .count();
     int room =
