@@ -173,13 +173,15 @@ final class MoveCheck {
     List<Placement> placements = new ArrayList<>();
     List<Placement> both = changed.withPendingTasks(additional).run(runs).placements();
     for (int i = 0; i < Math.min(both.size(), first.placements().size()); i++) {
-      Map<ServiceId, Map<NodeId, Integer>> early = new LinkedHashMap<>(first.placements().get(i).tasks());
+      Map<ServiceId, Map<NodeId, Integer>> early =
+          new LinkedHashMap<>(first.placements().get(i).tasks());
       Map<ServiceId, Map<NodeId, Integer>> late = new LinkedHashMap<>(both.get(i).tasks());
       Map<ServiceId, Map<NodeId, Integer>> kept = new LinkedHashMap<>();
       for (TaskSpecRevision revision : additional.keySet()) {
         Map<NodeId, Integer> second =
             new LinkedHashMap<>(late.getOrDefault(revision.service(), Map.of()));
-        early.getOrDefault(revision.service(), Map.of())
+        early
+            .getOrDefault(revision.service(), Map.of())
             .forEach(
                 (node, count) ->
                     second.computeIfPresent(node, (_, all) -> all > count ? all - count : null));

@@ -121,8 +121,10 @@ final class Heartbeats {
       world.log(machine + " is Down");
       world.workloads.on(machine).forEach(workload -> workload.disturbedAt = world.now);
       world.swarm.state(node.id, Node.State.DOWN);
-    } else if (world.now == machine.downAt + Node.TASK_HISTORY_LIMIT.toSeconds()) {
-      machine.wasKeptForLong = world.workloads.pins(machine);
+      machine.downSince = world.now;
+    } else if (node.state == Node.State.DOWN && !machine.wasKeptForLong) {
+      long limit = machine.downSince + Node.TASK_HISTORY_LIMIT.toSeconds();
+      machine.wasKeptForLong = world.now >= limit && world.workloads.pins(machine);
     }
   }
 }

@@ -45,9 +45,11 @@ final class Machine {
   long revivedAt;
   long registersAt;
   long downAt;
+  long downSince;
 
   /** Whether it had to stay until it had been Down for {@link Node#TASK_HISTORY_LIMIT}. */
   boolean wasKeptForLong;
+
   long interruptedAt = World.NEVER;
   long unhealthyAt = World.NEVER;
 

@@ -189,8 +189,7 @@ final class RemovalFacts {
     List<Task> tasks = history(service);
     return tasks.stream()
         .filter(Task::hasNoSuitableNode)
-        .anyMatch(
-            task -> tasks.stream().anyMatch(it -> it.hasEnded() && it.slot() == task.slot()));
+        .anyMatch(task -> tasks.stream().anyMatch(it -> it.hasEnded() && it.slot() == task.slot()));
   }
 
   /** The plan has kept the tasks off hot nodes, but others may have taken their room since. */
