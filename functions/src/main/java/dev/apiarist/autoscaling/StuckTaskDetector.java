@@ -85,8 +85,12 @@ final class StuckTaskDetector {
     }
     Optional<String> harm = context.service(service).flatMap(Service::surgeRefusal);
     if (harm.isPresent()) {
-      // An update replaces each task in its own slot.
-      refuse(service, harm.get(), "docker service update --force " + context.name(service));
+      // An update keeps the slot of each task, but not its node.
+      String warning =
+          context.service(service).filter(Service::hasLocalVolumes).isPresent()
+              ? ". An update can move replicas away from their data, so pin the service first"
+              : "";
+      refuse(service, harm.get() + warning, "docker service update --force " + context.name(service));
       return;
     }
     boolean one = pendingSince.size() == 1;

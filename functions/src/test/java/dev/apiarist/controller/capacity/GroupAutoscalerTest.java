@@ -437,6 +437,20 @@ class GroupAutoscalerTest {
   }
 
   @Test
+  void warnsThatTheCommandForAStuckTaskCanLeaveLocalVolumesBehind() {
+    cluster.launchGroup("web", 1, 10);
+    cluster.service("db", it -> it.replicas(1).localVolumes()).pending("db", 1);
+
+    cluster.run(Duration.ofMinutes(3));
+
+    assertThat(cluster.swarm.surges()).isEmpty();
+    assertThat(cluster.reasons())
+        .singleElement()
+        .asString()
+        .endsWith("so pin the service first; run docker service update --force db");
+  }
+
+  @Test
   void namesTheCommandForAStuckTaskWhoseSlotNamesItsData() {
     cluster.launchGroup("web", 1, 10);
     cluster.service("db", it -> it.replicas(1).slotUse(Service.SlotUse.DATA)).pending("db", 1);
