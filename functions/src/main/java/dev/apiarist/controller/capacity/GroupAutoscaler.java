@@ -400,9 +400,9 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
       return replacement.count();
     }
     long zones =
-        Stream.concat(by.zones().stream(), pool.members().stream().map(Group.Member::zone))
-            .distinct()
-            .count();
+        by.zones().isEmpty()
+            ? pool.members().stream().map(Group.Member::zone).distinct().count()
+            : by.zones().size();
     int room =
         Math.min(
             pool.max() - pool.desired(),
