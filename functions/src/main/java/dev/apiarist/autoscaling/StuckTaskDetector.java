@@ -90,7 +90,8 @@ final class StuckTaskDetector {
           context.service(service).filter(Service::hasLocalVolumes).isPresent()
               ? ". An update can move replicas away from their data, so pin the service first"
               : "";
-      refuse(service, harm.get() + warning, "docker service update --force " + context.name(service));
+      refuse(
+          service, harm.get() + warning, "docker service update --force " + context.name(service));
       return;
     }
     boolean one = pendingSince.size() == 1;

@@ -122,6 +122,7 @@ final class Heartbeats {
       world.workloads.on(machine).forEach(workload -> workload.disturbedAt = world.now);
       world.swarm.state(node.id, Node.State.DOWN);
       machine.downSince = world.now;
+      machine.wasKeptForLong = false;
     } else if (node.state == Node.State.DOWN && !machine.wasKeptForLong) {
       long limit = machine.downSince + Node.TASK_HISTORY_LIMIT.toSeconds();
       machine.wasKeptForLong = world.now >= limit && world.workloads.pins(machine);

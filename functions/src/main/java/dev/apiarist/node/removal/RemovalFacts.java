@@ -184,12 +184,23 @@ final class RemovalFacts {
                     node, removal, state.memory().has(NodeRemover.FOR_RELIEF, node.id().value()))));
   }
 
-  /** A task and its successor have the same slot. */
   private boolean lacksRoomToRestart(Service service) {
     List<Task> tasks = history(service);
     return tasks.stream()
         .filter(Task::hasNoSuitableNode)
-        .anyMatch(task -> tasks.stream().anyMatch(it -> it.hasEnded() && it.slot() == task.slot()));
+        .anyMatch(task -> tasks.stream().anyMatch(it -> isRestartOf(it, task)));
+  }
+
+  /**
+   * A restart changes the old task and creates the new one in one transaction (moby/swarmkit {@code
+   * manager/orchestrator/restart/restart.go}). Scaling up reuses slots too, with older tasks.
+   */
+  private static boolean isRestartOf(Task old, Task next) {
+    Instant restart = next.createdAt().orElse(Instant.MAX).minusSeconds(1);
+    return old.hasEnded()
+        && old.slot() == next.slot()
+        && old.revision().equals(next.revision())
+        && old.updatedAt().filter(restart::isBefore).isPresent();
   }
 
   /** The plan has kept the tasks off hot nodes, but others may have taken their room since. */
