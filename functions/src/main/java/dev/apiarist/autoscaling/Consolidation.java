@@ -8,10 +8,11 @@ import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
-import dev.apiarist.cluster.Usage.NodeUse;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
@@ -369,17 +370,26 @@ final class Consolidation {
         };
     Trial first = run.apply(new SimulationRuns(1, context.runs.seed()));
     Trial usual = first.obstacle.isPresent() ? first : run.apply(context.runs);
-    return usual.obstacle.isEmpty() && !moved.isEmpty() && hasHotNodeBesides(paused)
+    return usual.obstacle.isEmpty() && !moved.isEmpty() && couldHeatANode(moving, paused)
         ? run.apply(
             new SimulationRuns(context.runs.count() * ORDERS_FACTOR_IF_HOT, context.runs.seed()))
         : usual;
   }
 
-  private boolean hasHotNodeBesides(List<NodeId> paused) {
+  /** Whether a node that stays open is hot, or would be with one more of these tasks. */
+  private boolean couldHeatANode(List<Service> moving, List<NodeId> paused) {
+    Resources task =
+        moving.stream()
+            .flatMap(it -> context.usage.peak(it.id()).stream())
+            .map(Usage.Peak::use)
+            .reduce(Resources.NONE, Resources::max);
     return context.swarm.nodes().stream()
         .filter(node -> node.isSchedulable() && !paused.contains(node.id()))
-        .flatMap(node -> context.usage.of(node.id()).stream())
-        .anyMatch(NodeUse::isHot);
+        .anyMatch(
+            node ->
+                context.usage.of(node.id()).stream()
+                    .anyMatch(
+                        it -> NodeLoads.shareOf(node, it.current().plus(task)) > NodeLoads.HOT));
   }
 
   private Optional<Obstacle> unsafeMove(
