@@ -229,7 +229,7 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
         ? ReplicaDemand.exactly(scheduled.replicas(), asks + " on " + schedule)
         : ReplicaDemand.exactly(
             0,
-            "%s from %s %s"
+            "%s, but not before %s %s"
                 .formatted(
                     asks, schedule.describe(schedule.nextStart(clients.now())), schedule.zone()));
   }

@@ -441,7 +441,7 @@ class ServiceAutoscalerTest {
     service(1, "schedule.1=6 " + day + " UTC", "scaleMin=0", "scaleDownAfter=1m");
     assertThat(minutes(2)).isZero();
     assertThat(reason())
-        .isEqualToIgnoringCase("its schedule asks for 6 from " + day + " 00:00 UTC");
+        .isEqualToIgnoringCase("its schedule asks for 6, but not before " + day + " 00:00 UTC");
 
     cluster.clock.advance(Duration.ofDays(2));
     assertThat(pass()).isEqualTo(6);
