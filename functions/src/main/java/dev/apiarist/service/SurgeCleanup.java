@@ -190,11 +190,22 @@ public record SurgeCleanup(ClusterClients clients) {
     return !Scenario.of(afterStops, clients.now()).nodesFor(pending).isEmpty();
   }
 
-  /** While tasks of a service fail, one that has just started may be the next. */
+  /**
+   * While tasks of a service fail, one that has just started may be the next. Its creation counts,
+   * because a start can take minutes.
+   */
   private Predicate<Task> works(List<Task> tasks) {
-    Predicate<Task> isRecent = task -> isWithin(SHORT_RUN, task.statusUpdatedAt());
-    boolean isFailing = tasks.stream().filter(Task::hasFailed).anyMatch(isRecent);
-    return task -> task.isRunning() && !(isFailing && isRecent.test(task));
+    Instant failingUntil =
+        tasks.stream()
+            .filter(Task::hasFailed)
+            .flatMap(task -> task.statusUpdatedAt().stream())
+            .max(Instant::compareTo)
+            .orElse(Instant.MIN)
+            .plus(SHORT_RUN);
+    return task ->
+        task.isRunning()
+            && !(isWithin(SHORT_RUN, task.statusUpdatedAt())
+                && task.createdAt().orElseGet(clients::now).isBefore(failingUntil));
   }
 
   /**
