@@ -125,7 +125,7 @@ final class EvictionBlockers {
                     Kind.ROLLBACK,
                     it.service(),
                     it.describe(context.swarm.services()),
-                    it.remedy() + " or repeat the upgrade or takeover"));
+                    it.remedy() + ". An upgrade or takeover that you start tries again at once"));
   }
 
   /** Upgrades and takeovers bring new nodes, which may accept the tasks. */
