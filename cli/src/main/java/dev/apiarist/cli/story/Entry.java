@@ -48,12 +48,18 @@ public record Entry(
         answers.plain(decision.text("reason")));
   }
 
-  /** A join token, a volume or an alert can have the name of a service. */
+  /**
+   * A join token, a volume, an alert or a role can have the name of a service. They have no type,
+   * but neither have the subjects of earlier versions.
+   */
   private static String address(Answers answers, Tree decision) {
     String type = decision.text("subjectType");
     String subject = decision.text("subject");
-    return type.equals("other") && answers.isService(subject)
-        ? decision.text("kind") + " " + subject
+    String kind = decision.text("kind");
+    boolean isOther =
+        type.isEmpty() && Set.of("join-token", "volume", "alert", "scale-nodes").contains(kind);
+    return isOther && answers.isService(subject)
+        ? kind + " " + subject
         : answers.address(type, subject);
   }
 

@@ -115,7 +115,7 @@ class StoryTest {
   void tellsAServiceFromAJoinTokenWithTheSameName() {
     String decisions =
         """
-        [{"kind": "join-token", "subject": "worker", "subjectType": "other", "reason": "it is rotated"},
+        [{"kind": "join-token", "subject": "worker", "reason": "it is rotated"},
          {"kind": "scale-service", "subject": "worker", "subjectType": "service", "reason": "Scaling"}]
         """;
     Overview cluster =
