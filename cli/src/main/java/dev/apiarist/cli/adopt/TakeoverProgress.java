@@ -25,7 +25,7 @@ final class TakeoverProgress {
       Runnable pause,
       PrintStream out) {
     request.write(new ControllerMemory(leases, clock.instant()));
-    out.println("Requested. The controller starts within a minute.");
+    out.println("Requested. The controller starts within a minute, unless Apiarist is paused.");
     String shown = "";
     while (true) {
       Takeover now = Takeover.read(new ControllerMemory(leases, clock.instant())).orElseThrow();

@@ -1,7 +1,6 @@
 package dev.apiarist.cli.maintain;
 
 import dev.apiarist.cli.access.ClusterOptions;
-import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.Pause;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
@@ -12,7 +11,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** Stores a pause. */
 @Command(
@@ -23,6 +25,7 @@ import picocli.CommandLine.Option;
       "See docs/pausing.md."
     })
 public final class PauseCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
 
   @Option(
@@ -46,20 +49,21 @@ public final class PauseCommand implements Callable<Integer> {
 
   Pause pause(Instant now) {
     if (by.isBlank() || by.length() > 100) {
-      throw new CommandException("--by needs a name of 1 to 100 characters");
+      throw new ParameterException(spec.commandLine(), "--by needs a name of 1 to 100 characters");
     }
     return new Pause(
         by,
         Optional.ofNullable(length).map(it -> now.truncatedTo(ChronoUnit.SECONDS).plus(parse(it))));
   }
 
-  private static Duration parse(String text) {
+  private Duration parse(String text) {
     return Quantities.DURATION
         .read(text)
         .filter(time -> time.isPositive() && time.compareTo(Duration.ofDays(365)) <= 0)
         .orElseThrow(
             () ->
-                new CommandException(
+                new ParameterException(
+                    spec.commandLine(),
                     "--for " + text + ": is not a time from 1s to 365d, such as 30m or 2h"));
   }
 }

@@ -75,7 +75,7 @@ public record PauseSwitch(
     }
     parameters.delete(List.of(Pause.PARAMETER));
     out.println("Resumed. Apiarist was " + earlier.get().describe() + ".");
-    record("%s has ended the pause by %s".formatted(by, earlier.get().by()), by);
+    record("%s has ended the pause that %s began".formatted(by, earlier.get().by()), by);
     try {
       Optional.ofNullable(outputs.get().get("EventQueueUrl"))
           .map(controller)
@@ -100,7 +100,8 @@ public record PauseSwitch(
     }
     parameters.delete(List.of(Pause.PARAMETER));
     throw new CommandException(
-        "the cluster is not paused, because its version of Apiarist has no pauses: run ./apiarist deploy first");
+        "the cluster is not paused, because its version of Apiarist has no pauses: run ./apiarist"
+            + " deploy first");
   }
 
   /** A misspelt name must not look like a paused cluster. */

@@ -119,7 +119,7 @@ public final class UpgradeCommand implements Callable<Integer> {
       reasons.ifPresent(out::print);
       new Upgrade.Request(clock.instant().toString(), maxUnavailable, force, !back, previous)
           .write(memory);
-      out.println("Requested. The controller starts within a minute.");
+      out.println("Requested. The controller starts within a minute, unless Apiarist is paused.");
     }
     String shown = "";
     while (true) {

@@ -62,7 +62,7 @@ class PauseCommandTest {
         .containsExactly(
             "Apiarist is paused by alice until 2026-11-21 10:00 UTC",
             "Apiarist is paused by bob until ./apiarist resume",
-            "carol has ended the pause by bob");
+            "carol has ended the pause that bob began");
   }
 
   @Test
@@ -115,7 +115,9 @@ class PauseCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"0s", "soon", "", "400d"})
   void refusesAWrongTime(String time) {
-    assertThatThrownBy(() -> pause("--for", time)).hasMessageContaining("such as 30m or 2h");
+    assertThatThrownBy(() -> pause("--for", time))
+        .isInstanceOf(CommandLine.ParameterException.class)
+        .hasMessageContaining("such as 30m or 2h");
     assertThat(PauseParameter.read(cluster.parameters)).isEmpty();
   }
 
