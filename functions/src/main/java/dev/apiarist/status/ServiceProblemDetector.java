@@ -70,10 +70,8 @@ record ServiceProblemDetector(
         "node %s came back, because its tasks did not run elsewhere: %s"
             .formatted(node.hostname(), rollback.error()),
         (rollback.isFailure()
-                ? "make the service run on any node, and deploy it. If its task does not return to"
-                      + " this node, pause the nodes where it fails"
-                : "make room for its tasks on other nodes. If they only start slowly, raise"
-                      + " timeouts.drain")
+                ? "make the service run on any node, and deploy it. If its task does not return to this node, pause the nodes where it fails"
+                : "make room for its tasks on other nodes. If they only start slowly, raise timeouts.drain")
             + ". An upgrade or takeover that you start tries again at once; ",
         "docs/rescheduling.md#when-a-node-comes-back");
   }
@@ -102,8 +100,7 @@ record ServiceProblemDetector(
     if (service.restartPolicy() == Service.RestartPolicy.LIMITED) {
       swarm.add(
           service.name(),
-          "it can stop permanently: each long wait for its block volume uses one of its restart"
-              + " attempts",
+          "it can stop permanently: each long wait for its block volume uses one of its restart attempts",
           "remove restart_policy.max_attempts");
     }
   }
