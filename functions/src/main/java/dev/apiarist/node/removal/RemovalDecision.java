@@ -287,13 +287,15 @@ sealed interface RemovalDecision {
     ServiceWatch slowest = Collections.max(moving, Comparator.comparing(ServiceWatch::isShort));
     List<Service> services =
         moving.stream().filter(it -> surges && it.isShort()).map(ServiceWatch::service).toList();
+    // A user who sets the replicas ends the surge, so the next one starts late.
+    boolean startsLate =
+        moving.stream().anyMatch(ServiceWatch::startsLate)
+            || services.stream().anyMatch(it -> it.surge().isEmpty());
     return await(
         facts,
         Optional.of(slowest.service()),
         slowest.progress(),
-        isExcused
-            || allRun
-            || (isDue(facts, now) && moving.stream().anyMatch(ServiceWatch::startsLate)),
+        isExcused || allRun || (isDue(facts, now) && startsLate),
         services,
         now);
   }
