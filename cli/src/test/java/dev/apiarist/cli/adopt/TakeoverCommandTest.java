@@ -339,7 +339,7 @@ class TakeoverCommandTest {
 
     assertThat(printed())
         .containsPattern("w2 .* it is leaving, in step pause")
-        .containsPattern("w3 must stay: the time ran out\n  -> .*repeat");
+        .containsPattern("w3 must stay: the time ran out\n  -> .*tries again");
     assertThat(hosts(takeover("shop", "w3").remove())).containsExactly("w3");
   }
 
