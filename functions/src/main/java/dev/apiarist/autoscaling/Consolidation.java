@@ -8,11 +8,10 @@ import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
-import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
-import dev.apiarist.cluster.Usage;
+import dev.apiarist.cluster.Usage.NodeUse;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
@@ -370,26 +369,17 @@ final class Consolidation {
         };
     Trial first = run.apply(new SimulationRuns(1, context.runs.seed()));
     Trial usual = first.obstacle.isPresent() ? first : run.apply(context.runs);
-    return usual.obstacle.isEmpty() && !moved.isEmpty() && couldHeatANode(moving, paused)
+    return usual.obstacle.isEmpty() && !moved.isEmpty() && hasHotNodeBesides(paused)
         ? run.apply(
             new SimulationRuns(context.runs.count() * ORDERS_FACTOR_IF_HOT, context.runs.seed()))
         : usual;
   }
 
-  /** Whether a node that stays open is hot, or would be with one more of these tasks. */
-  private boolean couldHeatANode(List<Service> moving, List<NodeId> paused) {
-    Resources task =
-        moving.stream()
-            .flatMap(it -> context.usage.peak(it.id()).stream())
-            .map(Usage.Peak::use)
-            .reduce(Resources.NONE, Resources::max);
+  private boolean hasHotNodeBesides(List<NodeId> paused) {
     return context.swarm.nodes().stream()
         .filter(node -> node.isSchedulable() && !paused.contains(node.id()))
-        .anyMatch(
-            node ->
-                context.usage.of(node.id()).stream()
-                    .anyMatch(
-                        it -> NodeLoads.shareOf(node, it.current().plus(task)) > NodeLoads.HOT));
+        .flatMap(node -> context.usage.of(node.id()).stream())
+        .anyMatch(NodeUse::isHot);
   }
 
   private Optional<Obstacle> unsafeMove(
