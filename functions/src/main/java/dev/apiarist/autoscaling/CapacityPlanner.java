@@ -74,7 +74,7 @@ public final class CapacityPlanner {
         && (needsMoreRuns(baseline)
             // A removal that has found an order without room waits for the plan to add a node.
             || (context.swarm.nodes().stream().anyMatch(PlanningContext::waitsForRoom)
-                && needsMoreRuns(context.afterRemovals(Set.of()))))) {
+                && needsMoreRuns(context.drained(Set.of()).run(context.runs))))) {
       SimulationRuns more = new SimulationRuns(MORE_RUNS, runs.seed());
       context = new PlanningContext(snapshot, more);
       baseline = context.currentState.run(more);

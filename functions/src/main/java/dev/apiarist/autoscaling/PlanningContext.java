@@ -309,11 +309,7 @@ final class PlanningContext {
     return tasks;
   }
 
-  /** Simulates the drain of the leaving nodes and of others. Surges already have new tasks. */
-  SimulationResult afterRemovals(Set<NodeId> others) {
-    return drained(others).run(runs);
-  }
-
+  /** Drains the leaving nodes and others. Surges already have new tasks. */
   Scenario drained(Set<NodeId> others) {
     Set<NodeId> gone = new HashSet<>(others);
     swarm.nodes().stream().filter(Removal::isLeaving).forEach(it -> gone.add(it.id()));

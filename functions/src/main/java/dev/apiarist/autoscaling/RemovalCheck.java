@@ -7,9 +7,11 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.SimulationResult;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -182,7 +184,13 @@ public final class RemovalCheck {
             .filter(task -> isOn(node, task) && task.isDesired())
             .map(Task::service)
             .collect(Collectors.toSet());
-    SimulationResult after = context.afterRemovals(Set.of(node));
+    // Room that has just become free may go to the pending tasks of other services first.
+    Map<TaskSpecRevision, Integer> rivals =
+        context.swarm.tasks().stream()
+            .filter(it -> it.isPending() && it.node().isEmpty() && !moving.contains(it.service()))
+            .collect(Collectors.toMap(Task::revision, _ -> 1, Integer::sum, LinkedHashMap::new));
+    SimulationResult after =
+        context.drained(Set.of(node)).withPendingTasks(rivals).run(context.runs);
     Predicate<ServiceId> overloads =
         id ->
             after.placements().stream()
