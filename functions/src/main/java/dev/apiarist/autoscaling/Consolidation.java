@@ -8,10 +8,11 @@ import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
-import dev.apiarist.cluster.Usage.NodeUse;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
@@ -43,8 +44,8 @@ final class Consolidation {
   /** The search stops after this many nodes that turned out to be needed. */
   private static final int MAX_FAILED_CANDIDATES = 200;
 
-  /** One task on a hot node is too many, and a rare tie can send it there: so try more orders. */
-  private static final int ORDERS_FACTOR_IF_HOT = 5;
+  /** One task can overload a busy node, and a rare tie can send it there: so try more orders. */
+  private static final int ORDERS_FACTOR_IF_BUSY = 5;
 
   private final PlanningContext context;
   private final EvictionBlockers evictionBlockers;
@@ -369,17 +370,26 @@ final class Consolidation {
         };
     Trial first = run.apply(new SimulationRuns(1, context.runs.seed()));
     Trial usual = first.obstacle.isPresent() ? first : run.apply(context.runs);
-    return usual.obstacle.isEmpty() && !moved.isEmpty() && hasHotNodeBesides(paused)
+    return usual.obstacle.isEmpty() && !moved.isEmpty() && couldOverload(moving, paused)
         ? run.apply(
-            new SimulationRuns(context.runs.count() * ORDERS_FACTOR_IF_HOT, context.runs.seed()))
+            new SimulationRuns(context.runs.count() * ORDERS_FACTOR_IF_BUSY, context.runs.seed()))
         : usual;
   }
 
-  private boolean hasHotNodeBesides(List<NodeId> paused) {
+  /** Whether a node that stays open is hot, or lacks the capacity for one of these tasks. */
+  private boolean couldOverload(List<Service> moving, List<NodeId> paused) {
+    Resources task =
+        moving.stream()
+            .flatMap(it -> context.usage.peak(it.id()).stream())
+            .map(Usage.Peak::use)
+            .reduce(Resources.NONE, Resources::max);
     return context.swarm.nodes().stream()
         .filter(node -> node.isSchedulable() && !paused.contains(node.id()))
-        .flatMap(node -> context.usage.of(node.id()).stream())
-        .anyMatch(NodeUse::isHot);
+        .anyMatch(
+            node ->
+                context.usage.of(node.id()).stream()
+                    .anyMatch(
+                        it -> it.isHot() || NodeLoads.shareOf(node, it.current().plus(task)) > 1));
   }
 
   private Optional<Obstacle> unsafeMove(
