@@ -71,7 +71,8 @@ sealed interface RemovalDecision {
    * @param whyStay why the node must stay or no longer has to leave
    * @param neededBy a service whose pending tasks fit on the node
    * @param isBacklog whether that service already had pending tasks before the pause
-   * @param isRestart whether they replace tasks that have ended, so that the load has not grown
+   * @param isRestart whether they replace tasks that have ended, so that the load has not grown.
+   *     False for a cause that adds nodes
    * @param givenBackAt when this upgrade or takeover first gave the node back to pending tasks
    * @param updating the services with tasks on the node that are being updated
    * @param withoutRoom simulates which service would lack room after the drain
@@ -166,8 +167,7 @@ sealed interface RemovalDecision {
                 true)
             : new Cancel(
                 "pending tasks of " + service.name() + " need it",
-                Optional.of(service)
-                    .filter(_ -> facts.isRestart && !facts.removal.cause().addsNodes()));
+                Optional.of(service).filter(_ -> facts.isRestart));
     // The room may have been lost by chance, as with a node that dies, so one more attempt follows.
     // The drain also restarts the tasks of surges, which may have taken the room. They stay away
     // from the node, so the next attempt knows how much room is left, and the plan adds the rest.
@@ -287,7 +287,7 @@ sealed interface RemovalDecision {
     ServiceWatch slowest = Collections.max(moving, Comparator.comparing(ServiceWatch::isShort));
     List<Service> services =
         moving.stream().filter(it -> surges && it.isShort()).map(ServiceWatch::service).toList();
-    // A user who sets the replicas ends the surge, so the next one starts late.
+    // A surge starts late if it could not begin, or if a user has ended it by setting the replicas.
     boolean startsLate =
         moving.stream().anyMatch(ServiceWatch::startsLate)
             || services.stream().anyMatch(it -> it.surge().isEmpty());

@@ -164,7 +164,8 @@ final class RemovalFacts {
             .filter(Task::isPending)
             .flatMap(it -> it.createdAt().stream())
             .anyMatch(removal.since()::isAfter),
-        Stream.ofNullable(needed.get(node.id())).anyMatch(this::lacksRoomToRestart),
+        !removal.cause().addsNodes()
+            && Stream.ofNullable(needed.get(node.id())).anyMatch(this::lacksRoomToRestart),
         state
             .memory()
             .get(NodeRemover.GIVEN_BACK, node.id().value())
