@@ -232,9 +232,12 @@ record ServiceWatch(
         .count();
   }
 
-  /** A task from before the removal is watched too: an earlier attempt may have left it failing. */
+  /**
+   * A task from before the removal is watched too: an earlier attempt may have left it failing. So
+   * is one that the end of a surge has kept in place of a task that has passed.
+   */
   boolean isProven(Task task) {
-    return !move.watch().isDue() || !changedAt(task).plus(length()).isAfter(now);
+    return move.watch() == Watch.UNSTABLE || !changedAt(task).plus(length()).isAfter(now);
   }
 
   /** Such a service may never run all of its tasks at the same time, or for the whole watch. */
