@@ -42,6 +42,11 @@ public record Rollback(
     return service.isEmpty() && error.endsWith(TWICE);
   }
 
+  /** Whether a relief or a scale-down gave up on a service although none of its tasks failed. */
+  public boolean mayPassWithNewNodes() {
+    return service.isPresent() && !isFailure() && buyingSince.isEmpty();
+  }
+
   public static Optional<Rollback> of(Node node) {
     return LabelFields.read(
         node,

@@ -54,7 +54,7 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
     Takeover.Request request = takeover.request();
     if (takeover.progress().isEmpty()) {
       if (NodeRemover.forgetRollbacks(
-          state, node -> request.remove().contains(node.id().value()))) {
+          state, node -> request.remove().contains(node.id().value()), _ -> true)) {
         return Optional.of("trying the nodes again that came back");
       }
       journal()

@@ -88,7 +88,7 @@ public record NodeUpgrader(ClusterClients clients) {
           .isPresent()) {
         return Optional.of("waiting for Auto Scaling to show the launch templates");
       }
-      if (newRequest.isPresent() && !isAutomatic() && forgetRollbacks()) {
+      if (newRequest.isPresent() && forgetRollbacks()) {
         return Optional.of("trying the nodes again that came back");
       }
       if (newRequest.isPresent() && !isAutomatic()) {
@@ -140,10 +140,13 @@ public record NodeUpgrader(ClusterClients clients) {
               it -> state.memory().forget(CapacityShortageDetector.Shortage.KIND, it.shortName()));
     }
 
+    /** Only an operator can have removed the cause of a failure. */
     private boolean forgetRollbacks() {
       Set<InstanceId> old = staying.outOfDate().map(Group.Member::instance).collect(toSet());
       return NodeRemover.forgetRollbacks(
-          state, it -> it.instance().filter(old::contains).isPresent());
+          state,
+          node -> node.instance().filter(old::contains).isPresent(),
+          rollback -> !isAutomatic() || rollback.mayPassWithNewNodes());
     }
 
     /** An automatic upgrade does not fail because of groups that it has not tried. */

@@ -88,11 +88,12 @@ public record NodeRemover(
   }
 
   /**
-   * Allows another attempt for some nodes, because an operator has asked for their removal again.
+   * Allows another attempt for some nodes, because their removal was requested again.
    *
    * @return whether a node has changed. Only the next pass checks it without its rollback
    */
-  public static boolean forgetRollbacks(ClusterState state, Predicate<Node> requested) {
+  public static boolean forgetRollbacks(
+      ClusterState state, Predicate<Node> requested, Predicate<Rollback> which) {
     Set<ServiceId> services =
         state.swarmState().tasks().stream()
             .filter(task -> task.node().flatMap(state::node).filter(requested).isPresent())
@@ -103,6 +104,7 @@ public record NodeRemover(
             .filter(
                 node ->
                     Rollback.of(node)
+                        .filter(which)
                         .filter(
                             it ->
                                 requested.test(node)
