@@ -2,6 +2,7 @@ package dev.apiarist.autoscaling;
 
 import dev.apiarist.autoscaling.Consolidation.Candidate;
 import dev.apiarist.cluster.Gate;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Pool;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate;
@@ -72,7 +73,7 @@ final class RemovalWaits {
 
   private Optional<Gate.Wait> waitAt(Candidate candidate, Instant time) {
     return otherMoves(candidate)
-        .or(() -> growth(candidate))
+        .or(() -> needForRoom(candidate))
         .or(
             () ->
                 context
@@ -87,11 +88,24 @@ final class RemovalWaits {
         .filter(_ -> isOwnChoice);
   }
 
-  /** A service that grows may need the room. */
-  private Optional<Gate.Wait> growth(Candidate candidate) {
+  /** A service that grows may need the room, and so may the tasks of another pool's surplus. */
+  private Optional<Gate.Wait> needForRoom(Candidate candidate) {
     return growing
+        .map(it -> "growth of " + it.name())
+        .or(() -> surplus(candidate))
         .filter(_ -> context.now.isBefore(due(candidate).orElse(context.now).plus(LONGEST_WAIT)))
-        .flatMap(it -> endOf("growth of " + it.name()));
+        .flatMap(this::endOf);
+  }
+
+  /** A surplus node leaves also if its tasks take the headroom, which a plan then buys again. */
+  private Optional<String> surplus(Candidate candidate) {
+    return context.pools().stream()
+        .filter(_ -> context.hasHeadroom() && context.restrictions.running().isEmpty())
+        .filter(it -> !it.name().equals(candidate.group().pool()))
+        .filter(it -> it.facts().role() == Node.Role.WORKER && it.facts().surplus() > 0)
+        .filter(it -> context.gate.whyWait(it.name()).isEmpty())
+        .findFirst()
+        .map(it -> "scale-down of " + it.name());
   }
 
   private Optional<String> update(Candidate candidate) {
