@@ -21,8 +21,8 @@ final class ServiceChecks {
   /** How long a node that must go waits for an update. */
   private static final int UPDATE_TIMEOUT = 180;
 
-  /** The tasks that had not ended before a change. */
-  record Before(List<Task> tasks) {
+  /** The tasks that had not ended before a change, and the services that were being updated. */
+  record Before(List<Task> tasks, List<Workload> updating) {
     List<Task> running(Workload workload) {
       return tasks.stream()
           .filter(task -> task.isRunning() && task.service().equals(workload.id))
@@ -41,7 +41,9 @@ final class ServiceChecks {
 
   Before before() {
     world.swarm.orchestrate();
-    return new Before(world.swarm.tasks().stream().filter(task -> !task.hasEnded()).toList());
+    return new Before(
+        world.swarm.tasks().stream().filter(task -> !task.hasEnded()).toList(),
+        world.workloads.list().stream().filter(it -> it.service().isUpdating()).toList());
   }
 
   /** A lack of room is no reason to give up while a new worker boots, unless EC2 does not wait. */
@@ -99,7 +101,7 @@ final class ServiceChecks {
   /** Whether Swarm was updating a service, and had a task on a node that has died since. */
   private boolean updateWaited(Workload workload, Machine machine, Before before) {
     return !machine.isUp(world.now)
-        && workload.service().isUpdating()
+        && before.updating.contains(workload)
         && before.tasks.stream()
             .anyMatch(it -> it.service().equals(workload.id) && machine.has(it));
   }
