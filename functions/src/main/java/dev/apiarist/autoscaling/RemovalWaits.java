@@ -97,7 +97,7 @@ final class RemovalWaits {
         .flatMap(this::endOf);
   }
 
-  /** A surplus node leaves also if its tasks take the headroom, which a plan then buys again. */
+  /** The tasks of a surplus node may take the headroom, and a plan would buy it again. */
   private Optional<String> surplus(Candidate candidate) {
     return context.pools().stream()
         .filter(_ -> context.hasHeadroom() && context.restrictions.running().isEmpty())

@@ -41,7 +41,7 @@ public record Node(
     Optional<Instant> joinedAt,
     Optional<Instant> updatedAt) {
   /**
-   * After a day Swarm deletes the tasks of a Down node. Then it is unknown whether the node has
+   * After a day Swarm may delete the tasks of a Down node. Then it is unknown whether the node has
    * local data (moby/swarmkit {@code manager/dispatcher}, defaultNodeDownPeriod).
    */
   public static final Duration TASK_HISTORY_LIMIT = Duration.ofHours(23);

@@ -25,6 +25,9 @@ public record Rollback(
     Instant at,
     Optional<Instant> until,
     String error) {
+  /** Begins the error of an attempt in which no task has failed or ended. */
+  public static final String OUT_OF_TIME = "the time ran out: ";
+
   private static final String TWICE = " would lack room in two attempts";
 
   /**
@@ -42,9 +45,9 @@ public record Rollback(
     return service.isEmpty() && error.endsWith(TWICE);
   }
 
-  /** Whether a relief or a scale-down gave up on a service although none of its tasks failed. */
+  /** Whether a relief or a scale-down has only run out of time. */
   public boolean mayPassWithNewNodes() {
-    return service.isPresent() && !isFailure() && buyingSince.isEmpty();
+    return !isFailure() && error.startsWith(OUT_OF_TIME) && buyingSince.isEmpty();
   }
 
   public static Optional<Rollback> of(Node node) {

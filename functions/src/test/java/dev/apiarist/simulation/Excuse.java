@@ -102,8 +102,8 @@ enum Excuse {
   /** Only for a node that had another reason to stay until then. */
   DOWN_FOR_LONG(
       "planning.md",
-      "| has been Down for 23 hours | Swarm then deletes the node's tasks, so Apiarist cannot tell"
-          + " whether the node has a volume."),
+      "| has been Down for 23 hours | Swarm may then delete the node's tasks, so Apiarist cannot"
+          + " tell whether the node has a volume."),
   LAST_TARGET(
       "rescheduling.md",
       "if the node is a port's last healthy target and no other target becomes healthy."),

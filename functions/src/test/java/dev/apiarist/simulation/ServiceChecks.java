@@ -43,7 +43,9 @@ final class ServiceChecks {
     world.swarm.orchestrate();
     return new Before(
         world.swarm.tasks().stream().filter(task -> !task.hasEnded()).toList(),
-        world.workloads.list().stream().filter(it -> it.service().isUpdating()).toList());
+        world.workloads.list().stream()
+            .filter(it -> it.service().updateStatus() == Service.UpdateStatus.IN_PROGRESS)
+            .toList());
   }
 
   /** A lack of room is no reason to give up while a new worker boots, unless EC2 does not wait. */

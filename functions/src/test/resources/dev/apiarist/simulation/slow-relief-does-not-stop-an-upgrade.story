@@ -6,5 +6,5 @@ service name=b useCpu=100
 use at=0 service=a cpu=1000
 use at=0 service=b cpu=900
 new-image at=1800
-expect journal="its update did not end in time"
+expect journal="its update has not ended"
 expect outdated=0 upgrade=done

@@ -107,7 +107,7 @@ final class ReliefStep {
     if (unfinished.isPresent()) {
       return now.isBefore(relief.deadline())
           ? Optional.of("waiting for the update of " + unfinished.get().service().name())
-          : fail(unfinished.get(), "its update did not end in time", false);
+          : fail(unfinished.get(), Rollback.OUT_OF_TIME + "its update has not ended", false);
     }
     for (ForcedUpdate update : updates) {
       if (update.hasStayed()) {

@@ -108,7 +108,8 @@ public record NodeRemover(
                         .filter(
                             it ->
                                 requested.test(node)
-                                    || it.service().filter(services::contains).isPresent())
+                                    || (it.isFailure()
+                                        && it.service().filter(services::contains).isPresent()))
                         .isPresent())
             .toList();
     nodes.forEach(node -> state.change(node, NodeChange.withoutLabel(LabelKeys.ROLLBACK)));

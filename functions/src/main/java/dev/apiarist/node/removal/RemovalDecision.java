@@ -162,7 +162,7 @@ sealed interface RemovalDecision {
                 delay(
                     facts,
                     Optional.of(service),
-                    "the time ran out: its pending tasks keep needing the node",
+                    Rollback.OUT_OF_TIME + "its pending tasks keep needing the node",
                     now),
                 true)
             : new Cancel(
@@ -321,7 +321,7 @@ sealed interface RemovalDecision {
     }
     return now.isBefore(removal.deadline())
         ? new Wait(removal, service.map(it -> it.name() + ": ").orElse("") + why, surges)
-        : new RollBack(delay(facts, service, "the time ran out: " + why, now), true);
+        : new RollBack(delay(facts, service, Rollback.OUT_OF_TIME + why, now), true);
   }
 
   /** Allows for stopping the old tasks, and for starting and watching the new ones. */
