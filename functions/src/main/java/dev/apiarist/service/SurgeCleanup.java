@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.toCollection;
 
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
@@ -43,6 +44,7 @@ public record SurgeCleanup(ClusterClients clients) {
   private static final Duration REPEAT_WAITING_AFTER = Duration.ofHours(2);
   private static final Duration SCHEDULING_TIME = Duration.ofSeconds(3);
   private static final Duration SHORT_RUN = Duration.ofMinutes(1);
+  private static final Duration TIME_TO_RETURN = Duration.ofMinutes(10);
 
   /** So long after its timeout, a surge still spares tasks that may be the next to fail. */
   private static final Duration SPARE_YOUNG_TASKS = Duration.ofMinutes(30);
@@ -172,7 +174,16 @@ public record SurgeCleanup(ClusterClients clients) {
     List<Task> running = tasks.stream().filter(Task::isRunning).toList();
     return running.stream().map(Task::node).distinct().count()
             < Math.min(running.size(), surge.replicas())
-        && (hasRoom(state, tasks) || ServiceEvacuator.isFreeingRoom(state));
+        && (hasRoom(state, tasks)
+            || ServiceEvacuator.isFreeingRoom(state)
+            || state.nodes().stream().anyMatch(this::mayReturn));
+  }
+
+  /** A node that was only cut off takes tasks as soon as it reaches a manager again. */
+  private boolean mayReturn(Node node) {
+    return !node.isReady()
+        && node.availability() == Node.Availability.ACTIVE
+        && isWithin(TIME_TO_RETURN, node.updatedAt());
   }
 
   /**
