@@ -53,6 +53,7 @@ record ServiceProblemDetector(
     checkPendingTasks();
     swarm.state().services().forEach(this::checkTasks);
     swarm.state().services().forEach(this::checkSlowTasks);
+    swarm.state().services().forEach(this::checkWaitingUpdate);
     swarm.state().services().forEach(this::checkBlockVolumes);
     swarm.state().nodes().forEach(this::checkRollback);
   }
@@ -348,6 +349,29 @@ record ServiceProblemDetector(
           "",
           "docs/runbook.md#tasks-neither-start-nor-stop");
     }
+  }
+
+  /**
+   * An update waits until the task that it has started runs or ends, although Swarm has replaced it
+   * (moby/swarmkit {@code manager/orchestrator/update/updater.go}).
+   */
+  private void checkWaitingUpdate(Service service) {
+    tasks.getOrDefault(service.id(), List.of()).stream()
+        .filter(_ -> service.updateStatus() == UpdateStatus.IN_PROGRESS)
+        .filter(task -> task.revision().equals(service.currentRevision()))
+        .filter(task -> task.state().compareTo(Task.State.RUNNING) < 0 && isOld(task))
+        .flatMap(task -> task.node().flatMap(swarm::node).stream())
+        .filter(node -> node.state() == Node.State.DOWN)
+        .findFirst()
+        .ifPresent(
+            node ->
+                swarm.add(
+                    service.name(),
+                    "its update may be waiting for a task on %s, which is Down"
+                        .formatted(node.hostname()),
+                    "to go on without that node, run docker service update --label-add retry=$(date +%s) "
+                        + service.name()
+                        + ". After that, docker service rollback no longer returns to the earlier version"));
   }
 
   /** A task with the desired state Ready waits for another one to stop. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Rollback;
 import dev.apiarist.cluster.Service;
@@ -313,6 +314,20 @@ class ServiceProblemDetectorTest {
         .filteredOn(it -> it.what().startsWith("its stuck tasks cannot be released: "))
         .extracting(Problem::action)
         .containsExactly("docker service update --force web");
+  }
+
+  @Test
+  void anUpdateWaitsForATaskThatWasStartingWhenItsNodeDied() {
+    running(revision, 500);
+    cluster.nodes("dead").unavailable("dead", Node.State.DOWN, Node.Availability.ACTIVE);
+    node = "dead";
+    task(revision, Task.State.STARTING, Task.State.SHUTDOWN, 600, 600, "");
+    assertThat(problems()).as("no update is in progress").isEmpty();
+
+    cluster.service("web", it -> it.update(Service.UpdateStatus.IN_PROGRESS));
+
+    assertThat(problems())
+        .containsExactly("its update may be waiting for a task on host-dead, which is Down");
   }
 
   private List<String> problems() {
