@@ -85,13 +85,13 @@ final class StuckTaskDetector {
     }
     Optional<String> harm = context.service(service).flatMap(Service::surgeRefusal);
     if (harm.isPresent()) {
-      // An update keeps the slot of each task, but not its node.
-      String warning =
+      // A forced update may move replicas away from their data. A new constraint replaces only the
+      // tasks without a node that meets it (moby/swarmkit manager/orchestrator/task.go).
+      String change =
           context.service(service).filter(Service::hasLocalVolumes).isPresent()
-              ? ". An update can move replicas away from their data, so pin the service first"
-              : "";
-      refuse(
-          service, harm.get() + warning, "docker service update --force " + context.name(service));
+              ? "--constraint-add node.id!=0"
+              : "--force";
+      refuse(service, harm.get(), "docker service update " + change + " " + context.name(service));
       return;
     }
     boolean one = pendingSince.size() == 1;

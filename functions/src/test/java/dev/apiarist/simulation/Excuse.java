@@ -63,8 +63,7 @@ enum Excuse {
   FITS_NO_GROUP("planning.md", "If no group could run a task, no node is added."),
   STUCK(
       "planning.md",
-      "get no additional task. The plan and the journal tell you to run `docker service update"
-          + " --force`."),
+      "get no additional task. The plan and the journal name a command for the stuck task."),
   /**
    * Only while the update is paused, or itself waits for room that no group can add, or has just
    * got it.

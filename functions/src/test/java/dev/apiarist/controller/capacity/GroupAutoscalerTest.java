@@ -437,7 +437,7 @@ class GroupAutoscalerTest {
   }
 
   @Test
-  void warnsThatTheCommandForAStuckTaskCanLeaveLocalVolumesBehind() {
+  void theCommandForAStuckTaskLeavesOtherReplicasWithTheirLocalVolumes() {
     cluster.launchGroup("web", 1, 10);
     cluster.service("db", it -> it.replicas(1).localVolumes()).pending("db", 1);
 
@@ -447,7 +447,7 @@ class GroupAutoscalerTest {
     assertThat(cluster.reasons())
         .singleElement()
         .asString()
-        .endsWith("so pin the service first; run docker service update --force db");
+        .endsWith("; run docker service update --constraint-add node.id!=0 db");
   }
 
   @Test
