@@ -37,6 +37,9 @@ final class CapacityChecks {
   /** By how many nodes a user has lowered each pool, less those that have left since. */
   private final Map<Pool, Integer> unwanted = new HashMap<>();
 
+  /** When AWS showed that a user had last raised each pool. */
+  private final Map<Pool, Long> raisedAt = new HashMap<>();
+
   private int soldUnused;
 
   /** A removal, and where the tasks that keep ending were at that time. */
@@ -88,13 +91,17 @@ final class CapacityChecks {
           Invariant.ABOVE_CEILING,
           "",
           "%s costs $%.0f too much".formatted(pool.name(), -pool.dollarsLeft()),
-          Excuse.TEMPORARY_NODE.when(replaces));
+          Excuse.TEMPORARY_NODE.when(replaces),
+          Excuse.JUST_CHANGED.when(world.isUnseen(raisedAt.getOrDefault(pool, Long.MIN_VALUE))));
     }
   }
 
   /** A user has changed a desired capacity or its bounds. To undo that is not to undo Apiarist. */
   void changedByUser(Pool pool, int by) {
     unwanted.put(pool, Math.max(0, unwanted.getOrDefault(pool, 0) - by));
+    if (by > 0) {
+      raisedAt.put(pool, world.faults.shownAt());
+    }
   }
 
   /** False if all tasks that wait need another pool, whose launches may have failed until now. */

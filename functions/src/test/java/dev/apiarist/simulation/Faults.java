@@ -106,6 +106,11 @@ final class Faults implements Call.Interceptor {
         || !machine.instance.launchedAt().plusSeconds(LAG).isAfter(world.clock.instant());
   }
 
+  /** Returns the time from which every read of the groups shows a change that is made now. */
+  long shownAt() {
+    return world.now + (staleReads == 0 ? 0 : LAG);
+  }
+
   boolean happens(int percent) {
     return percent > 0 && random.nextInt(100) < percent;
   }
