@@ -103,7 +103,7 @@ final class RemovalWaits {
         .filter(_ -> context.hasHeadroom() && context.restrictions.running().isEmpty())
         .filter(it -> !it.name().equals(candidate.group().pool()))
         .filter(it -> it.facts().role() == Node.Role.WORKER && it.facts().surplus() > 0)
-        .filter(it -> context.gate.whyWait(it.name()).isEmpty())
+        .filter(it -> candidate.tasks() > 0 || context.gate.whyWait(it.name()).isEmpty())
         .findFirst()
         .map(it -> "scale-down of " + it.name());
   }
