@@ -37,6 +37,8 @@ public final class FakeAutoScalingGroups implements AutoScalingGroups {
   /** How long a hook waits for a heartbeat before it times out. */
   public static final Duration HOOK_TIMEOUT = Duration.ofMinutes(5);
 
+  private static final Duration MANAGER_LAUNCH_TIMEOUT = Duration.ofMinutes(30);
+
   /** The zones of a group, unless the test sets others. */
   public static final List<String> ZONES = List.of("eu-west-1a", "eu-west-1b", "eu-west-1c");
 
@@ -361,7 +363,7 @@ public final class FakeAutoScalingGroups implements AutoScalingGroups {
     if (open(hook)) {
       OpenHook old = hooks.get(hook.instance());
       if (old != null) {
-        hooks.put(hook.instance(), old.until(clock.instant().plus(HOOK_TIMEOUT)));
+        hooks.put(hook.instance(), old.until(deadline(hook)));
         heartbeats.add(new Heartbeat(hook, clock.instant()));
       }
     }
@@ -603,9 +605,16 @@ public final class FakeAutoScalingGroups implements AutoScalingGroups {
         instance,
         new OpenHook(
             hook,
-            clock.instant().plus(HOOK_TIMEOUT),
+            deadline(hook),
             keep ? Group.LifecycleHook.Result.CONTINUE : Group.LifecycleHook.Result.ABANDON));
     events.add(LifecycleEvents.event(hook, clock.instant()));
+  }
+
+  private Instant deadline(Group.LifecycleHook hook) {
+    boolean launchesManager =
+        hook.name().equals(Group.LifecycleHook.LAUNCH)
+            && existing(hook.group()).role == Node.Role.MANAGER;
+    return clock.instant().plus(launchesManager ? MANAGER_LAUNCH_TIMEOUT : HOOK_TIMEOUT);
   }
 
   private boolean open(Group.LifecycleHook hook) {

@@ -54,6 +54,12 @@ final class NodeGroups extends Construct {
    */
   static final Duration HEARTBEAT = Duration.ofMinutes(5);
 
+  /**
+   * A new manager joins without the controller, and then counts for the quorum. Auto Scaling cannot
+   * retain it when its launch hook times out.
+   */
+  private static final Duration MANAGER_LAUNCH_HEARTBEAT = Duration.ofMinutes(30);
+
   private static final int LONGEST_TAG_BYTES = 256;
 
   private final ResourceNames resourceNames;
@@ -191,9 +197,14 @@ final class NodeGroups extends Construct {
           case MANAGER -> "ABANDON";
           case WORKER -> "CONTINUE";
         };
+    Duration launch = role == Node.Role.MANAGER ? MANAGER_LAUNCH_HEARTBEAT : HEARTBEAT;
     return List.of(
-        hook(ResourceNames.LAUNCH_HOOK, "autoscaling:EC2_INSTANCE_LAUNCHING", "ABANDON"),
-        hook(ResourceNames.TERMINATE_HOOK, "autoscaling:EC2_INSTANCE_TERMINATING", onTerminate));
+        hook(ResourceNames.LAUNCH_HOOK, "autoscaling:EC2_INSTANCE_LAUNCHING", "ABANDON", launch),
+        hook(
+            ResourceNames.TERMINATE_HOOK,
+            "autoscaling:EC2_INSTANCE_TERMINATING",
+            onTerminate,
+            HEARTBEAT));
   }
 
   /**
@@ -214,12 +225,12 @@ final class NodeGroups extends Construct {
   }
 
   private static LifecycleHookSpecificationProperty hook(
-      String name, String transition, String defaultResult) {
+      String name, String transition, String defaultResult, Duration heartbeat) {
     return LifecycleHookSpecificationProperty.builder()
         .lifecycleHookName(name)
         .lifecycleTransition(transition)
         .defaultResult(defaultResult)
-        .heartbeatTimeout(HEARTBEAT.toSeconds())
+        .heartbeatTimeout(heartbeat.toSeconds())
         .build();
   }
 

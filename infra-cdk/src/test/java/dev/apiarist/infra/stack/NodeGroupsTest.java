@@ -122,7 +122,7 @@ class NodeGroupsTest {
               "apiarist-terminate " + TERMINATING + " CONTINUE 300");
       assertThat(hooks(managers))
           .containsExactly(
-              "apiarist-launch " + LAUNCHING + " ABANDON 300",
+              "apiarist-launch " + LAUNCHING + " ABANDON 1800",
               "apiarist-terminate " + TERMINATING + " ABANDON 300");
     }
 
