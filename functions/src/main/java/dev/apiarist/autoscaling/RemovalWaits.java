@@ -99,8 +99,10 @@ final class RemovalWaits {
 
   /** The tasks of a surplus node may take the headroom, and a plan would buy it again. */
   private Optional<String> surplus(Candidate candidate) {
+    if (!context.hasHeadroom() || context.restrictions.running().isPresent()) {
+      return Optional.empty();
+    }
     return context.pools().stream()
-        .filter(_ -> context.hasHeadroom() && context.restrictions.running().isEmpty())
         .filter(it -> !it.name().equals(candidate.group().pool()))
         .filter(it -> it.facts().role() == Node.Role.WORKER && it.facts().surplus() > 0)
         .filter(it -> candidate.tasks() > 0 || context.gate.whyWait(it.name()).isEmpty())

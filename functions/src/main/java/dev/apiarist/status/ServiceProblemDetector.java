@@ -356,8 +356,10 @@ record ServiceProblemDetector(
    * (moby/swarmkit {@code manager/orchestrator/update/updater.go}).
    */
   private void checkWaitingUpdate(Service service) {
+    if (service.updateStatus() != UpdateStatus.IN_PROGRESS) {
+      return;
+    }
     tasks.getOrDefault(service.id(), List.of()).stream()
-        .filter(_ -> service.updateStatus() == UpdateStatus.IN_PROGRESS)
         .filter(task -> task.revision().equals(service.currentRevision()))
         .filter(task -> task.state().compareTo(Task.State.RUNNING) < 0 && isOld(task))
         .flatMap(task -> task.node().flatMap(swarm::node).stream())
