@@ -55,8 +55,8 @@ final class NodeGroups extends Construct {
   static final Duration HEARTBEAT = Duration.ofMinutes(5);
 
   /**
-   * A new manager joins without the controller, and then counts for the quorum. Auto Scaling cannot
-   * retain it when its launch hook times out.
+   * A new manager joins without the controller, and then counts for the quorum. AWS documents
+   * retention only for terminate hooks, so it may be lost when its launch hook times out.
    */
   private static final Duration MANAGER_LAUNCH_HEARTBEAT = Duration.ofMinutes(30);
 
