@@ -22,7 +22,6 @@ import dev.apiarist.scheduler.SimulationResult.TaskGroupResult;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.CapacitySettings.ScaleDown;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,6 +45,9 @@ final class Consolidation {
 
   /** One task can overload a busy node, and a rare tie can send it there: so try more orders. */
   private static final int ORDERS_FACTOR_IF_BUSY = 5;
+
+  private static final Comparator<Candidate> FEWEST_TASKS =
+      Comparator.comparingInt(Candidate::tasks).thenComparing(it -> it.node().id().value());
 
   private final PlanningContext context;
   private final EvictionBlockers evictionBlockers;
@@ -127,6 +129,44 @@ final class Consolidation {
   }
 
   List<NodeRemoval> removals() {
+    context.groups.forEach(group -> all.addAll(candidates(group)));
+    all.sort(FEWEST_TASKS);
+    if (!all.isEmpty()) {
+      // What has no room even before a removal must not keep nodes from being removed.
+      SimulationResult before = scenario.run(context.runs);
+      unchanged = before.placements();
+      for (TaskGroupResult taskResult : before.groups()) {
+        beforeRemovals.put(taskResult.revision(), taskResult);
+      }
+    }
+    Comparator<Candidate> order = order();
+    List<Candidate> candidates = new ArrayList<>(all);
+    candidates.sort(order);
+    while (!candidates.isEmpty()) {
+      if (failures == MAX_FAILED_CANDIDATES) {
+        refuse(
+            "scale-down",
+            "",
+            MAX_FAILED_CANDIDATES + " nodes turned out to be needed; the search stopped there");
+        break;
+      }
+      Candidate next = candidates.removeFirst();
+      if (Math.min(
+              allowed.getOrDefault(next.group().pool(), 0),
+              removable.getOrDefault(next.group().name(), 0))
+          <= 0) {
+        limited.add(next.group().name());
+        candidates.removeIf(it -> it.group().name().equals(next.group().name()));
+      } else if (choose(next)) {
+        candidates.sort(order);
+      }
+    }
+    context.groups.forEach(this::reportLimit);
+    return removals;
+  }
+
+  /** The order changes with each node that is chosen, as its zone then has one node fewer. */
+  private Comparator<Candidate> order() {
     // Empty nodes can leave at any time, so they are not kept for the tasks of nodes that wait.
     Set<String> closed =
         context.pools().stream()
@@ -139,52 +179,15 @@ final class Consolidation {
         context.swarm.nodes().stream().filter(Node::isSchedulable).anyMatch(isReplaced);
     // Auto Scaling launches instances in a zone that has fewer than the others:
     // https://docs.aws.amazon.com/autoscaling/ec2/userguide/auto-scaling-benefits.html
-    Comparator<Candidate> order =
-        Comparator.comparing((Candidate it) -> it.tasks() > 0 && closed.contains(it.group().pool()))
-            .thenComparing(it -> !isReplaced.test(it.node()))
-            .thenComparing(this::wasUnneededBefore, Comparator.reverseOrder())
-            .thenComparingDouble(it -> isReplacing ? -it.group().price().orElse(0.0) : 0)
-            .thenComparing(it -> isReplacing && it.tasks() > 0)
-            .thenComparingInt(it -> -nodesInZone("pool", it.group().pool(), it))
-            .thenComparingInt(it -> -nodesInZone("size", it.group().name(), it));
-    List<Candidate> candidates = new ArrayList<>();
-    for (GroupForecast group : context.groups) {
-      candidates.addAll(candidates(group));
-    }
-    candidates.sort(
-        Comparator.comparingInt(Candidate::tasks)
-            .thenComparing(candidate -> candidate.node().id().value()));
-    all.addAll(candidates);
-    if (!candidates.isEmpty()) {
-      // What has no room even before a removal must not keep nodes from being removed.
-      SimulationResult before = scenario.run(context.runs);
-      unchanged = before.placements();
-      for (TaskGroupResult taskResult : before.groups()) {
-        beforeRemovals.put(taskResult.revision(), taskResult);
-      }
-    }
-    while (!candidates.isEmpty()) {
-      if (failures == MAX_FAILED_CANDIDATES) {
-        refuse(
-            "scale-down",
-            "",
-            MAX_FAILED_CANDIDATES + " nodes turned out to be needed; the search stopped there");
-        break;
-      }
-      Candidate next = Collections.min(candidates, order);
-      if (Math.min(
-              allowed.getOrDefault(next.group().pool(), 0),
-              removable.getOrDefault(next.group().name(), 0))
-          <= 0) {
-        limited.add(next.group().name());
-        candidates.removeIf(it -> it.group().name().equals(next.group().name()));
-      } else {
-        candidates.remove(next);
-        consider(next);
-      }
-    }
-    context.groups.forEach(this::reportLimit);
-    return removals;
+    return Comparator.comparing(
+            (Candidate it) -> closed.contains(it.group().pool()) && it.tasks() > 0)
+        .thenComparing(it -> !isReplaced.test(it.node()))
+        .thenComparing(this::wasUnneededBefore, Comparator.reverseOrder())
+        .thenComparingDouble(it -> isReplacing ? -it.group().price().orElse(0.0) : 0)
+        .thenComparing(it -> isReplacing && it.tasks() > 0)
+        .thenComparingInt(it -> -nodesInZone("pool", it.group().pool(), it))
+        .thenComparingInt(it -> -nodesInZone("size", it.group().name(), it))
+        .thenComparing(FEWEST_TASKS);
   }
 
   private List<Candidate> candidates(GroupForecast group) {
@@ -312,7 +315,8 @@ final class Consolidation {
     return context.fewestNodes(pool, task -> false);
   }
 
-  private void consider(Candidate candidate) {
+  /** Returns false if the node must stay. */
+  private boolean choose(Candidate candidate) {
     NodeId node = candidate.node().id();
     List<Candidate> leaving = chosenWith(List.of(candidate));
     Optional<String> isLast =
@@ -321,7 +325,7 @@ final class Consolidation {
             : Optional.empty();
     if (isLast.isPresent()) {
       refuse(node, candidate.group(), Optional.empty(), isLast.get(), "");
-      return;
+      return false;
     }
     Scenario without = scenario.withoutNode(node);
     Trial trial = simulate(without, candidate.moves().keySet(), leaving, Optional.empty());
@@ -333,7 +337,7 @@ final class Consolidation {
           lacking(trial.result).map(it -> it.revision().service()),
           trial.obstacle.get().why(),
           trial.obstacle.get().action());
-      return;
+      return false;
     }
     scenario = without;
     chosen.add(candidate);
@@ -341,6 +345,7 @@ final class Consolidation {
     removable.merge(candidate.group().name(), -1, Integer::sum);
     countInZone(candidate.group(), candidate.node(), -1);
     removals.add(removal(candidate, trial.result));
+    return true;
   }
 
   /** Most needed nodes are needed in any order, so one order usually suffices. */

@@ -64,15 +64,12 @@ final class NodeSpread {
   /** Empty nodes keep no other empty node: if all of them left, the zone would be lost too. */
   private Optional<String> lastInZone(Candidate candidate, List<Node> added) {
     String zone = zone(candidate.node());
-    List<Node> others =
-        staying(context.pool(candidate.group()).nodes(), added)
-            .filter(it -> !zone(it).isEmpty())
-            .toList();
-    if (zone.isEmpty() || others.stream().map(NodeSpread::zone).anyMatch(zone::equals)) {
+    List<Node> nodes = context.pool(candidate.group()).nodes();
+    if (zone.isEmpty() || staying(nodes, added).map(NodeSpread::zone).anyMatch(zone::equals)) {
       return Optional.empty();
     }
-    return others.stream()
-        .filter(it -> candidate.tasks() > 0 || hasTasksToMove(it))
+    return staying(nodes, added)
+        .filter(it -> !zone(it).isEmpty() && (candidate.tasks() > 0 || hasTasksToMove(it)))
         .collect(Collectors.groupingBy(NodeSpread::zone, Collectors.counting()))
         .values()
         .stream()

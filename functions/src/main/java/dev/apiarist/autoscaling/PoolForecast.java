@@ -13,13 +13,15 @@ import java.util.function.ToIntFunction;
  * The expected state of a pool once launches and terminations in progress have finished.
  *
  * @param groups its sizes, sorted by name
+ * @param nodes its current nodes that are not leaving
  * @param size its expected number of nodes
  */
-record PoolForecast(Pool facts, List<GroupForecast> groups, int size) {
+record PoolForecast(Pool facts, List<GroupForecast> groups, List<Node> nodes, int size) {
   static PoolForecast of(List<GroupForecast> sizes) {
     return new PoolForecast(
         new Pool(sizes.getFirst().pool(), sizes.stream().map(GroupForecast::facts).toList()),
         sizes,
+        sizes.stream().flatMap(it -> it.nodes().stream()).toList(),
         sizes.stream().mapToInt(GroupForecast::size).sum());
   }
 
@@ -29,10 +31,6 @@ record PoolForecast(Pool facts, List<GroupForecast> groups, int size) {
 
   boolean hasSizes() {
     return facts.hasSizes();
-  }
-
-  List<Node> nodes() {
-    return groups.stream().flatMap(group -> group.nodes().stream()).toList();
   }
 
   /** Returns how many more nodes it may get of a size; negative above its maximum. */

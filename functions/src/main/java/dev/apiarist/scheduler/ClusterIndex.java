@@ -29,6 +29,7 @@ final class ClusterIndex {
   private static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
 
   final List<Node> nodes;
+  final boolean[] isSchedulable;
   final Map<NodeId, Integer> nodeIndexes = new HashMap<>();
   final Map<ServiceId, Service> services = new LinkedHashMap<>();
   final List<Service> globalServices;
@@ -54,7 +55,9 @@ final class ClusterIndex {
 
   ClusterIndex(SwarmState swarm, Instant now) {
     nodes = swarm.nodes();
+    isSchedulable = new boolean[nodes.size()];
     for (Node node : nodes) {
+      isSchedulable[nodeIndexes.size()] = node.isSchedulable();
       nodeIndexes.put(node.id(), nodeIndexes.size());
       node.resources().generic().forEach(it -> indexOf(resourceKinds, it.kind()));
     }

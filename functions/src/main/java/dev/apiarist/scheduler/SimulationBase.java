@@ -4,11 +4,11 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.TaskTemplate;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** The initial state of a scenario, which all its simulation runs share. */
 final class SimulationBase {
@@ -60,17 +60,15 @@ final class SimulationBase {
                 .forEach(it -> ClusterIndex.indexOf(index.resourceKinds, it.kind())));
     resources =
         index.resources.copy(nodeCount(), index.resourceKinds.size(), index.hostPorts.size());
+    isSchedulable = Arrays.copyOf(index.isSchedulable, nodeCount());
     for (int i = 0; i < added.size(); i++) {
       resources.setCapacity(indexedNodes + i, added.get(i), index.resourceKinds);
+      isSchedulable[indexedNodes + i] = added.get(i).isSchedulable();
     }
-    isSchedulable = new boolean[nodeCount()];
-    for (int node = 0; node < nodeCount(); node++) {
-      isSchedulable[node] = node(node).isSchedulable();
-    }
-    presentNodes =
-        IntStream.range(0, nodeCount())
-            .filter(node -> !removedNodes.contains(node(node).id()))
-            .toArray();
+    BitSet present = new BitSet();
+    present.set(0, nodeCount());
+    removedNodes.forEach(node -> present.clear(index.indexOf(node)));
+    presentNodes = present.stream().toArray();
   }
 
   int nodeCount() {
