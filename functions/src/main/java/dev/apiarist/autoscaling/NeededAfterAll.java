@@ -73,11 +73,10 @@ public final class NeededAfterAll {
         return Optional.of(new Need(ReliefPlanner.MAY_NEED, false, isRelieving));
       }
     }
-    // Only a plan knows whether relief uses the node. It has judged one that was empty before.
-    boolean isJudged = wasOffered || removal.moves().isEmpty();
+    // Only a plan knows whether relief uses the node, and a pause may have ended since the last one.
     return removal.hasReached(Removal.Step.DRAIN)
             && isUnneeded(node)
-            && ReliefPlanner.mayNeed(context, node, !isJudged)
+            && ReliefPlanner.mayNeed(context, node, !wasOffered)
         ? Optional.of(new Need(ReliefPlanner.MAY_NEED, isCertain))
         : Optional.empty();
   }

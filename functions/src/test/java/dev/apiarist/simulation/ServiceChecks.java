@@ -123,6 +123,7 @@ final class ServiceChecks {
                         || it.terminatedAt <= world.now - UPDATE_TIMEOUT)
             .isPresent();
     boolean isCurrent = machine.filter(it -> it.ranEarlierRevisionAt < world.now).isPresent();
+    long failedUnseen = workload.failures.stream().filter(it -> world.isUnseen(it.at())).count();
     world.violations.report(
         Invariant.DIP,
         change + machine.map(it -> "/" + it.cause()).orElse(""),
@@ -139,7 +140,9 @@ final class ServiceChecks {
         workload.failsRepeatedly(
             pausedAt, work.filter(RemovalChecks.Work::wasFailing).isPresent(), needed - running),
         workload.completes(pausedAt, needed - running),
-        Excuse.JUST_CHANGED.when(world.isUnseen(workload.disturbedAt)));
+        Excuse.JUST_CHANGED.when(
+            world.isUnseen(workload.disturbedAt)
+                || (mustGo.isPresent() && failedUnseen >= needed - running)));
   }
 
   void step() {
