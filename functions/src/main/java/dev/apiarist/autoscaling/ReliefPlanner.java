@@ -179,6 +179,7 @@ final class ReliefPlanner {
     if (mode == Relieve.ON) {
       keep(chosen, waits.isPresent(), kept);
       keepForRestingServices(kept);
+      keepUntilPeaksExpire(kept);
     }
     return describe(chosen, waits);
   }
@@ -246,6 +247,24 @@ final class ReliefPlanner {
     context.swarm.nodes().stream()
         .filter(node -> couldTakeAny(node, services, loads))
         .forEach(node -> kept.putIfAbsent(node.id(), MAY_NEED));
+  }
+
+  /** The same holds for a service that only an earlier peak makes too large for an empty node. */
+  private void keepUntilPeaksExpire(Map<NodeId, String> kept) {
+    NodeLoads later = loads.withoutPeaks();
+    RestartSearch then = RestartSearch.later(context, later);
+    for (Hot hot : later.hot()) {
+      List<Service> services = then.candidates(hot);
+      context.swarm.nodes().stream()
+          .filter(node -> node.isSchedulable() && loads.isEmpty(node.id()))
+          .filter(
+              node ->
+                  services.stream()
+                      .anyMatch(it -> later.couldTake(node, it) && !loads.couldTake(node, it)))
+          .filter(node -> !kept.containsKey(node.id()))
+          .findFirst()
+          .ifPresent(node -> kept.put(node.id(), MAY_NEED));
+    }
   }
 
   private ReliefPlan describe(Option chosen, Optional<String> waits) {
