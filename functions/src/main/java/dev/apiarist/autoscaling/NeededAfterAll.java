@@ -73,7 +73,8 @@ public final class NeededAfterAll {
         return Optional.of(new Need(ReliefPlanner.MAY_NEED, false, isRelieving));
       }
     }
-    // Only a plan knows whether relief uses the node, and a pause may have ended since the last one.
+    // Only a plan knows whether relief uses the node, and a pause may have ended since the last
+    // one.
     return removal.hasReached(Removal.Step.DRAIN)
             && isUnneeded(node)
             && ReliefPlanner.mayNeed(context, node, !wasOffered)
