@@ -137,6 +137,9 @@ public final class UpgradeCommand implements Callable<Integer> {
         out.println(describe(upgrade));
       }
       if (upgrade.status() == Upgrade.Status.DONE) {
+        if (!upgrade.skipped().isEmpty() && upgrade.request().nodeScripts()) {
+          out.println("all other nodes are up to date");
+        }
         return;
       }
       pause.run();

@@ -98,10 +98,11 @@ class UpgradeCommandTest {
     }
     cluster.asg.setTemplateVersion(cluster.web, "2");
 
-    assertThat(run().lines().dropWhile(it -> !it.equals("some nodes must stay:")).skip(1))
-        .hasSize(2)
-        .allMatch(
-            it -> it.matches("  web: i-.* must stay: it has the label .*: remove the label.*"));
+    assertThat(run())
+        .containsPattern(
+            "some nodes must stay:\n"
+                + "(  web: i-.* must stay: it has the label .*: remove the label.*\n){2}"
+                + "all other nodes are up to date\n$");
   }
 
   @Test

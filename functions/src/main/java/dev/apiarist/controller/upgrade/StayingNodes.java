@@ -40,22 +40,25 @@ final class StayingNodes {
   }
 
   Optional<Blocker> blocker(Group.Member member) {
+    return blockers(member).stream().findFirst();
+  }
+
+  private List<Blocker> blockers(Group.Member member) {
     if (check == null) {
       check = new RemovalCheck(state.swarmState(), now);
     }
-    return state.nodeOf(member.instance()).flatMap(check::blocker);
+    return state.nodeOf(member.instance()).map(check::blockers).orElse(List.of());
   }
 
   /** Returns a line for each reason and its remedy, because hundreds of nodes may share one. */
   String describe(List<Group.Member> members) {
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     for (Group.Member member : members) {
-      blocker(member)
-          .ifPresent(
-              it ->
-                  byReason
-                      .computeIfAbsent(Excerpt.printable(it.describe()), _ -> new ArrayList<>())
-                      .add(name(member)));
+      for (Blocker blocker : blockers(member)) {
+        byReason
+            .computeIfAbsent(Excerpt.printable(blocker.describe()), _ -> new ArrayList<>())
+            .add(name(member));
+      }
     }
     return Excerpt.of(
         byReason.entrySet().stream()
