@@ -49,12 +49,14 @@ import java.util.stream.Collectors;
  * be undone. A takeover removes its nodes itself, when they have reached that step.
  *
  * @param takeover returns why the takeover keeps a node whose removal it has begun
+ * @param growing returns a service that is about to get more tasks, which could run on a node
  */
 public record NodeRemover(
     ClusterClients clients,
     NodeLifecyclePolicy policy,
     ServiceEvacuator evacuator,
-    BiFunction<ClusterState, Node, Optional<String>> takeover) {
+    BiFunction<ClusterState, Node, Optional<String>> takeover,
+    BiFunction<ClusterState, Node, Optional<Service>> growing) {
 
   /** After this time in one step, the journal says what the node waits for. */
   private static final Duration SLOW = Duration.ofSeconds(30);
@@ -143,7 +145,12 @@ public record NodeRemover(
     // Before any drain, which creates pending tasks.
     guard.run(Subject.other("surges"), () -> evacuator.prolongSurges(state));
     RemovalFacts facts =
-        new RemovalFacts(state, policy.watch(), clients.now(), node -> takeover.apply(state, node));
+        new RemovalFacts(
+            state,
+            policy.watch(),
+            clients.now(),
+            node -> takeover.apply(state, node),
+            node -> growing.apply(state, node));
     Map<Group, List<Run>> due = new LinkedHashMap<>();
     for (Node node : nodes) {
       Run run = new Run(state, facts, node);

@@ -1,6 +1,7 @@
 package dev.apiarist.node.removal;
 
 import dev.apiarist.autoscaling.NeededAfterAll;
+import dev.apiarist.autoscaling.NeededAfterAll.Need;
 import dev.apiarist.autoscaling.RemovalCheck;
 import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.Group;
@@ -39,13 +40,19 @@ final class RemovalFacts {
   private final Duration watch;
   private final Instant now;
   private final Function<Node, Optional<String>> takeover;
+  private final Function<Node, Optional<Service>> growing;
   private final RemovalCheck check;
   private final Map<NodeId, Service> needed;
   private final Optional<NeededAfterAll> afterAll;
   private final Map<ServiceId, List<Task>> histories = new HashMap<>();
 
   RemovalFacts(
-      ClusterState state, Duration watch, Instant now, Function<Node, Optional<String>> takeover) {
+      ClusterState state,
+      Duration watch,
+      Instant now,
+      Function<Node, Optional<String>> takeover,
+      Function<Node, Optional<Service>> growing) {
+    this.growing = growing;
     this.state = state;
     this.watch = watch;
     this.now = now;
@@ -179,10 +186,20 @@ final class RemovalFacts {
         removal.step() == Step.DEREGISTER
             && state.nodes().stream().anyMatch(other -> isAboutToEnd(other, moves.keySet())),
         tasksOn(node).allMatch(Task::hasEnded),
-        afterAll.flatMap(
-            it ->
-                it.find(
-                    node, removal, state.memory().has(NodeRemover.FOR_RELIEF, node.id().value()))));
+        need(node, removal));
+  }
+
+  private Optional<Need> need(Node node, Removal removal) {
+    boolean wasOffered = state.memory().has(NodeRemover.FOR_RELIEF, node.id().value());
+    return afterAll
+        .flatMap(it -> it.find(node, removal, wasOffered))
+        .or(
+            () ->
+                Optional.of(node)
+                    .filter(_ -> removal.cause() == Removal.Cause.UNNEEDED)
+                    .flatMap(growing)
+                    .map(
+                        it -> new Need(it.name() + " is about to get more replicas", false, true)));
   }
 
   private boolean lacksRoomToRestart(Service service) {
