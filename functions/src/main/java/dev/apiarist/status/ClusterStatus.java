@@ -7,6 +7,7 @@ import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.autoscaling.ConfirmedPlan;
 import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
@@ -28,6 +29,7 @@ import dev.apiarist.controller.ingress.PublishedPorts;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.controller.takeover.Takeover;
+import dev.apiarist.controller.upgrade.AutoUpgrade;
 import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterClients;
@@ -64,6 +66,7 @@ import java.util.stream.Collectors;
  * @param volumes the block volumes of services, by {@link VolumeNote#subject}
  * @param scaling why services that scale by their labels have their replicas
  * @param operations the progress of an {@code upgrade} and a {@code takeover} that are running
+ * @param autoUpgrades what the automatic upgrade of each pool waits for
  * @param pause the operator's pause, if it is in force
  * @param errors why AWS ({@code cloudError}) or the managers ({@code swarmError}) do not answer
  */
@@ -80,6 +83,7 @@ public record ClusterStatus(
     List<Problem> problems,
     Map<ServiceId, String> scaling,
     Map<String, String> operations,
+    Map<String, String> autoUpgrades,
     Optional<Pause> pause,
     Map<String, String> errors) {
   private static final SwarmState NOTHING =
@@ -156,6 +160,7 @@ public record ClusterStatus(
     List<Problem> problems = new ArrayList<>();
     Map<ServiceId, String> scaling = Map.of();
     Map<String, String> operations = new TreeMap<>();
+    Map<String, String> autoUpgrades = Map.of();
     Map<String, String> errors = new HashMap<>();
     // Auto Scaling takes longest to answer.
     CompletableFuture<SwarmView> connection = start(new ManagerDirectory(clients)::open);
@@ -179,6 +184,9 @@ public record ClusterStatus(
             observer.observe(groups, state, facts.memory(), pause);
         usage = observation.snapshot().usage();
         memoryUsed = observation.memoryUsed();
+        Gate gate = Gate.of(observation.snapshot());
+        autoUpgrades =
+            new AutoUpgrade(clients, groups, state.nodes(), facts.memory(), gate).describe();
         scaling = ServiceAutoscaler.reasons(state.services(), facts.memory(), clients.now());
         closedPorts =
             observation
@@ -226,6 +234,7 @@ public record ClusterStatus(
         problems,
         scaling,
         operations,
+        autoUpgrades,
         pause,
         errors);
   }
@@ -283,6 +292,7 @@ public record ClusterStatus(
         Map.of(),
         Map.of(),
         problems,
+        Map.of(),
         Map.of(),
         Map.of(),
         Optional.empty(),

@@ -176,6 +176,8 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
       shown.put("dollarsPerMonth", Math.round(total.total()));
       shown.put("scaleDownSaves", Math.round(total.unneeded()));
     }
+    Optional.ofNullable(cluster.autoUpgrades().get(pool.name()))
+        .ifPresent(it -> shown.put("autoUpgrade", it));
     List<Object> instances = new ArrayList<>();
     OutOfDateNodes outOfDate = cluster.outOfDate();
     for (Group.Member member : pool.allInstances()) {

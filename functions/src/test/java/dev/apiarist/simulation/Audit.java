@@ -50,6 +50,9 @@ record Audit(World world) implements Call.Interceptor {
     ServiceChecks.Before before = world.services.before();
     Object result = call.proceed();
     change.role().ifPresent(it -> world.act("make " + machine + " a " + it.word()));
+    if (change.role().equals(Optional.of(Node.Role.WORKER))) {
+      world.removals.demoted(machine);
+    }
     if (availability.isPresent()) {
       world.act(availability.get().word() + " " + machine);
       world.uses.availabilityChanged(machine);

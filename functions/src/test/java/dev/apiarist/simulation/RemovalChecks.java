@@ -83,6 +83,8 @@ final class RemovalChecks {
     begin(machine, before);
     if (machine.is(Node.Availability.DRAIN)) {
       drained.add(machine);
+      leaving.computeIfPresent(
+          machine, (_, all) -> all.stream().filter(it -> !isScaledAway(it, machine)).toList());
       checkConnections(machine, before);
       if (machine.cause() != Machine.Cause.CHOSEN) {
         // It leaves even if its tasks fit nowhere, which is not the fault of an earlier removal.
@@ -92,6 +94,14 @@ final class RemovalChecks {
         checkPinned(machine, before);
       }
     }
+  }
+
+  /** Whether a user's scale-down has taken the work off a node before any of it had to move. */
+  private boolean isScaledAway(Work work, Machine machine) {
+    return work.workload.scaledAtRestAt >= work.since
+        && world.swarm.tasks().stream()
+            .filter(it -> it.service().equals(work.workload.id) && machine.has(it))
+            .allMatch(it -> it.desiredState() == Task.State.REMOVE);
   }
 
   /** Replicas that are added after a service's last task has left a node were never on it. */
@@ -176,6 +186,13 @@ final class RemovalChecks {
     return world.workloads.list().stream()
         .filter(it -> !it.line.has("global") && it.running().stream().anyMatch(machine::has))
         .toList();
+  }
+
+  /** A manager of a takeover is not terminated. Its demotion begins the last step. */
+  void demoted(Machine machine) {
+    if (drained.contains(machine) && !machine.isOwn()) {
+      checkWork(machine);
+    }
   }
 
   /** Apiarist has removed a node from the swarm. */

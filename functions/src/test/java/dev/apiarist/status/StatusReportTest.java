@@ -92,6 +92,7 @@ class StatusReportTest {
             List.of(problems),
             Map.of(),
             Map.of(),
+            Map.of(),
             Optional.empty(),
             Map.of());
     return new StatusReport("", "", List.of()).write(cluster, Instant.EPOCH);

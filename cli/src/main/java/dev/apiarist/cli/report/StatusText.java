@@ -158,7 +158,7 @@ public final class StatusText {
               .collect(joining("  ")));
       rows.add(row);
     }
-    String outOfDate = outOfDate(status);
+    String outOfDate = outOfDate(status) + autoUpgrades(status);
     String advice =
         Json.at(status, "operations", "upgrade") == null
             ? "  -> ./apiarist upgrade replaces them\n"
@@ -166,6 +166,16 @@ public final class StatusText {
     return Table.of(headings, rows)
         + (outOfDate.isEmpty() ? "" : outOfDate + advice + "\n")
         + (prices.isEmpty() ? "" : "Dollars: " + prices + "\n\n");
+  }
+
+  private static String autoUpgrades(Map<String, @Nullable Object> status) {
+    return Json.listAt(status, "groups").stream()
+        .filter(group -> Json.at(group, "autoUpgrade") != null)
+        .map(
+            it ->
+                String.join(": its automatic upgrade ", cells(it, "", "name", "autoUpgrade"))
+                    + "\n")
+        .collect(joining());
   }
 
   /** A line for each group and each reason why its instances are out of date. */

@@ -137,7 +137,9 @@ record GroupView(
             "Scale-down",
             waits(answers, "scaleDown", name),
             "Replacement",
-            waits(answers, "replace", name)),
+            waits(answers, "replace", name),
+            "Automatic upgrade",
+            own.text("autoUpgrade")),
         Saying.of(
             "size", when(max > 0, when(min != max, min + " to ") + count(max, "node")),
             "types", types(nodes),

@@ -10,7 +10,13 @@ import java.util.regex.Pattern;
 
 /** What to call nodes, by their ID or that of their instance. */
 public record NodeNames(Map<String, String> names) {
-  private static final Pattern WORD = Pattern.compile("(i-)?[A-Za-z0-9]+");
+  /** A constraint needs the ID: users must be able to type it as it is shown. */
+  private static final Pattern WORD =
+      Pattern.compile("(?i)node\\.id\\s*[=!]=\\s*\\w+|(i-)?[a-z0-9]+");
+
+  /** An ID was followed by the name that has replaced it. */
+  private static final Pattern REPEATED =
+      Pattern.compile("(?<![\\w.-])(([\\w.-]++)(?: \\(\\w+\\))?) \\(\\2\\)");
 
   /** Uses hostnames, with the start of the ID if other nodes have the same one. */
   public static NodeNames of(Map<String, String> hosts) {
@@ -30,6 +36,7 @@ public record NodeNames(Map<String, String> names) {
 
   /** Replaces the IDs in a text. */
   public String in(String text) {
-    return WORD.matcher(text).replaceAll(word -> Matcher.quoteReplacement(of(word.group())));
+    String named = WORD.matcher(text).replaceAll(it -> Matcher.quoteReplacement(of(it.group())));
+    return REPEATED.matcher(named).replaceAll(it -> names.containsValue(it.group(1)) ? "$1" : "$0");
   }
 }

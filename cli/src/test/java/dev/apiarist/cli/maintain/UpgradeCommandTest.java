@@ -14,7 +14,6 @@ import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.pass.ClusterClients;
-import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
 import dev.apiarist.store.Upgrade;
@@ -106,6 +105,22 @@ class UpgradeCommandTest {
   }
 
   @Test
+  void theStatusSaysWhatAnAutomaticUpgradeWaitsFor() {
+    cluster.workers(1);
+    cluster.asg.setTemplateVersion(cluster.web, "2");
+    assertThat(StatusText.groups(status.get())).doesNotContain("automatic");
+
+    cluster.policy("{\"autoUpgrade\": \"on\"}");
+    assertThat(StatusText.groups(status.get()))
+        .contains("\nweb: its automatic upgrade starts soon\n")
+        .doesNotContain("managers: its");
+
+    cluster.policy("{\"autoUpgrade\": \"on\", \"windows\": [\"Wed 02:00-04:00 UTC\"]}");
+    assertThat(StatusText.groups(status.get()))
+        .contains("web: its automatic upgrade waits for the window, Wednesday 02:00");
+  }
+
+  @Test
   void theStatusShowsARunningUpgrade() {
     cluster.asg.setTemplateVersion(cluster.managers, "2");
     cluster.nothingBoots = true;
@@ -187,7 +202,7 @@ class UpgradeCommandTest {
   private Map<String, @Nullable Object> readStatus() {
     ClusterClients clients = cluster.cluster();
     ClusterObserver observer =
-        new ClusterObserver(clients, CapacitySettings.DEFAULT, cluster.policy.tagLabels());
+        new ClusterObserver(clients, cluster.snapshot().capacity(), cluster.policy.tagLabels());
     return new StatusReport("demo", "", List.of())
         .write(ClusterStatus.read(clients, observer), clients.now());
   }

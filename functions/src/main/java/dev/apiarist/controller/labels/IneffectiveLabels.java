@@ -101,7 +101,10 @@ final class IneffectiveLabels {
     }
     // The value of an unknown label may be secret.
     Optional<String> similar =
-        KeySuggestion.nearest(name, ServiceLabels.NAMES)
+        ServiceLabels.NAMES.stream()
+            .filter(("scale" + name)::equalsIgnoreCase)
+            .findFirst()
+            .or(() -> KeySuggestion.nearest(name, ServiceLabels.NAMES))
             .filter(known -> prefix.equals(LabelKeys.PREFIX) || known.equalsIgnoreCase(name));
     return similar.isEmpty() && !prefix.equals(LabelKeys.PREFIX)
         ? Optional.empty()

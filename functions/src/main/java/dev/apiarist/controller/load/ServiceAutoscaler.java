@@ -191,7 +191,7 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
     Reached reached =
         wanted == replicas(service) ? new Reached(wanted, Optional.empty()) : scale(state, choice);
     if (reached.obstacle().isPresent()) {
-      reason = "%d are needed, but %s; %s".formatted(wanted, reached.obstacle().get(), reason);
+      reason = "it needs %d, but %s; %s".formatted(wanted, reached.obstacle().get(), reason);
       int kept = Math.max(reached.replicas(), Math.min(wanted, choice.earlier().replicas()));
       window = new ReplicaWindow(window.decidedAt(), kept, window.peaks());
     }

@@ -6,7 +6,6 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterClients;
-import dev.apiarist.pass.ClusterState;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
@@ -16,6 +15,7 @@ import dev.apiarist.store.Subject;
 import dev.apiarist.store.Upgrade;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public final class AutoUpgrade {
   }
 
   private final ClusterClients clients;
-  private final ClusterState state;
+  private final List<Group> groups;
   private final ControllerMemory memory;
   private final Gate gate;
   private final OutOfDateNodes outOfDate;
@@ -78,14 +78,19 @@ public final class AutoUpgrade {
   /** Changes with the version of any launch template. */
   private final String deployment;
 
-  AutoUpgrade(ClusterClients clients, ClusterState state) {
+  public AutoUpgrade(
+      ClusterClients clients,
+      List<Group> groups,
+      List<Node> nodes,
+      ControllerMemory memory,
+      Gate gate) {
     this.clients = clients;
-    this.state = state;
-    this.memory = state.memory();
-    this.gate = state.gate();
-    this.outOfDate = OutOfDateNodes.of(state.nodes(), clients.usage().isPresent());
+    this.groups = groups;
+    this.memory = memory;
+    this.gate = gate;
+    this.outOfDate = OutOfDateNodes.of(nodes, clients.usage().isPresent());
     Map<String, String> versions = new TreeMap<>();
-    state.groups().forEach(it -> versions.put(it.shortName(), it.launchVersion()));
+    groups.forEach(it -> versions.put(it.shortName(), it.launchVersion()));
     this.deployment = Integer.toHexString(versions.toString().hashCode());
   }
 
@@ -97,6 +102,30 @@ public final class AutoUpgrade {
         .isPresent();
   }
 
+  /**
+   * Says when the out-of-date nodes of each pool are replaced. Completes "its automatic upgrade".
+   */
+  public Map<String, String> describe() {
+    Map<String, String> pools = new TreeMap<>();
+    if (gate.settings().autoUpgrade() && Upgrade.running(memory).isEmpty()) {
+      groups.stream()
+          .filter(it -> countOld(it) > 0 && !hasGivenUp(memory, it))
+          .forEach(it -> pools.putIfAbsent(it.pool(), describe(it)));
+    }
+    return pools;
+  }
+
+  private String describe(Group group) {
+    return memory
+        .get(FAILURES, group.shortName())
+        .filter(_ -> !mayTry(group))
+        .map(
+            it ->
+                "is not tried again before " + it.at.plus(BACKOFF).truncatedTo(ChronoUnit.SECONDS))
+        .or(() -> whyWait(group).map(Gate.Wait::why))
+        .orElse(awaitsManagers(group) ? "waits for that of the managers" : "starts soon");
+  }
+
   void requestIfDue() {
     boolean isOn = gate.settings().autoUpgrade();
     memory.retain(OUT_OF_DATE, it -> it.equals(ControllerMemory.CLUSTER) || it.equals(deployment));
@@ -104,7 +133,7 @@ public final class AutoUpgrade {
       memory.put(ATTEMPT, ControllerMemory.CLUSTER, true);
       return;
     }
-    List<Group> old = state.groups().stream().filter(it -> isOn && countOld(it) > 0).toList();
+    List<Group> old = groups.stream().filter(it -> isOn && countOld(it) > 0).toList();
     if (memory.has(ATTEMPT, ControllerMemory.CLUSTER)) {
       Upgrade.read(memory).ifPresent(ended -> old.forEach(group -> countFailure(group, ended)));
       memory.forget(ATTEMPT, ControllerMemory.CLUSTER);
@@ -154,7 +183,7 @@ public final class AutoUpgrade {
 
   private boolean awaitsManagers(Group group) {
     return group.role() == Node.Role.WORKER
-        && state.groups().stream()
+        && groups.stream()
             .filter(it -> it.role() == Node.Role.MANAGER && countOld(it) > 0)
             .anyMatch(it -> mayTry(it) && whyWait(it).isPresent());
   }
@@ -207,7 +236,7 @@ public final class AutoUpgrade {
 
   /** {@code upgrade --back} also undoes what earlier windows have done since the deployment. */
   private void request(Instant since) {
-    Map<String, String> previous = new TreeMap<>(Upgrade.oldTemplates(state.groups()));
+    Map<String, String> previous = new TreeMap<>(Upgrade.oldTemplates(groups));
     Upgrade.read(memory)
         .map(Upgrade::request)
         .filter(it -> it.isAutomatic() && Instant.parse(it.id()).isAfter(since))

@@ -51,7 +51,8 @@ public record NodeUpgrader(ClusterClients clients) {
 
   /** Returns what is in progress. */
   public Optional<String> step(ClusterState state) {
-    AutoUpgrade auto = new AutoUpgrade(clients, state);
+    AutoUpgrade auto =
+        new AutoUpgrade(clients, state.groups(), state.nodes(), state.memory(), state.gate());
     auto.requestIfDue();
     return new Step(state, auto).run();
   }
@@ -248,8 +249,9 @@ public record NodeUpgrader(ClusterClients clients) {
               .count();
       if (old == 0 && !outdated.isEmpty()) {
         // After a rollback, the failing tasks of a surge keep other nodes for a moment.
-        if (staying.hasFailed() && state.services().stream().anyMatch(this::isSurging)) {
-          return Optional.of("waiting for additional tasks to stop");
+        Optional<Service> surging = staying.failing(outdated).filter(this::isSurging).findFirst();
+        if (surging.isPresent()) {
+          return surging.map(it -> "waiting for additional tasks of " + it.name() + " to stop");
         }
         skip(group, staying.describe(outdated), true);
         return step(group);

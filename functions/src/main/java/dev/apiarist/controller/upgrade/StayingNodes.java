@@ -4,6 +4,8 @@ import dev.apiarist.autoscaling.RemovalCheck;
 import dev.apiarist.autoscaling.RemovalCheck.Blocker;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Group;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterState;
 import java.time.Instant;
@@ -12,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,17 @@ final class StayingNodes {
 
   boolean hasFailed() {
     return outOfDate().flatMap(member -> blocker(member).stream()).anyMatch(Blocker::isFailure);
+  }
+
+  /** Returns the services whose failures keep some of these nodes. */
+  Stream<Service> failing(List<Group.Member> members) {
+    Set<ServiceId> ids =
+        members.stream()
+            .flatMap(member -> blockers(member).stream())
+            .filter(Blocker::isFailure)
+            .flatMap(it -> it.service().stream())
+            .collect(Collectors.toSet());
+    return state.services().stream().filter(it -> ids.contains(it.id()));
   }
 
   Optional<Blocker> blocker(Group.Member member) {

@@ -353,7 +353,7 @@ class ServiceAutoscalerTest {
       cluster.loads.set("orders", 10);
       assertThat(minutes(18)).isEqualTo(6);
       assertThat(reason())
-          .startsWith("2 are needed, but scaling down waits while Apiarist is paused by alice");
+          .startsWith("it needs 2, but scaling down waits while Apiarist is paused by alice");
       assertThat(minutes(2)).isEqualTo(2);
     }
 
@@ -377,7 +377,7 @@ class ServiceAutoscalerTest {
       cluster.loads.set("orders", 40);
 
       assertThat(minutes(4)).isEqualTo(2);
-      assertThat(reason()).startsWith("8 are needed, but it cools down until");
+      assertThat(reason()).startsWith("it needs 8, but it cools down until");
       assertThat(minutes(1)).isEqualTo(8);
       assertThat(journal()).hasSize(2);
     }
@@ -477,7 +477,7 @@ class ServiceAutoscalerTest {
       load(2);
 
       assertThat(pass()).isEqualTo(10);
-      assertThat(reason()).startsWith("12 are needed, but it cools down");
+      assertThat(reason()).startsWith("it needs 12, but it cools down");
       assertThat(minutes(2)).isEqualTo(10);
     }
 
@@ -486,7 +486,7 @@ class ServiceAutoscalerTest {
       cluster.swarm.change(id, it -> it.newRevision());
       cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.PAUSED);
       assertThat(minutes(25)).isEqualTo(1);
-      assertThat(reason()).startsWith("10 are needed, but an update");
+      assertThat(reason()).startsWith("it needs 10, but an update");
 
       cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.COMPLETED);
       assertThat(minutes(1)).isEqualTo(10);
