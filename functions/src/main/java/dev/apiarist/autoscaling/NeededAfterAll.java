@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.scheduler.Scenario;
 import java.time.Duration;
@@ -41,6 +42,11 @@ public final class NeededAfterAll {
       this(why, isCertain, false);
     }
 
+    /** Only the new tasks will show whether they need the node. */
+    public static Need forGrowthOf(Service service) {
+      return new Need(service.name() + " is about to get more replicas", false, true);
+    }
+
     public boolean isForRelief() {
       return why.equals(ReliefPlanner.MAY_NEED);
     }
@@ -58,7 +64,7 @@ public final class NeededAfterAll {
    * @param wasOffered whether it has come back for a relief before, which has left it unneeded
    */
   public Optional<Need> find(Node node, Removal removal, boolean wasOffered) {
-    boolean isCertain = !SurplusTasks.holdRoom(context.swarm, context.now);
+    boolean isCertain = !SurplusTasks.willFreeRoom(context.observed, context.now);
     if (forHeadroom.contains(node.id())) {
       String why = "the headroom needs it" + (isCertain ? "" : " until the surges end");
       return Optional.of(new Need(why, isCertain));

@@ -220,6 +220,11 @@ final class NodeLoads {
         .toList();
   }
 
+  boolean hasGotTaskWithin(NodeId node, Duration time) {
+    return byNode.getOrDefault(node, List.of()).stream()
+        .anyMatch(it -> !hasLasted(it.createdAt(), time, context));
+  }
+
   boolean isEmpty(NodeId node) {
     return servicesOn(node).stream().allMatch(Service::isGlobal);
   }

@@ -39,6 +39,9 @@ final class ReliefPlanner {
   /** An empty node that joined earlier was not bought for a relief that is still to come. */
   private static final Duration TIME_TO_USE = Duration.ofMinutes(30);
 
+  /** A peak counts in its own hour and the next. */
+  private static final Duration PEAK_EXPIRES = Duration.ofHours(2);
+
   static final String MAY_NEED = "the relief of a hot node may need it";
 
   private static final String LARGER = "choose larger instances";
@@ -249,22 +252,26 @@ final class ReliefPlanner {
         .forEach(node -> kept.putIfAbsent(node.id(), MAY_NEED));
   }
 
-  /** The same holds for a service that only an earlier peak makes too large for an empty node. */
+  /**
+   * Keeps one empty node for a service that only an earlier peak makes too large for it. The peak
+   * expires if the service has had to share its node since, and the next plan would buy the room.
+   */
   private void keepUntilPeaksExpire(Map<NodeId, String> kept) {
-    NodeLoads later = loads.withoutPeaks();
-    RestartSearch then = RestartSearch.later(context, later);
-    for (Hot hot : later.hot()) {
-      List<Service> services = then.candidates(hot);
-      context.swarm.nodes().stream()
-          .filter(node -> node.isSchedulable() && loads.isEmpty(node.id()))
-          .filter(
-              node ->
-                  services.stream()
-                      .anyMatch(it -> later.couldTake(node, it) && !loads.couldTake(node, it)))
-          .filter(node -> !kept.containsKey(node.id()))
-          .findFirst()
-          .ifPresent(node -> kept.put(node.id(), MAY_NEED));
-    }
+    NodeLoads expired = loads.withoutPeaks();
+    RestartSearch later = RestartSearch.later(context, expired);
+    List<Service> services =
+        expired.hot().stream()
+            .filter(it -> loads.hasGotTaskWithin(it.node().id(), PEAK_EXPIRES))
+            .flatMap(it -> later.candidates(it).stream())
+            .toList();
+    context.swarm.nodes().stream()
+        .filter(node -> node.isSchedulable() && loads.isEmpty(node.id()))
+        .filter(
+            node ->
+                services.stream()
+                    .anyMatch(it -> expired.couldTake(node, it) && !loads.couldTake(node, it)))
+        .findFirst()
+        .ifPresent(node -> kept.putIfAbsent(node.id(), MAY_NEED));
   }
 
   private ReliefPlan describe(Option chosen, Optional<String> waits) {

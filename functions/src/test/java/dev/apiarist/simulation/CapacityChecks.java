@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Checks what Apiarist buys. */
 final class CapacityChecks {
@@ -222,10 +223,33 @@ final class CapacityChecks {
           Excuse.MUST_STAY.when(explains.test(mustStay)),
           Excuse.OPERATOR.when(explains.test(isKept)),
           Excuse.LAST_TARGET.when(explains.test(isKept.or(this::isLastTarget))),
+          Excuse.THREE_NODES.when(!isExpensive(price - thirdNodes(fresh), compared)),
           Excuse.UNKNOWN_NEED.when(
               world.machines.stream().anyMatch(this::hasUnknownNeed)
                   && explains.test(isAdvised.or(this::hasTasksToMove))));
     }
+  }
+
+  /** The price of the third nodes that groups with sizes keep, and a new cluster does not buy. */
+  private double thirdNodes(World fresh) {
+    return world.machines.workers.stream()
+        .filter(pool -> pool.line.has("sizes") && nodes(world, pool).count() == 3)
+        .filter(pool -> nodes(fresh, pool).count() < 3)
+        .filter(pool -> world.workloads.list().stream().anyMatch(it -> tasks(it, pool) >= 3))
+        .mapToDouble(
+            pool -> nodes(world, pool).mapToDouble(it -> it.size.dollarsPerHour()).min().orElse(0))
+        .sum();
+  }
+
+  private static Stream<Machine> nodes(World world, Pool pool) {
+    return world.machines.stream()
+        .filter(it -> it.isOwnWorker() && it.pool.name().equals(pool.name()));
+  }
+
+  private long tasks(Workload workload, Pool pool) {
+    return workload.running().stream()
+        .filter(task -> workload.isReplicated() && nodes(world, pool).anyMatch(it -> it.has(task)))
+        .count();
   }
 
   boolean isLastTarget(Machine machine) {

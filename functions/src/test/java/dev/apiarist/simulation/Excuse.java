@@ -106,6 +106,7 @@ enum Excuse {
   LAST_TARGET(
       "rescheduling.md",
       "if the node is a port's last healthy target and no other target becomes healthy."),
+  THREE_NODES("planning.md", "With three or more replicas, it keeps three nodes."),
   UNKNOWN_NEED(
       "planning.md",
       "So nodes with such tasks rarely leave, and rarely take the tasks of another node."),

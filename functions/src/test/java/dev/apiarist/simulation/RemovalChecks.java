@@ -98,7 +98,7 @@ final class RemovalChecks {
 
   /** Whether a user's scale-down has taken the work off a node before any of it had to move. */
   private boolean isScaledAway(Work work, Machine machine) {
-    return work.workload.scaledAtRestAt >= work.since
+    return work.workload.loweredAt >= work.since
         && world.swarm.tasks().stream()
             .filter(it -> it.service().equals(work.workload.id) && machine.has(it))
             .allMatch(it -> it.desiredState() == Task.State.REMOVE);

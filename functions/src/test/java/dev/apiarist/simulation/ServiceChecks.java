@@ -123,7 +123,10 @@ final class ServiceChecks {
                         || it.terminatedAt <= world.now - UPDATE_TIMEOUT)
             .isPresent();
     boolean isCurrent = machine.filter(it -> it.ranEarlierRevisionAt < world.now).isPresent();
-    long failedUnseen = workload.failures.stream().filter(it -> world.isUnseen(it.at())).count();
+    long exitedUnseen =
+        workload.failures.stream()
+            .filter(it -> workload.exitsAfter > 0 && world.isUnseen(it.at()))
+            .count();
     world.violations.report(
         Invariant.DIP,
         change + machine.map(it -> "/" + it.cause()).orElse(""),
@@ -142,7 +145,7 @@ final class ServiceChecks {
         workload.completes(pausedAt, needed - running),
         Excuse.JUST_CHANGED.when(
             world.isUnseen(workload.disturbedAt)
-                || (mustGo.isPresent() && failedUnseen >= needed - running)));
+                || (mustGo.isPresent() && exitedUnseen >= needed - running)));
   }
 
   void step() {

@@ -77,8 +77,8 @@ final class Workload {
   /** When its tasks have ended by themselves. */
   final List<Long> endings = new ArrayList<>();
 
-  /** When a user last scaled it while no surge or update moved its tasks. */
-  long scaledAtRestAt = Long.MIN_VALUE;
+  /** When a user last scaled it down while no surge or update moved its tasks. */
+  long loweredAt = Long.MIN_VALUE;
 
   final List<Failure> failures = new ArrayList<>();
 
@@ -191,7 +191,7 @@ final class Workload {
       boolean moves =
           service().surge().isPresent() || service().isUpdating() || scaledAt > world.readAt;
       scaledAt = world.now;
-      scaledAtRestAt = moves ? scaledAtRestAt : world.now;
+      loweredAt = !moves && replicas < wanted ? world.now : loweredAt;
       Optional<Surge> surge = Surge.of(service().labels(), replicas);
       if (replicas != wanted && moves && surge.isPresent()) {
         want(surge.get().replicas());

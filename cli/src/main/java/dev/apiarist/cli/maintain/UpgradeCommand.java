@@ -137,8 +137,10 @@ public final class UpgradeCommand implements Callable<Integer> {
         out.println(describe(upgrade));
       }
       if (upgrade.status() == Upgrade.Status.DONE) {
-        if (!upgrade.skipped().isEmpty() && upgrade.request().nodeScripts()) {
-          out.println("all other nodes are up to date");
+        if (!upgrade.blocked().isEmpty()
+            && upgrade.blocked().containsAll(upgrade.skipped().keySet())
+            && upgrade.request().nodeScripts()) {
+          out.println("all nodes that may leave are up to date");
         }
         return;
       }

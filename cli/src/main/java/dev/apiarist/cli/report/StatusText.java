@@ -158,13 +158,13 @@ public final class StatusText {
               .collect(joining("  ")));
       rows.add(row);
     }
-    String outOfDate = outOfDate(status) + autoUpgrades(status);
+    String outOfDate = outOfDate(status);
     String advice =
         Json.at(status, "operations", "upgrade") == null
             ? "  -> ./apiarist upgrade replaces them\n"
             : "";
     return Table.of(headings, rows)
-        + (outOfDate.isEmpty() ? "" : outOfDate + advice + "\n")
+        + (outOfDate.isEmpty() ? "" : outOfDate + advice + autoUpgrades(status) + "\n")
         + (prices.isEmpty() ? "" : "Dollars: " + prices + "\n\n");
   }
 

@@ -101,7 +101,7 @@ class UpgradeCommandTest {
         .containsPattern(
             "some nodes must stay:\n"
                 + "(  web: i-.* must stay: it has the label .*: remove the label.*\n){2}"
-                + "all other nodes are up to date\n$");
+                + "all nodes that may leave are up to date\n$");
   }
 
   @Test

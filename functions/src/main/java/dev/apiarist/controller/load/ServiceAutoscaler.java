@@ -129,8 +129,8 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
   }
 
   /**
-   * Returns a service that may run on a node, and needs more tasks than it has. It gets them when
-   * its update has ended, but a paused update may never end.
+   * Returns a service that may run on a node, and needs more replicas than it has. It gets them when
+   * its update or cool-down has ended, but a paused update may never end.
    */
   public static Optional<Service> aboutToGrow(ClusterState state, Node node) {
     return state.services().stream()
@@ -138,11 +138,9 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
         .filter(it -> it.updateStatus() != Service.UpdateStatus.PAUSED)
         .filter(it -> Constraint.areMet(node, it.constraints()))
         .filter(it -> last(state, it).isCurrent(state.gate().now()))
-        .filter(
-            it ->
-                last(state, it).needed()
-                    > state.tasksOf(it).stream().filter(Task::isDesired).count())
-        .findFirst();
+        .filter(it -> last(state, it).needed() > replicas(it))
+        .findFirst()
+        .filter(_ -> EngineCompatibility.whyNoEdits(state.nodes()).isEmpty());
   }
 
   /** A service without replicas is switched off, unless its labels may start it. */

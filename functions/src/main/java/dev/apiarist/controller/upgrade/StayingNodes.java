@@ -39,7 +39,7 @@ final class StayingNodes {
   }
 
   boolean hasFailed() {
-    return outOfDate().flatMap(member -> blocker(member).stream()).anyMatch(Blocker::isFailure);
+    return outOfDate().flatMap(member -> blockers(member).stream()).anyMatch(Blocker::isFailure);
   }
 
   /** Returns the services whose failures keep some of these nodes. */

@@ -191,15 +191,10 @@ final class RemovalFacts {
 
   private Optional<Need> need(Node node, Removal removal) {
     boolean wasOffered = state.memory().has(NodeRemover.FOR_RELIEF, node.id().value());
-    return afterAll
-        .flatMap(it -> it.find(node, removal, wasOffered))
-        .or(
-            () ->
-                Optional.of(node)
-                    .filter(_ -> removal.cause() == Removal.Cause.UNNEEDED)
-                    .flatMap(growing)
-                    .map(
-                        it -> new Need(it.name() + " is about to get more replicas", false, true)));
+    Optional<Need> need = afterAll.flatMap(it -> it.find(node, removal, wasOffered));
+    return need.isEmpty() && removal.cause() == Removal.Cause.UNNEEDED
+        ? growing.apply(node).map(Need::forGrowthOf)
+        : need;
   }
 
   private boolean lacksRoomToRestart(Service service) {
