@@ -218,6 +218,7 @@ final class Consolidation {
             blocker
                 .map(RemovalCheck.Blocker::why)
                 .or(() -> pendingTasksFor(node.id()))
+                .or(() -> waits.whyStay(node.id()))
                 .or(() -> Optional.ofNullable(keptForRelief.get(node.id())));
         if (why.isPresent()) {
           String remedy = blocker.map(RemovalCheck.Blocker::remedy).orElse("");

@@ -1,14 +1,18 @@
 package dev.apiarist.autoscaling;
 
+import static java.util.stream.Collectors.partitioningBy;
+
 import dev.apiarist.autoscaling.Consolidation.Candidate;
 import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Pool;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What an unneeded node waits for before it leaves. It stays unneeded meanwhile. */
@@ -19,6 +23,7 @@ final class RemovalWaits {
   private final PlanningContext context;
   private final boolean isOwnChoice;
   private final List<Service> updating;
+  private final List<Service> updatingForLong;
   private final Optional<Service> growing;
 
   /**
@@ -28,12 +33,22 @@ final class RemovalWaits {
     this.context = context;
     this.isOwnChoice = isOwnChoice;
     Instant earliest = context.now.minus(LONGEST_WAIT);
-    this.updating =
+    Map<Boolean, List<Service>> byRecent =
         context.swarm.services().stream()
             .filter(it -> it.updateStatus() == Service.UpdateStatus.IN_PROGRESS)
-            .filter(it -> it.updateStartedAt().filter(earliest::isBefore).isPresent())
-            .toList();
+            .collect(
+                partitioningBy(it -> it.updateStartedAt().filter(earliest::isBefore).isPresent()));
+    this.updating = byRecent.getOrDefault(true, List.of());
+    this.updatingForLong = byRecent.getOrDefault(false, List.of());
     this.growing = GrowingServices.first(context);
+  }
+
+  /** No node is drained during an update of its services, so other nodes are chosen instead. */
+  Optional<String> whyStay(NodeId node) {
+    return updatingForLong.stream()
+        .filter(it -> isOwnChoice && context.nodesOf(it.id()).contains(node))
+        .findFirst()
+        .map(it -> "it runs " + it.name() + ", whose update has taken over an hour");
   }
 
   Optional<Instant> unneededSince(Candidate candidate) {

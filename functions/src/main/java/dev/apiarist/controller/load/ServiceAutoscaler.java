@@ -129,8 +129,8 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
   }
 
   /**
-   * Returns a service that may run on a node, and needs more replicas than it has. It gets them when
-   * its update or cool-down has ended, but a paused update may never end.
+   * Returns a service that may run on a node, and needs more replicas than it has. It gets them
+   * when its update or cool-down has ended, but a paused update may never end.
    */
   public static Optional<Service> aboutToGrow(ClusterState state, Node node) {
     return state.services().stream()
