@@ -42,6 +42,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -380,23 +381,26 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
   }
 
   /**
-   * Auto Scaling chooses the zone, and an old node stays if it is then the last in its own. So
-   * after a failed replacement, each zone gets a node. The spare ones leave again. One of them may
-   * turn out to be needed, so the saving must cover it: otherwise replacements go round in circles.
+   * Auto Scaling chooses the zone, and an old node stays if it is then the last in its own. So if
+   * that could happen, each zone gets a node. The spare ones leave again. One of them may turn out
+   * to be needed, so the saving must cover it: otherwise replacements go round in circles.
    */
   private static int launches(CapacityPlan.NodeReplacement replacement, Observation observation) {
     Group by = replacement.by();
     ClusterSnapshot snapshot = observation.snapshot();
     Pool pool = Pool.named(by.pool(), snapshot.groups()).orElseThrow();
-    boolean followsFailure =
-        pool.members().stream()
-            .flatMap(it -> it.node().stream())
-            .anyMatch(snapshot.restrictions().replaced()::contains);
+    Set<String> lostZones = new HashSet<>();
+    Set<String> keptZones = new HashSet<>();
+    for (Group.Member member : pool.members()) {
+      boolean leaves = member.node().filter(replacement.nodes()::contains).isPresent();
+      (leaves ? lostZones : keptZones).add(member.zone());
+    }
+    boolean mayLoseZone = !keptZones.isEmpty() && !keptZones.containsAll(lostZones);
     boolean coversSpare =
         CapacityPlan.dollarsPerMonth(by, 1)
             .filter(price -> price <= replacement.dollarsSavedPerMonth())
             .isPresent();
-    if (!followsFailure || !coversSpare) {
+    if (!mayLoseZone || !coversSpare) {
       return replacement.count();
     }
     long zones =
