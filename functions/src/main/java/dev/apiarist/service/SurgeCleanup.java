@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toCollection;
 
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
@@ -44,6 +45,7 @@ public record SurgeCleanup(ClusterClients clients) {
   private static final Duration REPEAT_WAITING_AFTER = Duration.ofHours(2);
   private static final Duration SCHEDULING_TIME = Duration.ofSeconds(3);
   private static final Duration SHORT_RUN = Duration.ofMinutes(1);
+  private static final Duration TIME_TO_FAIL_AGAIN = Duration.ofMinutes(3);
   private static final Duration TIME_TO_RETURN = Duration.ofMinutes(10);
 
   /** So long after its timeout, a surge still spares tasks that may be the next to fail. */
@@ -175,8 +177,17 @@ public record SurgeCleanup(ClusterClients clients) {
     return running.stream().map(Task::node).distinct().count()
             < Math.min(running.size(), surge.replicas())
         && (hasRoom(state, tasks)
+            || state.nodes().stream().anyMatch(this::mayReturn)
             || ServiceEvacuator.isFreeingRoom(state)
-            || state.nodes().stream().anyMatch(this::mayReturn));
+            || hasFailingTasks(state));
+  }
+
+  /** Each task that fails frees its room for a moment. */
+  private boolean hasFailingTasks(ClusterState state) {
+    return state.swarm().history().tasks().stream()
+        .filter(task -> task.state() == Task.State.FAILED)
+        .filter(task -> !task.reservation().equals(Resources.NONE))
+        .anyMatch(task -> isWithin(TIME_TO_FAIL_AGAIN, task.statusUpdatedAt()));
   }
 
   /** A node that was only cut off takes tasks as soon as it reaches a manager again. */
