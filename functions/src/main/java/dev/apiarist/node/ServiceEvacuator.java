@@ -262,12 +262,13 @@ public record ServiceEvacuator(ClusterClients clients, NodeLifecyclePolicy polic
   }
 
   private static boolean mayGetRoom(ClusterState state) {
-    return state.groups().stream().anyMatch(Group::awaitsWorkers) || isFreeingRoom(state);
+    return state.groups().stream().anyMatch(Group::awaitsWorkers)
+        || isFreeingRoom(state, state.swarm().history().tasks());
   }
 
   /** Whether a task stops on an active node. Only the history has such tasks, so ask last. */
-  public static boolean isFreeingRoom(ClusterState state) {
-    return state.swarm().history().tasks().stream()
+  public static boolean isFreeingRoom(ClusterState state, List<Task> history) {
+    return history.stream()
         .filter(task -> task.holdsResources() && !task.isActive())
         .anyMatch(task -> task.node().flatMap(state::node).filter(Node::isSchedulable).isPresent());
   }

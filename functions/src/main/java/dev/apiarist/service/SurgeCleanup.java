@@ -178,13 +178,17 @@ public record SurgeCleanup(ClusterClients clients) {
             < Math.min(running.size(), surge.replicas())
         && (hasRoom(state, tasks)
             || state.nodes().stream().anyMatch(this::mayReturn)
-            || ServiceEvacuator.isFreeingRoom(state)
-            || hasFailingTasks(state));
+            || mayFreeRoom(state));
+  }
+
+  private boolean mayFreeRoom(ClusterState state) {
+    List<Task> history = state.swarm().history().tasks();
+    return ServiceEvacuator.isFreeingRoom(state, history) || hasFailingTasks(history);
   }
 
   /** Each task that fails frees its room for a moment. */
-  private boolean hasFailingTasks(ClusterState state) {
-    return state.swarm().history().tasks().stream()
+  private boolean hasFailingTasks(List<Task> history) {
+    return history.stream()
         .filter(task -> task.state() == Task.State.FAILED)
         .filter(task -> !task.reservation().equals(Resources.NONE))
         .anyMatch(task -> isWithin(TIME_TO_FAIL_AGAIN, task.statusUpdatedAt()));

@@ -192,7 +192,9 @@ final class RemovalFacts {
   private Optional<Need> need(Node node, Removal removal) {
     boolean wasOffered = state.memory().has(NodeRemover.FOR_RELIEF, node.id().value());
     Optional<Need> need = afterAll.flatMap(it -> it.find(node, removal, wasOffered));
-    return need.isEmpty() && removal.cause() == Removal.Cause.UNNEEDED
+    return need.isEmpty()
+            && removal.cause() == Removal.Cause.UNNEEDED
+            && removal.step() == Step.DRAIN
         ? growing.apply(node).map(Need::forGrowthOf)
         : need;
   }
