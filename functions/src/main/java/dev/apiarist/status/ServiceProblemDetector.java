@@ -71,7 +71,7 @@ record ServiceProblemDetector(
         "node %s came back, because its tasks did not run elsewhere: %s"
             .formatted(node.hostname(), rollback.error()),
         (rollback.isFailure()
-                ? "make the service run on any node, and deploy it. If a task still fails on another node, close that node for now: docker node update --availability pause NODE, and later active"
+                ? "make the service run on any node, and deploy it. If a task still fails on another node, close that node for now: docker node update --availability pause NODE, and later active. Meanwhile, Swarm restarts no global task there"
                 : "make room for its tasks on other nodes. If they only start slowly, raise timeouts.drain")
             + ". An upgrade or takeover that you start tries again at once; ",
         "docs/rescheduling.md#when-a-node-comes-back");
@@ -353,7 +353,8 @@ record ServiceProblemDetector(
 
   /**
    * An update waits until the task that it has started runs or ends, although Swarm has replaced it
-   * (moby/swarmkit {@code manager/orchestrator/update/updater.go}).
+   * (moby/swarmkit {@code manager/orchestrator/update/updater.go}). A global service also gets a
+   * task for a node that has been removed since the update began.
    */
   private void checkWaitingUpdate(Service service) {
     if (service.updateStatus() != UpdateStatus.IN_PROGRESS) {
@@ -362,15 +363,16 @@ record ServiceProblemDetector(
     tasks.getOrDefault(service.id(), List.of()).stream()
         .filter(task -> task.revision().equals(service.currentRevision()))
         .filter(task -> task.state().compareTo(Task.State.RUNNING) < 0 && isOld(task))
-        .flatMap(task -> task.node().flatMap(swarm::node).stream())
-        .filter(node -> node.state() == Node.State.DOWN)
+        .filter(task -> task.node().isPresent())
+        .map(task -> task.node().flatMap(swarm::node))
+        .filter(node -> node.filter(it -> it.state() != Node.State.DOWN).isEmpty())
         .findFirst()
+        .map(node -> node.map(it -> it.hostname() + ", which is Down").orElse("a removed node"))
         .ifPresent(
-            node ->
+            where ->
                 swarm.add(
                     service.name(),
-                    "its update may be waiting for a task on %s, which is Down"
-                        .formatted(node.hostname()),
+                    "its update may be waiting for a task on " + where,
                     "to go on without that node, run docker service update --label-add retry=$(date +%s) "
                         + service.name()
                         + ". After that, docker service rollback no longer returns to the earlier version"));

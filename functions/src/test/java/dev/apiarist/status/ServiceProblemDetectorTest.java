@@ -330,6 +330,16 @@ class ServiceProblemDetectorTest {
         .containsExactly("its update may be waiting for a task on host-dead, which is Down");
   }
 
+  @Test
+  void anUpdateWaitsForATaskThatItCreatedForARemovedNode() {
+    running(revision, 500);
+    node = "removed";
+    task(revision, Task.State.PENDING, Task.State.RUNNING, 600, 600, "");
+    cluster.service("web", it -> it.update(Service.UpdateStatus.IN_PROGRESS));
+
+    assertThat(problems()).contains("its update may be waiting for a task on a removed node");
+  }
+
   private List<String> problems() {
     return detect().stream().map(Problem::what).toList();
   }
