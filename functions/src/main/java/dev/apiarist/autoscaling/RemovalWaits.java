@@ -1,7 +1,5 @@
 package dev.apiarist.autoscaling;
 
-import static java.util.stream.Collectors.partitioningBy;
-
 import dev.apiarist.autoscaling.Consolidation.Candidate;
 import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Node;
@@ -12,7 +10,6 @@ import dev.apiarist.cluster.TaskTemplate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** What an unneeded node waits for before it leaves. It stays unneeded meanwhile. */
@@ -23,7 +20,6 @@ final class RemovalWaits {
   private final PlanningContext context;
   private final boolean isOwnChoice;
   private final List<Service> updating;
-  private final List<Service> updatingForLong;
   private final Optional<Service> growing;
 
   /**
@@ -32,21 +28,17 @@ final class RemovalWaits {
   RemovalWaits(PlanningContext context, boolean isOwnChoice) {
     this.context = context;
     this.isOwnChoice = isOwnChoice;
-    Instant earliest = context.now.minus(LONGEST_WAIT);
-    Map<Boolean, List<Service>> byRecent =
+    this.updating =
         context.swarm.services().stream()
             .filter(it -> it.updateStatus() == Service.UpdateStatus.IN_PROGRESS)
-            .collect(
-                partitioningBy(it -> it.updateStartedAt().filter(earliest::isBefore).isPresent()));
-    this.updating = byRecent.getOrDefault(true, List.of());
-    this.updatingForLong = byRecent.getOrDefault(false, List.of());
+            .toList();
     this.growing = GrowingServices.first(context);
   }
 
   /** No node is drained during an update of its services, so other nodes are chosen instead. */
   Optional<String> whyStay(NodeId node) {
-    return updatingForLong.stream()
-        .filter(it -> isOwnChoice && context.nodesOf(it.id()).contains(node))
+    return updating.stream()
+        .filter(it -> isOwnChoice && !isRecent(it) && context.nodesOf(it.id()).contains(node))
         .findFirst()
         .map(it -> "it runs " + it.name() + ", whose update has taken over an hour");
   }
@@ -127,9 +119,14 @@ final class RemovalWaits {
 
   private Optional<String> update(Candidate candidate) {
     return updating.stream()
-        .filter(it -> candidate.moves().containsKey(it.id()) || changesNeeds(it))
+        .filter(this::isRecent)
+        .filter(it -> context.nodesOf(it.id()).contains(candidate.node().id()) || changesNeeds(it))
         .findFirst()
         .map(it -> "update of " + it.name());
+  }
+
+  private boolean isRecent(Service updated) {
+    return updated.updateStartedAt().filter(context.now.minus(LONGEST_WAIT)::isBefore).isPresent();
   }
 
   /** Whether the tasks that an update has yet to start may not fit where the old ones run. */
