@@ -16,6 +16,7 @@ import dev.apiarist.node.ServiceEvacuator;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
+import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -104,7 +105,7 @@ public record SurgeCleanup(ClusterClients clients) {
     boolean sparesAll = running == 0 || !isOverdue;
     if (!keeps(tasks, surge.get(), works, works)
         || (sparesAll && !keeps(tasks, surge.get(), Task::isRunning, _ -> false))
-        || (!isOverdue && noRoom.isPresent() && mayBeDisplaced(state, tasks, surge.get()))) {
+        || (!isOverdue && noRoom.isPresent() && mayBeDisplaced(state, service, tasks))) {
       String why =
           failure + "; the additional tasks stay for now, because Swarm might stop running ones";
       journal()
@@ -172,26 +173,25 @@ public record SurgeCleanup(ClusterClients clients) {
    * Whether a pending task may get a node at any moment, and then be kept in place of a running one
    * that shares its node with another.
    */
-  private boolean mayBeDisplaced(ClusterState state, List<Task> tasks, Surge surge) {
+  private boolean mayBeDisplaced(ClusterState state, Service service, List<Task> tasks) {
     List<Task> running = tasks.stream().filter(Task::isRunning).toList();
     return running.stream().map(Task::node).distinct().count()
-            < Math.min(running.size(), surge.replicas())
+            < Math.min(running.size(), service.surge().orElseThrow().replicas())
         && (hasRoom(state, tasks)
             || state.nodes().stream().anyMatch(this::mayReturn)
-            || mayFreeRoom(state));
+            || mayFreeRoom(state, service));
   }
 
-  private boolean mayFreeRoom(ClusterState state) {
+  /** A task that has ended by itself may do so again, and then frees its room for a moment. */
+  private boolean mayFreeRoom(ClusterState state, Service service) {
     List<Task> history = state.swarm().history().tasks();
-    return ServiceEvacuator.isFreeingRoom(state, history) || hasFailingTasks(history);
-  }
-
-  /** Each task that fails frees its room for a moment. */
-  private boolean hasFailingTasks(List<Task> history) {
-    return history.stream()
-        .filter(task -> task.state() == Task.State.FAILED)
-        .filter(task -> !task.reservation().equals(Resources.NONE))
-        .anyMatch(task -> isWithin(TIME_TO_FAIL_AGAIN, task.statusUpdatedAt()));
+    return ServiceEvacuator.isFreeingRoom(state, history)
+        || history.stream()
+            .filter(task -> task.hasFailed() || task.state() == Task.State.COMPLETE)
+            .filter(task -> !task.reservation().equals(Resources.NONE))
+            .filter(task -> isWithin(TIME_TO_FAIL_AGAIN, task.statusUpdatedAt()))
+            .flatMap(task -> task.node().flatMap(state::node).stream())
+            .anyMatch(node -> Constraint.admitsAny(node, List.of(service)));
   }
 
   /** A node that was only cut off takes tasks as soon as it reaches a manager again. */
