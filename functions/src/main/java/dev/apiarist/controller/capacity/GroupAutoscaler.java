@@ -382,8 +382,9 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
 
   /**
    * Auto Scaling chooses the zone, and an old node stays if it is then the last in its own. So if
-   * that could happen, each zone gets a node. The spare ones leave again. One of them may turn out
-   * to be needed, so the saving must cover it: otherwise replacements go round in circles.
+   * that could happen, each zone without this size gets a node. The spare ones leave again. One of
+   * them may turn out to be needed, so the saving must cover it: otherwise replacements go round in
+   * circles.
    */
   private static int launches(CapacityPlan.NodeReplacement replacement, Observation observation) {
     Group by = replacement.by();
@@ -403,15 +404,16 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
     if (!mayLoseZone || !coversSpare) {
       return replacement.count();
     }
-    long zones =
-        by.zones().isEmpty()
-            ? pool.members().stream().map(Group.Member::zone).distinct().count()
-            : by.zones().size();
+    Set<String> zones = new HashSet<>(by.zones());
+    if (zones.isEmpty()) {
+      pool.members().forEach(it -> zones.add(it.zone()));
+    }
+    by.members().stream().filter(Group.Member::isInService).forEach(it -> zones.remove(it.zone()));
     int room =
         Math.min(
             pool.max() - pool.desired(),
             StoredPrice.ceiling(pool, observation.memory()).room(by, Group::desired));
-    return Math.max(replacement.count(), (int) Math.min(zones, room));
+    return Math.max(replacement.count(), Math.min(zones.size(), room));
   }
 
   private static Stream<Subject> nodes(
