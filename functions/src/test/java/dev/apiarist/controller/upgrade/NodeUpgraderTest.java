@@ -2,6 +2,7 @@ package dev.apiarist.controller.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.Gate;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
@@ -12,6 +13,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.CapacityShortageDetector.Shortage;
+import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Quorum;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision.Outcome;
@@ -20,6 +22,7 @@ import dev.apiarist.store.Upgrade.Status;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Nested;
@@ -84,6 +87,7 @@ class NodeUpgraderTest {
       cluster.run(Duration.ofMinutes(40));
       assertThat(members(cluster.managers)).doesNotContainAnyElementsOf(oldManagers);
       assertThat(automaticUpgrades()).isEqualTo(1);
+      assertThat(nextAutomaticUpgrade().get("web")).startsWith("is not tried again before ");
 
       for (int day = 0; day < 4; day++) {
         cluster.clock.advance(Duration.ofDays(1));
@@ -91,6 +95,7 @@ class NodeUpgraderTest {
       }
       assertThat(automaticUpgrades()).isEqualTo(3);
       assertThat(AutoUpgrade.hasGivenUp(memory(), cluster.asg.view(cluster.web))).isTrue();
+      assertThat(nextAutomaticUpgrade()).isEmpty();
       assertThat(upgrade().request().previous()).containsOnlyKeys("managers", "web");
 
       cluster.asg.setTemplateVersion(cluster.web, "3");
@@ -119,6 +124,24 @@ class NodeUpgraderTest {
 
       cluster.run(Duration.ofMinutes(20));
       assertThat(members(cluster.web)).hasSize(4).doesNotContainAnyElementsOf(oldWorkers);
+    }
+
+    @Test
+    void ofWorkersWaitsForTheWindowOfTheManagers() {
+      cluster.policy(
+          """
+          {"autoUpgrade": "on", "windows": ["mon 02:00-04:00 UTC"], "groups": {"web": {"windows": []}}}
+          """);
+
+      assertThat(nextAutomaticUpgrade().get("managers")).startsWith("waits for the window");
+      assertThat(nextAutomaticUpgrade()).containsEntry("web", "waits for that of the managers");
+    }
+
+    private Map<String, String> nextAutomaticUpgrade() {
+      ClusterState state = new ClusterState(cluster.cluster(), new HashMap<>(), true);
+      Gate gate = Gate.of(cluster.snapshot());
+      return new AutoUpgrade(cluster.cluster(), state.groups(), state.nodes(), memory(), gate)
+          .describe();
     }
 
     private long automaticUpgrades() {
