@@ -102,7 +102,7 @@ final class Ties {
                     || (!machine.isOwn() && wanted < it.replicas && !isOnly(machine))
                 ? new Files(it.replicas, false)
                 : it);
-    if (!files.isEmpty() || excludesGroups() || wanted == 0) {
+    if (!files.isEmpty() || line.has("bind") || excludesGroups() || wanted == 0) {
       world.machines.present.stream().filter(this::mayKeep).forEach(it -> it.pinnedAt = world.now);
     }
   }
@@ -129,6 +129,14 @@ final class Ties {
     return files.containsKey(machine)
         || isOnly(machine)
         || (!machine.isOwn() && line.has("onManagers") && machine.isRaftMember())
-        || (!machine.isOwn() && isStopped && keepsFilesOn(machine));
+        || (!machine.isOwn() && keepsFilesOn(machine) && (isStopped || mayHaveStarted(machine)));
+  }
+
+  /** Swarm cannot know whether a task has started on a node that has gone Down. */
+  private boolean mayHaveStarted(Machine machine) {
+    return machine.is(Node.State.DOWN)
+        && world.swarm.tasks().stream()
+            .anyMatch(
+                it -> it.service().equals(workload.id) && it.holdsResources() && machine.has(it));
   }
 }
