@@ -42,7 +42,7 @@ record ServiceView(
   /** Returns the services: first those with too few tasks, and last those that have finished. */
   static List<ServiceView> read(Answers answers) {
     return answers.services.values().stream()
-        .map(it -> read(answers, it.text("ID"), it.at("Spec")))
+        .map(it -> read(answers, it))
         .sorted(
             comparing((ServiceView it) -> !it.isIncomplete)
                 .thenComparing(ServiceView::isFinished)
@@ -50,7 +50,9 @@ record ServiceView(
         .toList();
   }
 
-  private static ServiceView read(Answers answers, String id, Tree spec) {
+  private static ServiceView read(Answers answers, Tree service) {
+    String id = service.text("ID");
+    Tree spec = service.at("Spec");
     String name = spec.text("Name");
     Tree status = answers.status.find("services", "service", name);
     List<Tree> tasks = answers.tasksOfService.getOrDefault(id, List.of());
@@ -99,7 +101,7 @@ record ServiceView(
             new NodeView.Share(reserved.number("MemoryBytes"), Curve.UNKNOWN, 0)),
         Saying.of(
             "",
-            isFinished ? "It has finished." : runs + where + "." + starts,
+            isFinished ? "It has finished." : runs + where + "." + starts + update(service),
             count(status.number("desired"), "replica"),
             status.text("scaling")),
         Saying.of(
@@ -119,6 +121,16 @@ record ServiceView(
                         .map(ServiceView::volume)),
             "local volumes",
                 list(MountReader.localVolumes(spec.at("TaskTemplate").value()).stream().sorted())));
+  }
+
+  private static String update(Tree service) {
+    return switch (service.text("UpdateStatus", "State")) {
+      case "updating" -> " It is being updated.";
+      case "paused" -> " Its update is paused.";
+      case "rollback_started" -> " It is being rolled back.";
+      case "rollback_paused" -> " Its rollback is paused.";
+      default -> "";
+    };
   }
 
   /** Returns the status of the service's task that ended last. */

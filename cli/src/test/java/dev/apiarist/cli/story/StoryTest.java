@@ -53,6 +53,18 @@ class StoryTest {
   }
 
   @Test
+  void tellsThatAServiceIsBeingUpdated() {
+    Overview cluster =
+        read(
+            """
+            {"plan": {"snapshot": {"tasks": [], "services": [
+              {"ID": "s1", "Spec": {"Name": "agent"}, "UpdateStatus": {"State": "updating"}}]}}}
+            """);
+
+    assertThat(says(cluster, "agent")).containsExactly("0 tasks are running. It is being updated.");
+  }
+
+  @Test
   void tellsAReasonOnceThatIsAlsoAProblem() {
     assertThat(story(BUSY, "search_vectors").says())
         .map(Saying::text)
