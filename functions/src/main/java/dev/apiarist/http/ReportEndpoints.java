@@ -26,8 +26,8 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
    */
   HttpResponse decisions(QueryString query) {
     int limit = number(query, "limit", DEFAULT_LIMIT);
-    boolean all = !query.has("subject");
     String subject = query.get("subject");
+    boolean all = subject.isEmpty();
     try {
       List<?> decisions =
           clients.journal().recent(all ? limit : SEARCHED).stream()

@@ -431,6 +431,8 @@ class ReportEndpointsTest {
       assertThat(Json.listAt(Json.parseObject(answer.body()), "decisions"))
           .extracting(decision -> Json.textAt(decision, "", "subject"))
           .containsExactly("i-4", "i-1", "web");
+      assertThat(bench.send("GET", "/v1/decisions?subject=", "").body())
+          .isEqualTo(bench.send("GET", "/v1/decisions", "").body());
     }
 
     private void record(
