@@ -470,6 +470,7 @@ final class Consolidation {
     return context.name(lacking.revision().service())
         + " would lack room for "
         + ResourceText.count(lacking.shortfall(), "task")
+        + (isOwnChoice && !chosen.isEmpty() ? " after the planned removals" : "")
         + lacking.reasons().stream().findFirst().map(reason -> ": " + reason.text()).orElse("");
   }
 

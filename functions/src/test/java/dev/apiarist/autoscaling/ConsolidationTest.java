@@ -117,8 +117,8 @@ class ConsolidationTest {
           .containsExactly("n1");
       assertThat(refused(plan))
           .contains(
-              "scale-down of node n2 of group w: web would lack room for 1 task:"
-                  + " no suitable node (insufficient resources on 1 node)");
+              "scale-down of node n2 of group w: web would lack room for 1 task after the planned"
+                  + " removals: no suitable node (insufficient resources on 1 node)");
     }
 
     @Test
