@@ -167,7 +167,8 @@ class NodeRemovalTest {
     Service service = group.cluster.swarm.service(group.service);
 
     Removal.Move move =
-        ServiceWatch.move(service, tasks, group.node, pausedAt, group.cluster.clock.instant());
+        ServiceWatch.move(
+            service, tasks, group.node, pausedAt, group.cluster.clock.instant(), Optional.empty());
 
     assertThat(tasks)
         .anyMatch(Task::isRunning)
