@@ -75,7 +75,6 @@ class SavedFactsTest {
           Map.entry("GIVEN_BACK", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
           Map.entry("LACKED_ROOM", "{}"),
           Map.entry("FOR_RELIEF", "{}"),
-          Map.entry("FAILS_AFTER", "{\"lifetime\":\"PT2M25S\"}"),
           Map.entry("HOOK_ENDED", "{}"),
           Map.entry("OUT_OF_DATE", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
           Map.entry("UPGRADE_ATTEMPT", "{}"),

@@ -156,7 +156,10 @@ final class Orchestrator {
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
   }
 
-  /** Follows {@code taskreaper/task_reaper.go}. */
+  /**
+   * Follows {@code taskreaper/task_reaper.go}. A removed node takes only its global tasks along
+   * ({@code global/global.go}).
+   */
   private void forgetOldTasks() {
     record Slot(ServiceId service, long number, Optional<NodeId> node) {}
     Map<Slot, Integer> newer = new HashMap<>();
@@ -166,7 +169,7 @@ final class Orchestrator {
           new Slot(
               task.view().service(), task.slot, task.view().node().filter(_ -> task.slot == 0));
       boolean isBeyondHistory = newer.merge(slot, 1, Integer::sum) > HISTORY;
-      boolean hasLostNode = task.view().node().isPresent() && store.nodeOf(task).isEmpty();
+      boolean hasLostNode = slot.node.isPresent() && store.nodeOf(task).isEmpty();
       if (task.hasEnded()
           && !task.isActive()
           && (isBeyondHistory || hasLostNode || task.desired() == Task.State.REMOVE)) {

@@ -17,7 +17,6 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.pass.ClusterState;
-import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Upgrade;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,10 +35,6 @@ import java.util.stream.Stream;
 final class RemovalFacts {
   /** The last step usually takes one pass. If it is held up, other nodes do not wait for it. */
   private static final Duration TIME_TO_END = Duration.ofMinutes(1);
-
-  /** Swarm deletes the tasks of a removed node, which may be all that show a service's failures. */
-  private static final Kind<String> FAILS_AFTER =
-      Kind.text("FAILS_AFTER", ServiceWatch.RECENTLY, "lifetime");
 
   private final ClusterState state;
   private final Duration watch;
@@ -97,18 +92,12 @@ final class RemovalFacts {
     boolean wasDrained =
         removal.cause() == Removal.Cause.TAKEOVER
             && removal.availability() == Node.Availability.DRAIN;
-    // The state has the ended tasks only of workers.
-    List<Task> tasks =
-        node.role() == Node.Role.WORKER ? tasksOn(node).toList() : state.swarm().tasksOn(node.id());
-    servicesOf(tasks.stream().filter(Task::hasFailed)).forEach(it -> rememberFailures(it, removal));
-    Stream<Task> atPause =
-        tasks.stream()
-            .filter(it -> it.isDesired() || ServiceWatch.hasLeftAfter(it, removal.since()));
-    return (wasDrained ? servicesDrainedFrom(node) : servicesOf(atPause))
+    return (wasDrained ? servicesDrainedFrom(node) : servicesAtPause(node, removal))
         .filter(service -> service.mode() == Service.Mode.REPLICATED && service.restartsTasks())
         .map(
             service -> {
-              Move move = move(service, node, removal);
+              Move move =
+                  ServiceWatch.move(service, history(service), node.id(), removal.since(), now);
               return wasDrained
                   ? new Move(service.id(), service.replicas().orElse(0), move.watch())
                   : move;
@@ -116,18 +105,12 @@ final class RemovalFacts {
         .toList();
   }
 
-  private Move move(Service service, Node node, Removal removal) {
-    Optional<Duration> known = state.memory().get(FAILS_AFTER, key(service)).map(Duration::parse);
-    return ServiceWatch.move(service, history(service), node.id(), removal.since(), now, known);
-  }
-
-  private void rememberFailures(Service service, Removal removal) {
-    ServiceWatch.failsAfter(service, history(service), removal.since())
-        .ifPresent(it -> state.memory().renew(FAILS_AFTER, key(service), it.toString()));
-  }
-
-  private static String key(Service service) {
-    return service.id() + "#" + service.templateHash();
+  private Stream<Service> servicesAtPause(Node node, Removal removal) {
+    // The state has the ended tasks only of workers.
+    Stream<Task> tasks =
+        node.role() == Node.Role.WORKER ? tasksOn(node) : state.swarm().tasksOn(node.id()).stream();
+    return servicesOf(
+        tasks.filter(it -> it.isDesired() || ServiceWatch.hasLeftAfter(it, removal.since())));
   }
 
   /** A service that has returned to another node in a rollback does not need this one. */

@@ -38,26 +38,16 @@ record ServiceWatch(
     Set<NodeId> excluded,
     Duration shortest,
     Instant now) {
-  static final Duration RECENTLY = Duration.ofHours(1);
+  private static final Duration RECENTLY = Duration.ofHours(1);
   private static final int MAX_ERROR_LENGTH = 200;
 
-  /**
-   * Records how a service ran when its node was paused.
-   *
-   * @param failsAfter what {@link #failsAfter} has found in a recent removal
-   */
-  static Move move(
-      Service service,
-      List<Task> tasks,
-      NodeId node,
-      Instant pausedAt,
-      Instant now,
-      Optional<Duration> failsAfter) {
+  /** Records how a service ran when its node was paused. */
+  static Move move(Service service, List<Task> tasks, NodeId node, Instant pausedAt, Instant now) {
     List<Task> history = tasks.stream().filter(task -> !hasExitedAfter(task, pausedAt)).toList();
     Watch watch =
-        endsAnyway(service, history, node, now, Task.State.FAILED, 2, failsAfter)
+        endsAnyway(service, history, node, now, Task.State.FAILED, 2)
             ? Watch.UNSTABLE
-            : endsAnyway(service, history, node, now, Task.State.COMPLETE, 1, Optional.empty())
+            : endsAnyway(service, history, node, now, Task.State.COMPLETE, 1)
                 ? Watch.COMPLETES
                 : Watch.DUE;
     Stream<Task> lost =
@@ -94,45 +84,26 @@ record ServiceWatch(
    * has outlived them by far shows something else: the service may work only there.
    */
   private static boolean endsAnyway(
-      Service service,
-      List<Task> history,
-      NodeId node,
-      Instant now,
-      Task.State state,
-      int times,
-      Optional<Duration> known) {
+      Service service, List<Task> history, NodeId node, Instant now, Task.State state, int times) {
     List<Task> here = history.stream().filter(it -> it.node().equals(Optional.of(node))).toList();
     Set<TaskSpecRevision> desired =
         here.stream().filter(Task::isDesired).map(Task::revision).collect(Collectors.toSet());
     // The task on the node may have ended since the pass began.
     Set<TaskSpecRevision> revisions =
         desired.isEmpty() ? Set.of(service.currentRevision()) : desired;
-    Optional<Duration> longest =
-        longestLifetime(history, revisions, now, state, times)
-            .or(() -> known.filter(_ -> revisions.contains(service.currentRevision())));
-    return longest.isPresent()
-        && here.stream()
-            .filter(task -> revisions.contains(task.revision()))
-            .filter(task -> task.isRunning() || task.state() == Task.State.SHUTDOWN)
-            .allMatch(task -> lifetime(task, now).compareTo(longest.get().multipliedBy(2)) <= 0);
-  }
-
-  /** Returns how long a service's tasks lasted at most, if they kept failing before a pause. */
-  static Optional<Duration> failsAfter(Service service, List<Task> tasks, Instant pausedAt) {
-    List<Task> history = tasks.stream().filter(task -> !hasExitedAfter(task, pausedAt)).toList();
-    Set<TaskSpecRevision> current = Set.of(service.currentRevision());
-    return longestLifetime(history, current, pausedAt, Task.State.FAILED, 2);
-  }
-
-  private static Optional<Duration> longestLifetime(
-      List<Task> history, Set<TaskSpecRevision> revisions, Instant now, Task.State end, int times) {
     List<Duration> lifetimes =
         history.stream()
-            .filter(task -> task.state() == end && revisions.contains(task.revision()))
+            .filter(task -> task.state() == state && revisions.contains(task.revision()))
             .filter(task -> createdAt(task).plus(RECENTLY).isAfter(now))
             .map(task -> lifetime(task, now))
             .toList();
-    return lifetimes.size() < times ? Optional.empty() : Optional.of(Collections.max(lifetimes));
+    return lifetimes.size() >= times
+        && here.stream()
+            .filter(task -> revisions.contains(task.revision()))
+            .filter(task -> task.isRunning() || task.state() == Task.State.SHUTDOWN)
+            .allMatch(
+                task ->
+                    lifetime(task, now).compareTo(Collections.max(lifetimes).multipliedBy(2)) <= 0);
   }
 
   private static Duration lifetime(Task task, Instant now) {

@@ -167,8 +167,7 @@ class NodeRemovalTest {
     Service service = group.cluster.swarm.service(group.service);
 
     Removal.Move move =
-        ServiceWatch.move(
-            service, tasks, group.node, pausedAt, group.cluster.clock.instant(), Optional.empty());
+        ServiceWatch.move(service, tasks, group.node, pausedAt, group.cluster.clock.instant());
 
     assertThat(tasks)
         .anyMatch(Task::isRunning)

@@ -1,5 +1,5 @@
-# Swarm deletes the failed tasks of each node that leaves. The service still counts as failing, so
-# its next crash brings no node back.
+# A service keeps failing, mostly on nodes that have left since. Swarm still knows these tasks, so
+# the next crash brings no node back.
 cluster seed=4 managers=1
 foreign workers=3 managers=0
 group name=web min=1
