@@ -198,9 +198,13 @@ record RestChecks(World world) {
   /** Returns the excuses for a node that an upgrade or a takeover has not removed. */
   private Excuse.Claim[] whySkipped(
       Machine machine, long since, boolean hasStopped, Excuse.Claim other) {
+    // Only an operator's command tries again after an earlier rollback.
+    boolean isAutomatic =
+        machine.isOwn()
+            && Upgrade.read(world.clients().memory()).orElseThrow().request().isAutomatic();
     boolean anyCameBack =
         world.machines.launched.stream()
-            .anyMatch(it -> it.cameBackAt >= since && it.ranFaultyAt >= since);
+            .anyMatch(it -> it.cameBackAt >= (isAutomatic ? 0 : since) && it.ranFaultyAt >= since);
     return new Excuse.Claim[] {
       Excuse.MUST_STAY.when(machine.pinnedAt >= since || world.workloads.pins(machine)),
       isDownForLong(machine),
