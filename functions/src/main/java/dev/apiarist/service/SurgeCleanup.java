@@ -182,12 +182,12 @@ public record SurgeCleanup(ClusterClients clients) {
             || mayFreeRoom(state, service));
   }
 
-  /** A task that has ended by itself may do so again, and then frees its room for a moment. */
+  /** Each task that fails frees its room on its node for a moment. */
   private boolean mayFreeRoom(ClusterState state, Service service) {
     List<Task> history = state.swarm().history().tasks();
     return ServiceEvacuator.isFreeingRoom(state, history)
         || history.stream()
-            .filter(task -> task.hasFailed() || task.state() == Task.State.COMPLETE)
+            .filter(task -> task.state() == Task.State.FAILED)
             .filter(task -> !task.reservation().equals(Resources.NONE))
             .filter(task -> isWithin(TIME_TO_FAIL_AGAIN, task.statusUpdatedAt()))
             .flatMap(task -> task.node().flatMap(state::node).stream())
