@@ -191,7 +191,7 @@ public record SurgeCleanup(ClusterClients clients) {
             .filter(task -> !task.reservation().equals(Resources.NONE))
             .filter(task -> isWithin(TIME_TO_FAIL_AGAIN, task.statusUpdatedAt()))
             .flatMap(task -> task.node().flatMap(state::node).stream())
-            .anyMatch(node -> Constraint.admitsAny(node, List.of(service)));
+            .anyMatch(node -> Constraint.areMet(node, service.constraints()));
   }
 
   /** A node that was only cut off takes tasks as soon as it reaches a manager again. */

@@ -163,6 +163,7 @@ record RestChecks(World world) {
           whySkipped(
               machine,
               since,
+              upgrade.request().isAutomatic(),
               hasStopped,
               Excuse.DID_NOT_JOIN.when(hasStopped && world.machines.launchFailedAt >= since)));
     }
@@ -186,7 +187,7 @@ record RestChecks(World world) {
           Invariant.TAKEOVER,
           takeover.status().name(),
           machine + " stays: " + takeover.progress(),
-          whySkipped(machine, World.HISTORY, hasStopped, isLastForeignManager(machine)));
+          whySkipped(machine, World.HISTORY, false, hasStopped, isLastForeignManager(machine)));
     }
   }
 
@@ -197,11 +198,8 @@ record RestChecks(World world) {
 
   /** Returns the excuses for a node that an upgrade or a takeover has not removed. */
   private Excuse.Claim[] whySkipped(
-      Machine machine, long since, boolean hasStopped, Excuse.Claim other) {
+      Machine machine, long since, boolean isAutomatic, boolean hasStopped, Excuse.Claim other) {
     // Only an operator's command tries again after an earlier rollback.
-    boolean isAutomatic =
-        machine.isOwn()
-            && Upgrade.read(world.clients().memory()).orElseThrow().request().isAutomatic();
     boolean anyCameBack =
         world.machines.launched.stream()
             .anyMatch(it -> it.cameBackAt >= (isAutomatic ? 0 : since) && it.ranFaultyAt >= since);
