@@ -178,20 +178,32 @@ final class MoveCheck {
       Map<ServiceId, Map<NodeId, Integer>> late = new LinkedHashMap<>(both.get(i).tasks());
       Map<ServiceId, Map<NodeId, Integer>> kept = new LinkedHashMap<>();
       for (TaskSpecRevision revision : additional.keySet()) {
-        Map<NodeId, Integer> second =
-            new LinkedHashMap<>(late.getOrDefault(revision.service(), Map.of()));
-        early
-            .getOrDefault(revision.service(), Map.of())
-            .forEach(
-                (node, count) ->
-                    second.computeIfPresent(node, (_, all) -> all > count ? all - count : null));
-        kept.put(revision.service(), second);
+        ServiceId id = revision.service();
+        kept.put(id, kept(early.getOrDefault(id, Map.of()), late.getOrDefault(id, Map.of())));
       }
       early.putAll(kept);
       late.putAll(kept);
       Stream.of(early, late).distinct().map(Placement::new).forEach(placements::add);
     }
     return placements;
+  }
+
+  /**
+   * Returns the most tasks that each node may keep: those that the drain starts, and any of the
+   * additional ones in place of those that find no room.
+   */
+  private static Map<NodeId, Integer> kept(
+      Map<NodeId, Integer> additional, Map<NodeId, Integer> all) {
+    int withoutRoom = Math.max(0, 2 * sum(additional) - sum(all));
+    Map<NodeId, Integer> kept = new LinkedHashMap<>(all);
+    additional.forEach(
+        (node, count) -> kept.merge(node, Math.min(0, withoutRoom - count), Integer::sum));
+    kept.values().removeIf(count -> count <= 0);
+    return kept;
+  }
+
+  private static int sum(Map<NodeId, Integer> tasks) {
+    return tasks.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   private Optional<Obstacle> hiddenDemand() {
