@@ -47,6 +47,7 @@ public record SurgeCleanup(ClusterClients clients) {
   private static final Duration SCHEDULING_TIME = Duration.ofSeconds(3);
   private static final Duration SHORT_RUN = Duration.ofMinutes(1);
   private static final Duration TIME_TO_FAIL_AGAIN = Duration.ofMinutes(3);
+  private static final Duration TIME_TO_STOP_FAILING = Duration.ofMinutes(10);
   private static final Duration TIME_TO_RETURN = Duration.ofMinutes(10);
 
   /** So long after its timeout, a surge still spares tasks that may be the next to fail. */
@@ -182,11 +183,15 @@ public record SurgeCleanup(ClusterClients clients) {
             || mayFreeRoom(state, service));
   }
 
-  /** Each task that fails frees its room on its node for a moment. */
+  /**
+   * Each task that fails frees its room on its node for a moment. If that does not end soon, a
+   * later time is no safer.
+   */
   private boolean mayFreeRoom(ClusterState state, Service service) {
     List<Task> history = state.swarm().history().tasks();
     return ServiceEvacuator.isFreeingRoom(state, history)
         || history.stream()
+            .filter(_ -> isWithin(TIME_TO_STOP_FAILING, service.surge().map(Surge::until)))
             .filter(task -> task.state() == Task.State.FAILED)
             .filter(task -> !task.reservation().equals(Resources.NONE))
             .filter(task -> isWithin(TIME_TO_FAIL_AGAIN, task.statusUpdatedAt()))
