@@ -74,8 +74,7 @@ public record Quorum(int members, int reachable) {
               .formatted(reachable, members, needed()));
     }
     if (isReachable && reachable < members) {
-      return Optional.of(
-          "another manager is unreachable (%d of %d are reachable)".formatted(reachable, members));
+      return whyKeepReachable();
     }
     if (isReachable && members == 2 && desired > 1) {
       return Optional.of("only one manager would be left");
@@ -83,6 +82,13 @@ public record Quorum(int members, int reachable) {
     return without(isReachable).hasQuorum()
         ? Optional.empty()
         : Optional.of("the managers left would not be enough for a quorum");
+  }
+
+  /** Returns why no reachable manager can leave until another one is repaired. */
+  public Optional<String> whyKeepReachable() {
+    return Optional.of(
+            "another manager is unreachable (%d of %d are reachable)".formatted(reachable, members))
+        .filter(_ -> reachable < members);
   }
 
   /**

@@ -238,6 +238,13 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
         .filter(_ -> inCluster < desired);
   }
 
+  private static Optional<String> unreachableManager(ClusterState state, Node node) {
+    return Quorum.of(state.nodes())
+        .whyKeepReachable()
+        .filter(_ -> node.isReachableManager())
+        .map(why -> name(node) + ": " + why);
+  }
+
   private Optional<String> remove(ClusterState state, Node node, Takeover.Request request) {
     Optional<Removal> removal = Removal.of(node);
     if (removal.isEmpty() && unknownState(node).isPresent()) {
@@ -248,7 +255,9 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
         node.availability() == Node.Availability.DRAIN
             && (request.force() || node.nodeLabels().containsKey(LabelKeys.CORDONED));
     if (removal.isEmpty() && node.isReady() && !skipsWatch) {
-      return node.manager().flatMap(_ -> missingManagers(state)).or(() -> begin(state, node));
+      return node.manager()
+          .flatMap(_ -> missingManagers(state).or(() -> unreachableManager(state, node)))
+          .or(() -> begin(state, node));
     }
     if (removal.filter(it -> it.step() != Removal.Step.TERMINATE).isPresent()) {
       return Optional.of(progress(state, node, removal.get()));

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * What a takeover does with each requested node, and why some stay. The command shows this plan
  * before anything changes, and the controller follows it.
  *
- * @param entries in the order of work: a node that is leaving first, the leader last
+ * @param entries in the order of work: a node that is leaving first, then unreachable managers,
+ *     which keep all others from being demoted; the leader last
  */
 public record TakeoverPlan(List<Entry> entries) {
   /** What happens to a node. A manager that is removed is demoted when its tasks have moved. */
@@ -117,7 +118,10 @@ public record TakeoverPlan(List<Entry> entries) {
       RemovalCheck check = new RemovalCheck(snapshot);
       snapshot.swarm().nodes().stream()
           .filter(it -> isRemoved(it) || demoted.contains(it.id().value()))
-          .sorted(comparing((Node it) -> Removal.of(it).isEmpty()).thenComparing(Node::isLeader))
+          .sorted(
+              comparing((Node it) -> Removal.of(it).isEmpty())
+                  .thenComparing(it -> it.manager().isEmpty() || it.isReachableManager())
+                  .thenComparing(Node::isLeader))
           .forEach(node -> entries.put(node.id(), alone(node, check)));
       keepLastManager();
       // Two nodes that can take each other's tasks cannot both leave.

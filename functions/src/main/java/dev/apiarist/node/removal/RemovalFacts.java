@@ -17,6 +17,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.Quorum;
 import dev.apiarist.store.Upgrade;
 import java.time.Duration;
 import java.time.Instant;
@@ -242,6 +243,16 @@ final class RemovalFacts {
 
   /** Repeats the check, and looks whether the cause of the removal still holds. */
   Optional<String> whyStay(Node node, Removal removal, Optional<Group> group) {
+    // A repair takes longer than the last step may, and this node has not failed.
+    Optional<String> quorum =
+        removal.step() == Step.TERMINATE
+                && node.isReachableManager()
+                && node.role() == Node.Role.MANAGER
+            ? Quorum.of(state.nodes()).whyKeepReachable()
+            : Optional.empty();
+    if (quorum.isPresent()) {
+      return quorum;
+    }
     if (removal.cause() == Removal.Cause.TAKEOVER) {
       return takeover.apply(node);
     }

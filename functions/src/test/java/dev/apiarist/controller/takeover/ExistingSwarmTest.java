@@ -336,6 +336,18 @@ class ExistingSwarmTest {
   }
 
   @Test
+  void aDeadManagerIsDemotedFirstBecauseItKeepsTheOthers() {
+    join();
+    List<NodeId> managers = existing.subList(0, 3);
+    cluster.swarm.kill(managers.getLast());
+
+    request(managers, List.of(), List.of());
+
+    assertThat(status()).isEqualTo(Upgrade.Status.DONE);
+    assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(3, 3));
+  }
+
+  @Test
   void aManagerStaysOneWhileADemotionWouldStopItsTask() {
     join();
     ServiceId proxy =
