@@ -14,6 +14,7 @@ import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ManagerChange;
 import dev.apiarist.pass.ManagerDirectory;
+import dev.apiarist.pass.PendingLifecycleAction;
 import dev.apiarist.pass.Quorum;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
@@ -92,6 +93,10 @@ public final class SwarmJoiner {
 
   /** Returns the call that the instance must send to its engine now. */
   EnrollResponse nextAction(JoiningInstance instance) {
+    if (instance.role() == Node.Role.MANAGER
+        && clients.memory().has(PendingLifecycleAction.GIVEN_UP, instance.id().value())) {
+      return new EnrollResponse.Wait(LONG_RETRY, "its launch has failed, so it is being replaced");
+    }
     try {
       // Workers come in large numbers, so they ask AWS only if no stored manager answers.
       return instance.role() == Node.Role.WORKER

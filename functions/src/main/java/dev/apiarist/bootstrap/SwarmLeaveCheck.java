@@ -123,12 +123,7 @@ final class SwarmLeaveCheck {
    * manager address, because an engine that never connected has not reported its labels.
    */
   private static boolean belongsTo(Node entry, JoiningInstance instance, String node) {
-    boolean here =
-        entry
-            .manager()
-            .map(status -> status.address().startsWith(instance.address() + ":"))
-            .orElse(false);
-    return here
+    return entry.isManagerAt(instance.address())
         || entry
             .instance()
             .map(instance.id()::equals)

@@ -125,6 +125,11 @@ public record Node(
     return manager.isPresent() && manager.get().leader();
   }
 
+  /** Swarm knows this even of an engine that has never connected and reported its labels. */
+  public boolean isManagerAt(String ip) {
+    return manager.filter(it -> it.address().startsWith(ip + ":")).isPresent();
+  }
+
   /** Whether it is a manager that the leader can reach. */
   public boolean isReachableManager() {
     return manager.isPresent() && manager.get().reachable();

@@ -199,15 +199,31 @@ public record LaunchHandler(
           outage ? "the managers did not answer for too long: " : "it was not Ready in time: ";
       return abandon(state, launch, late + reason);
     }
+    return waitFor(launch, reason);
+  }
+
+  private Optional<String> waitFor(PendingLifecycleAction launch, String reason) {
     journal().recordOnce(Subject.of(launch.instance()), Outcome.WAITING, reason, launch.inputs());
     return Optional.of(reason);
   }
 
   private Optional<String> abandon(
       ClusterState state, PendingLifecycleAction launch, String reason) {
+    Optional<String> waiting =
+        state
+            .instance(launch.instance())
+            .filter(it -> launch.isManager() && !it.isTerminating() && hasSwarm())
+            .flatMap(new ManagerWithdrawal(clients, state)::step);
+    if (waiting.isPresent()) {
+      return waitFor(launch, reason + "; it is not replaced yet: " + waiting.get());
+    }
     new LaunchAbandoner(clients, actions)
         .abandon(state.memory(), launch, reason, hadRecentOutage(state.memory()));
     return Optional.empty();
+  }
+
+  private boolean hasSwarm() {
+    return policy.existingSwarm().isPresent() || new ManagerDirectory(clients).hasKnownManagers();
   }
 
   private JournalWriter journal() {

@@ -27,6 +27,9 @@ public record PendingLifecycleAction(
   public static final Kind<String> BOOTSTRAP_FAILED =
       Kind.text("BOOTSTRAP_FAILED", Duration.ofHours(2), "reason");
 
+  /** Since when the launch of a manager has counted as failed. It must not join any more. */
+  public static final Kind<Instant> GIVEN_UP = Kind.since("GIVEN_UP", Duration.ofDays(1));
+
   /** An instance of a warm pool is prepared, and can be stopped until it is needed. */
   public static final Kind<Boolean> PREPARED = Kind.present("PREPARED", Duration.ofHours(2));
 
