@@ -157,6 +157,7 @@ public record LaunchHandler(
     inputs.put("seconds", launch.age(clients.now()).toSeconds());
     if (launch.isManager()) {
       clients.managerChange().end(launch.instance());
+      state.memory().forget(PendingLifecycleAction.GIVEN_UP, launch.instance().value());
     }
     journal()
         .record(
@@ -210,10 +211,9 @@ public record LaunchHandler(
   private Optional<String> abandon(
       ClusterState state, PendingLifecycleAction launch, String reason) {
     Optional<String> waiting =
-        state
-            .instance(launch.instance())
-            .filter(it -> launch.isManager() && !it.isTerminating() && hasSwarm())
-            .flatMap(new ManagerWithdrawal(clients, state)::step);
+        launch.isManager() && !state.isTerminated(launch.instance()) && hasSwarm()
+            ? new ManagerWithdrawal(clients, state, launch.instance()).step()
+            : Optional.empty();
     if (waiting.isPresent()) {
       return waitFor(launch, reason + "; it is not replaced yet: " + waiting.get());
     }

@@ -98,6 +98,11 @@ public record LifecycleActions(ClusterClients clients) {
     return hook(group, member).flatMap(hook -> memory.get(HOOK, key(hook, member)));
   }
 
+  /** Whether the hook of an instance was completed, although Auto Scaling still shows it. */
+  public static boolean isAnswered(ControllerMemory memory, Group group, Group.Member member) {
+    return hook(group, member).filter(hook -> memory.has(ANSWER, key(hook, member))).isPresent();
+  }
+
   /** These are the states of Auto Scaling in which an instance waits for Apiarist. */
   private static Optional<LifecycleHook> hook(Group group, Group.Member member) {
     return switch (member.lifecycleState()) {

@@ -1,7 +1,6 @@
 package dev.apiarist.node;
 
 import dev.apiarist.cluster.DependencyException;
-import dev.apiarist.cluster.Instance;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.SwarmClient.NodeChange;
@@ -18,23 +17,21 @@ import java.util.Optional;
  * about to, and an abandoned instance may be switched off without its termination hook. If it is
  * the second manager, that stops the swarm.
  */
-record ManagerWithdrawal(ClusterClients clients, ClusterState state) {
+record ManagerWithdrawal(ClusterClients clients, ClusterState state, InstanceId instance) {
   /** Takes the next step. Returns why the launch must not be abandoned yet. */
-  Optional<String> step(Instance instance) {
-    InstanceId id = instance.id();
-    // From now on it gets no join token. A join that has begun shows within this time.
+  Optional<String> step() {
+    // From now on it gets no join token. A join that has begun usually shows within this time.
     if (!state
         .memory()
-        .hasLasted(ManagerChange.TERM, PendingLifecycleAction.GIVEN_UP, id.value())) {
+        .hasLasted(ManagerChange.TERM, PendingLifecycleAction.GIVEN_UP, instance.value())) {
       return Optional.of("it may be joining as a manager");
     }
     List<Node> nodes = knownNodes();
     Quorum quorum = Quorum.of(nodes);
     return nodes.stream()
-        .filter(it -> it.isReachableManager() && it.isManagerAt(instance.privateAddress()))
-        .filter(_ -> quorum.members() > 1 && quorum.reachable() == quorum.needed())
+        .filter(it -> quorum.members() > 1 && isItsMember(it))
         .findFirst()
-        .map(node -> demote(id, node, quorum));
+        .map(node -> demote(node, quorum));
   }
 
   /** An outage has prolonged the launch already. */
@@ -49,12 +46,21 @@ record ManagerWithdrawal(ClusterClients clients, ClusterState state) {
     }
   }
 
-  private String demote(InstanceId id, Node node, Quorum quorum) {
-    if (!quorum.without(true).hasQuorum()) {
-      clients.managerChange().end(id);
-      return "the quorum needs it while another manager is unreachable";
+  private boolean isItsMember(Node node) {
+    return (node.manager().isPresent() && node.instance().equals(Optional.of(instance)))
+        || state.instance(instance).stream()
+            .flatMap(it -> it.network().addresses().stream())
+            .anyMatch(node::isManagerAt);
+  }
+
+  /** One failed message makes a manager unreachable, so that may pass before the leader goes. */
+  private String demote(Node node, Quorum quorum) {
+    if (!quorum.hasQuorum() || !quorum.without(node.isReachableManager()).hasQuorum()) {
+      clients.managerChange().end(instance);
+      return "the quorum needs it, as %d of %d managers are reachable"
+          .formatted(quorum.reachable(), quorum.members());
     }
-    Optional<String> another = clients.managerChange().begin(id);
+    Optional<String> another = clients.managerChange().begin(instance, state.nodes());
     if (another.isEmpty() && node.role() == Node.Role.MANAGER) {
       try {
         state.change(node, NodeChange.role(Node.Role.WORKER));

@@ -74,7 +74,8 @@ public record Quorum(int members, int reachable) {
               .formatted(reachable, members, needed()));
     }
     if (isReachable && reachable < members) {
-      return whyKeepReachable();
+      return Optional.of(
+          "another manager is unreachable (%d of %d are reachable)".formatted(reachable, members));
     }
     if (isReachable && members == 2 && desired > 1) {
       return Optional.of("only one manager would be left");
@@ -84,11 +85,17 @@ public record Quorum(int members, int reachable) {
         : Optional.of("the managers left would not be enough for a quorum");
   }
 
-  /** Returns why no reachable manager can leave until another one is repaired. */
-  public Optional<String> whyKeepReachable() {
-    return Optional.of(
-            "another manager is unreachable (%d of %d are reachable)".formatted(reachable, members))
-        .filter(_ -> reachable < members);
+  /**
+   * Returns why a working manager cannot leave before Apiarist has repaired another one. Apiarist
+   * repairs only those that it has launched.
+   */
+  public static Optional<String> awaitedRepair(Collection<Node> nodes, Node leaving) {
+    return nodes.stream()
+        .filter(_ -> leaving.isReachableManager() && leaving.role() == Node.Role.MANAGER)
+        .filter(it -> it.manager().isPresent() && it.instance().isPresent())
+        .filter(it -> !it.id().equals(leaving.id()) && !(it.isReachableManager() && it.isReady()))
+        .findFirst()
+        .map(it -> "manager " + it.name() + " is unreachable");
   }
 
   /**

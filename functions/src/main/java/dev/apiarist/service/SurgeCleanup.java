@@ -190,13 +190,13 @@ public record SurgeCleanup(ClusterClients clients) {
   private boolean mayFreeRoom(ClusterState state, Service service) {
     List<Task> history = state.swarm().history().tasks();
     return ServiceEvacuator.isFreeingRoom(state, history)
-        || history.stream()
-            .filter(_ -> isWithin(TIME_TO_STOP_FAILING, service.surge().map(Surge::until)))
-            .filter(task -> task.state() == Task.State.FAILED)
-            .filter(task -> !task.reservation().equals(Resources.NONE))
-            .filter(task -> isWithin(TIME_TO_FAIL_AGAIN, task.statusUpdatedAt()))
-            .flatMap(task -> task.node().flatMap(state::node).stream())
-            .anyMatch(node -> Constraint.areMet(node, service.constraints()));
+        || (isWithin(TIME_TO_STOP_FAILING, service.surge().map(Surge::until))
+            && history.stream()
+                .filter(task -> task.state() == Task.State.FAILED)
+                .filter(task -> !task.reservation().equals(Resources.NONE))
+                .filter(task -> isWithin(TIME_TO_FAIL_AGAIN, task.statusUpdatedAt()))
+                .flatMap(task -> task.node().flatMap(state::node).stream())
+                .anyMatch(node -> Constraint.areMet(node, service.constraints())));
   }
 
   /** A node that was only cut off takes tasks as soon as it reaches a manager again. */

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new cluster has one manager, and the second one fails to launch. */
 class ManagerWithdrawalTest {
@@ -26,18 +28,22 @@ class ManagerWithdrawalTest {
     cluster.nothingBoots = true;
   }
 
-  @Test
-  void aManagerThatHasJoinedIsDemotedBeforeItIsSwitchedOff() {
-    cluster.boot(second);
-    cluster.bootstrapFails(second, "the managers did not confirm it");
-    Quorum before = Quorum.of(cluster.swarm.nodes());
-    for (int i = 0; i < 60 && cluster.state(second).equals("Pending:Wait"); i++) {
-      before = Quorum.of(cluster.swarm.nodes());
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void managersThatHaveJoinedAreDemotedBeforeTheyAreSwitchedOff(int count) {
+    List<InstanceId> failed = managers.subList(1, 1 + count);
+    failed.forEach(cluster::boot);
+    failed.forEach(it -> cluster.bootstrapFails(it, "the managers did not confirm it"));
+    for (int i = 0; i < 60; i++) {
       cluster.step();
+      assertThat(failed)
+          .filteredOn(it -> !cluster.state(it).equals("Pending:Wait"))
+          .flatMap(cluster.swarm::nodesOf)
+          .allMatch(node -> node.manager().isEmpty());
     }
 
-    assertThat(cluster.state(second)).isNotEqualTo("Pending:Wait");
-    assertThat(before).isEqualTo(new Quorum(1, 1));
+    assertThat(failed).extracting(cluster::state).containsOnly("gone");
+    assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(1, 1));
   }
 
   @Test

@@ -238,13 +238,6 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
         .filter(_ -> inCluster < desired);
   }
 
-  private static Optional<String> unreachableManager(ClusterState state, Node node) {
-    return Quorum.of(state.nodes())
-        .whyKeepReachable()
-        .filter(_ -> node.isReachableManager())
-        .map(why -> name(node) + ": " + why);
-  }
-
   private Optional<String> remove(ClusterState state, Node node, Takeover.Request request) {
     Optional<Removal> removal = Removal.of(node);
     if (removal.isEmpty() && unknownState(node).isPresent()) {
@@ -256,7 +249,8 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
             && (request.force() || node.nodeLabels().containsKey(LabelKeys.CORDONED));
     if (removal.isEmpty() && node.isReady() && !skipsWatch) {
       return node.manager()
-          .flatMap(_ -> missingManagers(state).or(() -> unreachableManager(state, node)))
+          .flatMap(_ -> missingManagers(state))
+          .or(() -> Quorum.awaitedRepair(state.nodes(), node).map(it -> "waiting: " + it))
           .or(() -> begin(state, node));
     }
     if (removal.filter(it -> it.step() != Removal.Step.TERMINATE).isPresent()) {

@@ -11,6 +11,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.controller.capacity.CapacityShortageDetector;
+import dev.apiarist.node.LifecycleActions;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.node.removal.NodeRemover;
 import dev.apiarist.node.removal.WorkerChooser;
@@ -235,7 +236,10 @@ public record NodeUpgrader(ClusterClients clients) {
         return Optional.of(leaving);
       }
       if (!upgrading && group.desired() > capacityBefore) {
-        return Optional.of(restore(group, capacityBefore));
+        return Optional.of(
+            awaitsManager(group)
+                ? "waiting for a manager to join"
+                : restore(group, capacityBefore));
       }
       // Instances on standby are left alone.
       List<Group.Member> outdated =
@@ -290,6 +294,18 @@ public record NodeUpgrader(ClusterClients clients) {
                       : old == 0
                           ? restore(group, capacityBefore)
                           : removeWorkers(group, additional)));
+    }
+
+    /**
+     * A launching instance is not protected from scale-in, and may count for the quorum already
+     * (https://docs.aws.amazon.com/autoscaling/ec2/userguide/ec2-auto-scaling-instance-protection.html).
+     */
+    private boolean awaitsManager(Group group) {
+      return group.role() == Node.Role.MANAGER
+          && group.members().stream()
+              .anyMatch(
+                  it ->
+                      it.isLaunching() && !LifecycleActions.isAnswered(state.memory(), group, it));
     }
 
     /** Also when the old nodes have ended by themselves, and Auto Scaling has replaced them. */

@@ -244,14 +244,12 @@ final class RemovalFacts {
   /** Repeats the check, and looks whether the cause of the removal still holds. */
   Optional<String> whyStay(Node node, Removal removal, Optional<Group> group) {
     // A repair takes longer than the last step may, and this node has not failed.
-    Optional<String> quorum =
-        removal.step() == Step.TERMINATE
-                && node.isReachableManager()
-                && node.role() == Node.Role.MANAGER
-            ? Quorum.of(state.nodes()).whyKeepReachable()
+    Optional<String> repair =
+        removal.step() == Step.TERMINATE && !removal.stepSince().plus(TIME_TO_END).isAfter(now)
+            ? Quorum.awaitedRepair(state.nodes(), node)
             : Optional.empty();
-    if (quorum.isPresent()) {
-      return quorum;
+    if (repair.isPresent()) {
+      return repair;
     }
     if (removal.cause() == Removal.Cause.TAKEOVER) {
       return takeover.apply(node);

@@ -222,6 +222,21 @@ class NodeUpgraderTest {
     }
 
     @Test
+    void thatStopsLetsALaunchingManagerJoinBeforeTheGroupShrinks() {
+      cluster.nothingBoots = true;
+      start(false);
+      cluster.run(Duration.ofMinutes(2));
+      upgrade().report(memory(), Status.STOPPED, "a worker did not join");
+      cluster.run(Duration.ofMinutes(2));
+      assertThat(cluster.asg.view(cluster.managers).desired()).isEqualTo(4);
+
+      cluster.nothingBoots = false;
+      cluster.run(Duration.ofMinutes(5));
+      assertThat(members(cluster.managers)).isEqualTo(oldManagers);
+      assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(3, 3));
+    }
+
+    @Test
     void waitsForAnUnreachableManager() {
       cluster.swarm.setReachable(cluster.node(oldManagers.get(1)).id(), false);
       start(false);
