@@ -194,6 +194,7 @@ final class PlanningContext {
     for (Task task : swarm.tasks()) {
       boolean counts =
           task.isActive()
+              && !task.hasEnded()
               && service(task.service()).filter(it -> !it.isGlobal()).isPresent()
               && task.node().map(own::contains).orElseGet(() -> isForPool.test(task.revision()));
       if (counts) {
