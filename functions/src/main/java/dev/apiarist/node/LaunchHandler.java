@@ -29,7 +29,7 @@ import java.util.Optional;
  * <p>The hook is completed with CONTINUE when the managers show the node as Ready, in the role of
  * its group, bound to the instance and labelled. Until then the node is paused and takes no tasks.
  * If it is not Ready within the join timeout, the launch is abandoned and Auto Scaling replaces the
- * instance.
+ * instance. A manager goes through {@link ManagerWithdrawal} first.
  *
  * <p>An outage of the managers says nothing about the node, so it can prolong the launch by up to
  * {@link #LONGEST_OUTAGE}. That is far less than Auto Scaling keeps a hook open. The first managers

@@ -53,21 +53,31 @@ record ManagerWithdrawal(ClusterClients clients, ClusterState state, InstanceId 
             .anyMatch(node::isManagerAt);
   }
 
-  /** One failed message makes a manager unreachable, so that may pass before the leader goes. */
   private String demote(Node node, Quorum quorum) {
-    if (!quorum.hasQuorum() || !quorum.without(node.isReachableManager()).hasQuorum()) {
+    // One failed message makes a manager unreachable, so that may pass before the leader goes.
+    if (!quorum.hasQuorum()) {
+      return "the quorum needs it";
+    }
+    if (!quorum.without(node.isReachableManager()).hasQuorum()) {
+      // A demotion that Swarm cannot complete would keep the dead manager from being replaced.
+      changeRole(node, Node.Role.MANAGER);
       clients.managerChange().end(instance);
-      return "the quorum needs it, as %d of %d managers are reachable"
-          .formatted(quorum.reachable(), quorum.members());
+      return "the quorum needs it while another manager is unreachable";
     }
     Optional<String> another = clients.managerChange().begin(instance, state.nodes());
-    if (another.isEmpty() && node.role() == Node.Role.MANAGER) {
+    if (another.isEmpty()) {
+      changeRole(node, Node.Role.WORKER);
+    }
+    return another.orElse("the manager is being demoted");
+  }
+
+  private void changeRole(Node node, Node.Role role) {
+    if (node.role() != role) {
       try {
-        state.change(node, NodeChange.role(Node.Role.WORKER));
+        state.change(node, NodeChange.role(role));
       } finally {
         state.recordManagerChange();
       }
     }
-    return another.orElse("the manager is being demoted");
   }
 }

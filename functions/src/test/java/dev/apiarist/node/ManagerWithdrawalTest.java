@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.pass.Quorum;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new cluster has one manager, and the second one fails to launch. */
@@ -69,11 +71,12 @@ class ManagerWithdrawalTest {
     assertThat(cluster.state(second)).isEqualTo("gone");
   }
 
-  @Test
-  void aManagerStaysWhileTheQuorumNeedsIt() {
+  @ParameterizedTest
+  @EnumSource
+  void aManagerStaysWhileTheQuorumNeedsItEvenIfItsDemotionHasBegun(Node.Role role) {
     NodeId third = cluster.boot(managers.get(2));
     cluster.run(Duration.ofMinutes(1));
-    cluster.boot(second);
+    cluster.swarm.changeNode(cluster.boot(second), NodeChange.role(role));
     cluster.bootstrapFails(second, "the managers did not confirm it");
     cluster.swarm.kill(third);
     cluster.run(Duration.ofMinutes(5));

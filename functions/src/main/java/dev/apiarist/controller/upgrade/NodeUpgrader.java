@@ -297,11 +297,13 @@ public record NodeUpgrader(ClusterClients clients) {
     }
 
     /**
-     * A launching instance is not protected from scale-in, and may count for the quorum already
+     * The loss of a second manager stops the swarm. It may have joined while its instance is still
+     * launching, and so not protected from scale-in
      * (https://docs.aws.amazon.com/autoscaling/ec2/userguide/ec2-auto-scaling-instance-protection.html).
      */
     private boolean awaitsManager(Group group) {
       return group.role() == Node.Role.MANAGER
+          && Quorum.of(state.nodes()).members() <= 2
           && group.members().stream()
               .anyMatch(
                   it ->

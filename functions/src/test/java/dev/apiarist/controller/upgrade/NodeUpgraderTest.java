@@ -222,18 +222,34 @@ class NodeUpgraderTest {
     }
 
     @Test
-    void thatStopsLetsALaunchingManagerJoinBeforeTheGroupShrinks() {
+    void thatStopsLetsASecondManagerJoinBeforeTheGroupShrinks() {
+      cluster.asg.resize(cluster.managers, 1, 1 + Group.REPLACEMENTS);
+      cluster.run(Duration.ofMinutes(10));
+      List<InstanceId> old = members(cluster.managers);
       cluster.nothingBoots = true;
       start(false);
       cluster.run(Duration.ofMinutes(2));
       upgrade().report(memory(), Status.STOPPED, "a worker did not join");
       cluster.run(Duration.ofMinutes(2));
-      assertThat(cluster.asg.view(cluster.managers).desired()).isEqualTo(4);
+      assertThat(cluster.asg.view(cluster.managers).desired()).isEqualTo(2);
 
       cluster.nothingBoots = false;
       cluster.run(Duration.ofMinutes(5));
-      assertThat(members(cluster.managers)).isEqualTo(oldManagers);
-      assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(3, 3));
+      assertThat(members(cluster.managers)).isEqualTo(old);
+      assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(1, 1));
+    }
+
+    @Test
+    void ofOneManagerLaunchesNoFurtherOneAfterAFailure() {
+      cluster.asg.resize(cluster.managers, 1, 1 + Group.REPLACEMENTS);
+      cluster.run(Duration.ofMinutes(10));
+      List<InstanceId> old = members(cluster.managers);
+      cluster.nothingBoots = true;
+      start(false);
+      cluster.run(Duration.ofMinutes(15));
+
+      assertThat(upgrade().status()).isEqualTo(Status.STOPPED);
+      assertThat(members(cluster.managers)).isEqualTo(old);
     }
 
     @Test
