@@ -3,6 +3,7 @@ package dev.apiarist.node;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Group;
+import dev.apiarist.cluster.Instance;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -176,6 +177,12 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
       return obstacle.get();
     }
     Quorum quorum = Quorum.of(state.nodes());
+    if (!terminated && node.isReady() && quorum.members() <= 3) {
+      Optional<Node> silent = findSilentManager(state, node);
+      if (silent.isPresent()) {
+        return new Blocked("manager " + silent.get().name() + " does not answer");
+      }
+    }
     record(
         ServiceEvacuator.subject(node, machine),
         "it is being demoted",
@@ -194,6 +201,36 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
       state.recordManagerChange();
     }
     return new InProgress("the manager is being demoted");
+  }
+
+  /**
+   * One or two managers survive no failure, so the others are called first. Swarm notices a dead
+   * one only after some seconds, and does not know whether the functions can reach it.
+   */
+  private Optional<Node> findSilentManager(ClusterState state, Node leaving) {
+    return state.nodes().stream()
+        .filter(it -> it.isReachableManager() && !it.id().equals(leaving.id()))
+        .filter(it -> it.instance().filter(state::isMember).isPresent() && !answers(state, it))
+        .findFirst();
+  }
+
+  /** Its certificate names the instance's own address, which a restored node does not show. */
+  private boolean answers(ClusterState state, Node manager) {
+    String address =
+        manager
+            .instance()
+            .flatMap(state::instance)
+            .map(Instance::privateAddress)
+            .orElse(manager.address());
+    try {
+      clients.managers().connect(List.of(address, manager.address())).swarmId();
+      return true;
+    } catch (DependencyException failed) {
+      if (failed.code().managersUnreachable()) {
+        return false;
+      }
+      throw failed;
+    }
   }
 
   private Stage drain(ClusterState state, Node node, String machine, Optional<String> connected) {
