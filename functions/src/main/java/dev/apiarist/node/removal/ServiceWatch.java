@@ -187,11 +187,12 @@ record ServiceWatch(
         .findFirst();
   }
 
-  /** Whether a task is starting that has got its node too late to have had its time. */
+  /** Whether a task has been created or has got its node too late to have had its time. */
   boolean startsLate() {
     return move.watch().isDue()
         && history.stream()
-            .filter(task -> task.isDesired() && !task.isRunning() && counts(task))
+            .filter(task -> task.isDesired() && !task.isRunning())
+            .filter(task -> task.node().isEmpty() ? !task.hasNoSuitableNode() : counts(task))
             .anyMatch(task -> changedAt(task).plus(Surge.TIMEOUT).isAfter(now));
   }
 
