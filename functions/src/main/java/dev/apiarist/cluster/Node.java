@@ -127,7 +127,7 @@ public record Node(
 
   /** Swarm knows this even of an engine that has never connected and reported its labels. */
   public boolean isManagerAt(String ip) {
-    return manager.filter(it -> it.address().startsWith(ip + ":")).isPresent();
+    return manager.filter(it -> it.host().equals(ip)).isPresent();
   }
 
   /** Whether it is a manager that the leader can reach. */

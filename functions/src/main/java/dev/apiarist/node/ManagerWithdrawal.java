@@ -3,7 +3,6 @@ package dev.apiarist.node;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.ManagerChange;
@@ -54,7 +53,8 @@ record ManagerWithdrawal(ClusterClients clients, ClusterState state, InstanceId 
   }
 
   private String demote(Node node, Quorum quorum) {
-    // One failed message makes a manager unreachable, so that may pass before the leader goes.
+    // One failed message makes a manager unreachable, so that may pass before the leader goes
+    // (moby/swarmkit manager/state/raft/transport/peer.go).
     if (!quorum.hasQuorum()) {
       return "the quorum needs it";
     }
@@ -73,11 +73,7 @@ record ManagerWithdrawal(ClusterClients clients, ClusterState state, InstanceId 
 
   private void changeRole(Node node, Node.Role role) {
     if (node.role() != role) {
-      try {
-        state.change(node, NodeChange.role(role));
-      } finally {
-        state.recordManagerChange();
-      }
+      state.changeRole(node, role);
     }
   }
 }

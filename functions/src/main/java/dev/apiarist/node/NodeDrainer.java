@@ -119,11 +119,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
   private Stage promoteAgain(ClusterState state, Node node, String machine) {
     String why = "it stays a manager for now: another manager has become unreachable";
     record(ServiceEvacuator.subject(node, machine), why, Map.of("node", node.id().value()));
-    try {
-      state.change(node, SwarmClient.NodeChange.role(Node.Role.MANAGER));
-    } finally {
-      state.recordManagerChange();
-    }
+    state.changeRole(node, Node.Role.MANAGER);
     clients.managerChange().end(machine);
     return new InProgress(why);
   }
@@ -191,14 +187,12 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
             "managers", quorum.members(),
             "reachable", quorum.reachable()));
     try {
-      state.change(node, SwarmClient.NodeChange.role(Node.Role.WORKER));
+      state.changeRole(node, Node.Role.WORKER);
     } catch (DependencyException failed) {
       if (failed.code() == ErrorCode.REFUSED || failed.code() == ErrorCode.QUORUM_AT_RISK) {
         return new Blocked(String.valueOf(failed.getMessage()));
       }
       throw failed;
-    } finally {
-      state.recordManagerChange();
     }
     return new InProgress("the manager is being demoted");
   }

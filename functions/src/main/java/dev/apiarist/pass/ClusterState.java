@@ -258,6 +258,15 @@ public final class ClusterState {
     nodeList = null;
   }
 
+  /** Ends this pass even if the call fails, because Swarm may have made the change. */
+  public void changeRole(Node node, Node.Role role) {
+    try {
+      change(node, SwarmClient.NodeChange.role(role));
+    } finally {
+      recordManagerChange();
+    }
+  }
+
   /** Records that a manager was promoted or demoted, which ends this pass. */
   public void recordManagerChange() {
     managersChanged = true;

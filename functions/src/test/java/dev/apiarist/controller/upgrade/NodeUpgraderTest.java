@@ -223,11 +223,7 @@ class NodeUpgraderTest {
 
     @Test
     void thatStopsLetsASecondManagerJoinBeforeTheGroupShrinks() {
-      cluster.asg.resize(cluster.managers, 1, 1 + Group.REPLACEMENTS);
-      cluster.run(Duration.ofMinutes(10));
-      List<InstanceId> old = members(cluster.managers);
-      cluster.nothingBoots = true;
-      start(false);
+      List<InstanceId> old = startWithOneManagerWhileNothingBoots();
       cluster.run(Duration.ofMinutes(2));
       upgrade().report(memory(), Status.STOPPED, "a worker did not join");
       cluster.run(Duration.ofMinutes(2));
@@ -241,15 +237,20 @@ class NodeUpgraderTest {
 
     @Test
     void ofOneManagerLaunchesNoFurtherOneAfterAFailure() {
+      List<InstanceId> old = startWithOneManagerWhileNothingBoots();
+      cluster.run(Duration.ofMinutes(15));
+
+      assertThat(upgrade().status()).isEqualTo(Status.STOPPED);
+      assertThat(members(cluster.managers)).isEqualTo(old);
+    }
+
+    private List<InstanceId> startWithOneManagerWhileNothingBoots() {
       cluster.asg.resize(cluster.managers, 1, 1 + Group.REPLACEMENTS);
       cluster.run(Duration.ofMinutes(10));
       List<InstanceId> old = members(cluster.managers);
       cluster.nothingBoots = true;
       start(false);
-      cluster.run(Duration.ofMinutes(15));
-
-      assertThat(upgrade().status()).isEqualTo(Status.STOPPED);
-      assertThat(members(cluster.managers)).isEqualTo(old);
+      return old;
     }
 
     @Test
