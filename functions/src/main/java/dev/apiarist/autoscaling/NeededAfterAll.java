@@ -47,6 +47,11 @@ public final class NeededAfterAll {
       return new Need(service.name() + " is about to get more replicas", false, true);
     }
 
+    /** Swarm chooses which tasks stop, so only then is it known where the service runs. */
+    public static Need forSurgeOf(Service service) {
+      return new Need(service.name() + " still has additional tasks", false);
+    }
+
     public boolean isForRelief() {
       return why.equals(ReliefPlanner.MAY_NEED);
     }

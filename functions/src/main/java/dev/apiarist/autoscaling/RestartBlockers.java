@@ -190,10 +190,7 @@ final class RestartBlockers {
         }
       }
     }
-    return context.swarm.nodes().stream()
-        .flatMap(node -> Rollback.inForce(node, List.of(service), context.now).stream())
-        .filter(it -> it.service().isPresent() && it.isFailure())
-        .findFirst()
+    return Rollback.failureOf(service, context.swarm.nodes(), context.now)
         .map(it -> new Obstacle(it.describe(List.of(service)), it.remedy()));
   }
 

@@ -55,18 +55,13 @@ final class SurplusTasks {
     for (Service service : surging) {
       List<Task> tasks = desired.getOrDefault(service.id(), List.of());
       boolean isFailing =
-          !tasks.stream().allMatch(Task::isRunning) && hasFailed(service, swarm, now);
+          !tasks.stream().allMatch(Task::isRunning)
+              && Rollback.failureOf(service, swarm.nodes(), now).isPresent();
       find(service, tasks, leaving, lacksRoom, now).stream()
           .filter(task -> !isFailing || !task.isRunning())
           .forEach(task -> surplus.add(task.id()));
     }
     return swarm.only(task -> !surplus.contains(task.id()));
-  }
-
-  private static boolean hasFailed(Service service, SwarmState swarm, Instant now) {
-    return swarm.nodes().stream()
-        .flatMap(node -> Rollback.inForce(node, swarm.services(), now).stream())
-        .anyMatch(it -> it.isFailure() && it.service(List.of(service)).isPresent());
   }
 
   /** Whether plans count on room that additional tasks may still hold. */

@@ -157,6 +157,11 @@ public record Removal(
         .isPresent();
   }
 
+  /** Whether its last step has lasted for a minute. It usually takes one pass. */
+  public boolean isDelayed(Instant now) {
+    return step == Step.TERMINATE && !now.isBefore(stepSince.plus(Duration.ofMinutes(1)));
+  }
+
   /** Whether only its last step is left, and the time for that has run out. */
   public boolean isHeldUp(Instant now) {
     return step == Step.TERMINATE && !now.isBefore(deadline);

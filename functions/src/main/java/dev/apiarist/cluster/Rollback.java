@@ -74,6 +74,14 @@ public record Rollback(
         .filter(it -> it.service.isEmpty() || it.service(services).isPresent());
   }
 
+  /** Returns a rollback in force on one of the nodes, because tasks of this service failed. */
+  public static Optional<Rollback> failureOf(Service service, List<Node> nodes, Instant now) {
+    return nodes.stream()
+        .flatMap(node -> inForce(node, List.of(service), now).stream())
+        .filter(it -> it.service.isPresent() && it.isFailure())
+        .findFirst();
+  }
+
   /** Empty also if the service has another task template than the one that failed. */
   public Optional<Service> service(List<Service> services) {
     return services.stream()

@@ -285,10 +285,10 @@ public record NodeRemover(
 
     /** A missed call at the start of the last step does not undo the removal. */
     void waitOrComeBack(String why) {
-      if (removal.stepSince().plus(RemovalFacts.TIME_TO_END).isAfter(clients.now())) {
-        report(why);
-      } else {
+      if (removal.isDelayed(clients.now())) {
         comeBack(Outcome.DONE, why, Optional.empty());
+      } else {
+        report(why);
       }
     }
 

@@ -18,6 +18,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Usage;
+import dev.apiarist.node.ServiceEvacuator;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Quorum;
 import dev.apiarist.store.Upgrade;
@@ -36,9 +37,6 @@ import java.util.stream.Stream;
 
 /** Collects the facts about leaving nodes in one pass of the controller. */
 final class RemovalFacts {
-  /** The last step usually takes one pass. If it is held up, other nodes do not wait for it. */
-  static final Duration TIME_TO_END = Duration.ofMinutes(1);
-
   private final ClusterState state;
   private final Duration watch;
   private final Instant now;
@@ -118,15 +116,10 @@ final class RemovalFacts {
 
   /** A service that has returned to another node in a rollback does not need this one. */
   private Stream<Service> servicesDrainedFrom(Node node) {
-    List<Service> returned =
-        state.nodes().stream()
-            .filter(Node::isSchedulable)
-            .flatMap(other -> Rollback.inForce(other, state.services(), now).stream())
-            .filter(Rollback::isFailure)
-            .flatMap(rollback -> rollback.service(state.services()).stream())
-            .toList();
+    List<Node> active = state.nodes().stream().filter(Node::isSchedulable).toList();
     Set<ServiceId> ids = new RemovalCheck(state.takeoverSnapshot()).servicesThatMayHaveRun(node);
-    return state.services().stream().filter(it -> ids.contains(it.id()) && !returned.contains(it));
+    return state.services().stream()
+        .filter(it -> ids.contains(it.id()) && Rollback.failureOf(it, active, now).isEmpty());
   }
 
   RemovalDecision.Facts of(
@@ -195,11 +188,24 @@ final class RemovalFacts {
   private Optional<Need> need(Node node, Removal removal) {
     boolean wasOffered = state.memory().has(NodeRemover.FOR_RELIEF, node.id().value());
     Optional<Need> need = afterAll.flatMap(it -> it.find(node, removal, wasOffered));
-    return need.isEmpty()
-            && removal.cause() == Removal.Cause.UNNEEDED
-            && removal.step() == Step.DRAIN
-        ? growing.apply(node).map(Need::forGrowthOf)
-        : need;
+    if (removal.step() != Step.DRAIN) {
+      return need;
+    }
+    return need.or(
+            () ->
+                removal.cause() == Removal.Cause.UNNEEDED
+                    ? growing.apply(node).map(Need::forGrowthOf)
+                    : Optional.empty())
+        .or(() -> endingSurge(removal).map(Need::forSurgeOf));
+  }
+
+  /** If the service has tasks on another leaving node, that node waits for the surge's end. */
+  private Optional<Service> endingSurge(Removal removal) {
+    return state.services().stream()
+        .filter(it -> it.surge().isPresent())
+        .filter(it -> removal.moves().stream().map(Move::service).anyMatch(it.id()::equals))
+        .filter(it -> !ServiceEvacuator.isMoving(state, it))
+        .findFirst();
   }
 
   private boolean lacksRoomToRestart(Service service) {
@@ -235,8 +241,7 @@ final class RemovalFacts {
 
   private boolean isAboutToEnd(Node node, Set<ServiceId> services) {
     return Removal.of(node)
-            .filter(
-                it -> it.step() == Step.TERMINATE && it.stepSince().plus(TIME_TO_END).isAfter(now))
+            .filter(it -> it.step() == Step.TERMINATE && !it.isDelayed(now))
             .filter(it -> it.moves().stream().map(Move::service).anyMatch(services::contains))
             .isPresent()
         && (node.instance().isEmpty()
@@ -245,8 +250,7 @@ final class RemovalFacts {
 
   /** Repeats the check, and looks whether the cause of the removal still holds. */
   Optional<String> whyStay(Node node, Removal removal, Optional<Group> group) {
-    boolean isDelayed =
-        removal.step() == Step.TERMINATE && !removal.stepSince().plus(TIME_TO_END).isAfter(now);
+    boolean isDelayed = removal.isDelayed(now);
     // A repair takes longer than the last step may, and this node has not failed.
     Optional<String> repair =
         isDelayed ? Quorum.awaitedRepair(state.nodes(), node) : Optional.empty();
