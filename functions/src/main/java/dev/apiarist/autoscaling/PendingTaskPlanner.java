@@ -41,6 +41,10 @@ final class PendingTaskPlanner {
   private final ScaleUpCandidate expected;
   private final ScaleUp scaleUp;
   private final Set<NodeId> surplusForHeadroom;
+
+  /** The groups whose desired capacity rises again, because the headroom needs their surplus. */
+  private final List<GroupForecast> keepingSurplus;
+
   private final ScaleUpCandidate scaledUp;
   private final List<PendingTask> tasks = new ArrayList<>();
 
@@ -53,6 +57,8 @@ final class PendingTaskPlanner {
     // Which tasks stop at the end of a surge is a guess. Headroom can wait until it is known.
     Scenario state = context.expectedState();
     boolean isSurging = SurplusTasks.holdRoom(context.swarm, context.now.minus(TIME_TO_END_SURGE));
+    this.keepingSurplus =
+        isSurging ? List.of() : context.groups.stream().filter(this::keepsSurplus).toList();
     this.expected = new ScaleUpCandidate(isSurging ? state : withHeadroom(state), context);
     this.scaleUp = new ScaleUp(context, fit, expected);
     this.scaledUp = scaleUp.grow();
@@ -78,7 +84,8 @@ final class PendingTaskPlanner {
     }
     // A surplus node comes back as soon as its group has grown.
     for (GroupForecast group : context.groups) {
-      for (NodeId returning : group.facts().surplus() == 0 ? surplusOf(group) : List.<NodeId>of()) {
+      boolean hasGrown = group.facts().surplus() == 0 || keepingSurplus.contains(group);
+      for (NodeId returning : hasGrown ? surplusOf(group) : List.<NodeId>of()) {
         with = with.withActiveNode(returning);
       }
     }
@@ -141,7 +148,7 @@ final class PendingTaskPlanner {
   }
 
   boolean hasPendingTasksFor(GroupForecast group) {
-    return scaledUp.added(group) > 0
+    return grows(group)
         || baseline.groups().stream()
             .filter(taskResult -> help(taskResult) == Schedulability.NEEDS_CAPACITY)
             .anyMatch(taskResult -> mayFit(group, taskResult));
@@ -154,7 +161,7 @@ final class PendingTaskPlanner {
 
   List<CapacityIncrease> growth() {
     return context.groups.stream()
-        .filter(group -> scaledUp.added(group) > 0)
+        .filter(this::grows)
         .map(
             group ->
                 new CapacityIncrease(
@@ -166,10 +173,21 @@ final class PendingTaskPlanner {
         .toList();
   }
 
-  /** The increase ends the group's surplus, so those nodes come back in place of new ones. */
+  private boolean grows(GroupForecast group) {
+    return scaledUp.added(group) > 0 || keepingSurplus.contains(group);
+  }
+
   private int target(GroupForecast group) {
-    int returning = Math.min(surplusOf(group).size(), group.facts().surplus());
-    return group.size() + Math.max(0, scaledUp.added(group) - returning);
+    return group.size() + scaledUp.added(group);
+  }
+
+  /** The surplus counts towards the maximum already, so a group at its maximum can keep it. */
+  private boolean keepsSurplus(GroupForecast group) {
+    return group.facts().surplus() > 0
+        && !surplusOf(group).isEmpty()
+        && group.policy().scaleUp()
+        && !context.restrictions.isScaleUpBlocked(group.name(), context.now)
+        && context.pool(group).room(group) >= 0;
   }
 
   /** Returns the nodes that leave a group as its surplus, although the headroom needs them. */
@@ -181,6 +199,9 @@ final class PendingTaskPlanner {
   }
 
   private String why(GroupForecast group) {
+    if (scaledUp.added(group) == 0) {
+      return "no room for its headroom without the surplus instances";
+    }
     Map<String, Integer> causes = scaleUp.causes(group);
     String work =
         causes.entrySet().stream()
