@@ -60,7 +60,7 @@ public final class NeededAfterAll {
   public NeededAfterAll(ClusterSnapshot snapshot) {
     this.context = new PlanningContext(snapshot, CapacityPlanner.DEFAULT_RUNS);
     this.forHeadroom = forHeadroom(context);
-    this.surplusForHeadroom = surplusForHeadroom(context);
+    this.surplusForHeadroom = forHeadroom(context, NeededAfterAll::isSurplus);
   }
 
   /**
@@ -102,11 +102,6 @@ public final class NeededAfterAll {
 
   static Set<NodeId> forHeadroom(PlanningContext context) {
     return forHeadroom(context, NeededAfterAll::isUnneeded);
-  }
-
-  /** Returns the surplus nodes that an increase for the headroom would get back. */
-  static Set<NodeId> surplusForHeadroom(PlanningContext context) {
-    return forHeadroom(context, NeededAfterAll::isSurplus);
   }
 
   /** All tasks count, because Swarm chooses which ones it stops at the end of a surge. */

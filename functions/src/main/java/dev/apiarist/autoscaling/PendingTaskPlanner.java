@@ -40,11 +40,7 @@ final class PendingTaskPlanner {
   private final List<Rejection> refused;
   private final ScaleUpCandidate expected;
   private final ScaleUp scaleUp;
-  private final Set<NodeId> surplusForHeadroom;
-
-  /** The groups whose desired capacity rises again, because the headroom needs their surplus. */
-  private final List<GroupForecast> keepingSurplus;
-
+  private final KeptSurplus surplus;
   private final ScaleUpCandidate scaledUp;
   private final List<PendingTask> tasks = new ArrayList<>();
 
@@ -53,13 +49,11 @@ final class PendingTaskPlanner {
     this.fit = new GroupCompatibility(context);
     this.baseline = baseline;
     this.refused = refused;
-    this.surplusForHeadroom = NeededAfterAll.surplusForHeadroom(context);
     // Which tasks stop at the end of a surge is a guess. Headroom can wait until it is known.
     Scenario state = context.expectedState();
     boolean isSurging = SurplusTasks.holdRoom(context.swarm, context.now.minus(TIME_TO_END_SURGE));
-    this.keepingSurplus =
-        isSurging ? List.of() : context.groups.stream().filter(this::keepsSurplus).toList();
-    this.expected = new ScaleUpCandidate(isSurging ? state : withHeadroom(state), context);
+    this.surplus = new KeptSurplus(context, isSurging ? state : withHeadroom(state));
+    this.expected = new ScaleUpCandidate(surplus.state(), context);
     this.scaleUp = new ScaleUp(context, fit, expected);
     this.scaledUp = scaleUp.grow();
     baseline.groups().forEach(this::explain);
@@ -81,13 +75,6 @@ final class PendingTaskPlanner {
     Scenario with = context.withHeadroom(state);
     for (NodeId returning : NeededAfterAll.forHeadroom(context)) {
       with = with.withActiveNode(returning);
-    }
-    // A surplus node comes back as soon as its group has grown.
-    for (GroupForecast group : context.groups) {
-      boolean hasGrown = group.facts().surplus() == 0 || keepingSurplus.contains(group);
-      for (NodeId returning : hasGrown ? surplusOf(group) : List.<NodeId>of()) {
-        with = with.withActiveNode(returning);
-      }
     }
     return with;
   }
@@ -148,7 +135,7 @@ final class PendingTaskPlanner {
   }
 
   boolean hasPendingTasksFor(GroupForecast group) {
-    return grows(group)
+    return target(group) > group.facts().desired()
         || baseline.groups().stream()
             .filter(taskResult -> help(taskResult) == Schedulability.NEEDS_CAPACITY)
             .anyMatch(taskResult -> mayFit(group, taskResult));
@@ -161,7 +148,7 @@ final class PendingTaskPlanner {
 
   List<CapacityIncrease> growth() {
     return context.groups.stream()
-        .filter(this::grows)
+        .filter(group -> target(group) > group.facts().desired())
         .map(
             group ->
                 new CapacityIncrease(
@@ -173,29 +160,10 @@ final class PendingTaskPlanner {
         .toList();
   }
 
-  private boolean grows(GroupForecast group) {
-    return scaledUp.added(group) > 0 || keepingSurplus.contains(group);
-  }
-
   private int target(GroupForecast group) {
-    return group.size() + scaledUp.added(group);
-  }
-
-  /** The surplus counts towards the maximum already, so a group at its maximum can keep it. */
-  private boolean keepsSurplus(GroupForecast group) {
-    return group.facts().surplus() > 0
-        && !surplusOf(group).isEmpty()
-        && group.policy().scaleUp()
-        && !context.restrictions.isScaleUpBlocked(group.name(), context.now)
-        && context.pool(group).room(group) >= 0;
-  }
-
-  /** Returns the nodes that leave a group as its surplus, although the headroom needs them. */
-  private List<NodeId> surplusOf(GroupForecast group) {
-    return group.facts().members().stream()
-        .flatMap(it -> it.node().stream())
-        .filter(surplusForHeadroom::contains)
-        .toList();
+    return scaledUp.added(group) > 0
+        ? group.size() + scaledUp.added(group)
+        : group.facts().desired() + surplus.increase(group);
   }
 
   private String why(GroupForecast group) {

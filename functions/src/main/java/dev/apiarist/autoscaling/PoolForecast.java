@@ -43,6 +43,11 @@ record PoolForecast(Pool facts, List<GroupForecast> groups, List<Node> nodes, in
     return Math.min(roomBelowMaximum(group) - sum(added), roomBelowCeiling(group, added));
   }
 
+  /** Returns by how much a size's desired capacity may rise. Surplus instances do not count. */
+  int roomInDesiredCapacity(GroupForecast group, ToIntFunction<GroupForecast> raised) {
+    return room(group, it -> it.facts().desired() - it.size() + raised.applyAsInt(it));
+  }
+
   /** Each size has the {@linkplain Pool#max maximum}, or 0 while it is deleted. */
   int roomBelowMaximum(GroupForecast group) {
     return group.facts().max() - size;

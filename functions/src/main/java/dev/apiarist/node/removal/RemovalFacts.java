@@ -199,10 +199,10 @@ final class RemovalFacts {
         .or(() -> endingSurge(removal).map(Need::forSurgeOf));
   }
 
-  /** If the service has tasks on another leaving node, that node waits for the surge's end. */
+  /** A surge does not end during an update, or while its service has tasks on a leaving node. */
   private Optional<Service> endingSurge(Removal removal) {
     return state.services().stream()
-        .filter(it -> it.surge().isPresent())
+        .filter(it -> it.surge().isPresent() && !it.isUpdating())
         .filter(it -> removal.moves().stream().map(Move::service).anyMatch(it.id()::equals))
         .filter(it -> !ServiceEvacuator.isMoving(state, it))
         .findFirst();
