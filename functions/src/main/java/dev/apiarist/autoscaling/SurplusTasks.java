@@ -123,7 +123,8 @@ final class SurplusTasks {
     moving.stream().skip(missing).forEach(surplus::add);
     tasks.stream().filter(Task::isPending).skip(missing).forEach(surplus::add);
     if (!isOverdue(service, leaving, now) && (moving.isEmpty() || !lacksRoom)) {
-      Surge.keptFirst(staying, Task::isRunning).stream().skip(replicas).forEach(surplus::add);
+      // Among equally busy nodes, a task that is still starting counts as the one that goes.
+      Surge.keptFirst(staying, _ -> false).stream().skip(replicas).forEach(surplus::add);
     }
     return surplus;
   }
