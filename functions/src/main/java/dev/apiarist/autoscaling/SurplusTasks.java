@@ -123,7 +123,8 @@ final class SurplusTasks {
     moving.stream().skip(missing).forEach(surplus::add);
     tasks.stream().filter(Task::isPending).skip(missing).forEach(surplus::add);
     if (!isOverdue(service, leaving, now) && (moving.isEmpty() || !lacksRoom)) {
-      // Among equally busy nodes, a task that is still starting counts as the one that goes.
+      // Swarm may well keep a task that is still starting. But the surge ends when that task runs,
+      // so a purchase can wait until then.
       Surge.keptFirst(staying, _ -> false).stream().skip(replicas).forEach(surplus::add);
     }
     return surplus;

@@ -288,7 +288,7 @@ final class RemovalFacts {
     if (cause == Removal.Cause.SURPLUS
         && group.role() == Node.Role.WORKER
         && surplus > group.surplus()) {
-      return Optional.of("its group has no surplus any more");
+      return Optional.of("its group needs it again");
     }
     return group.instancesInDesiredCapacity() - leaving.size() < group.min()
         ? Optional.of("its group would fall below its minimum of " + group.min())
