@@ -110,8 +110,7 @@ final class RemovalFacts {
     // The state has the ended tasks only of workers.
     Stream<Task> tasks =
         node.role() == Node.Role.WORKER ? tasksOn(node) : state.swarm().tasksOn(node.id()).stream();
-    return servicesOf(
-        tasks.filter(it -> it.isDesired() || ServiceWatch.hasLeftAfter(it, removal.since())));
+    return servicesOf(tasks.filter(it -> ServiceWatch.wasDesiredAt(it, removal.since())));
   }
 
   /** A service that has returned to another node in a rollback does not need this one. */

@@ -63,6 +63,13 @@ record ServiceWatch(
     return new Move(service.id(), (int) slots, watch);
   }
 
+  /** Whether a task of a node was still desired when the node was paused. */
+  static boolean wasDesiredAt(Task task, Instant pausedAt) {
+    return task.isDesired()
+        || hasLeftAfter(task, pausedAt)
+        || (task.state() == Task.State.REJECTED && changedAt(task).isAfter(pausedAt));
+  }
+
   /** Whether a task has exited, or an update has stopped it. A paused node gets no successor. */
   static boolean hasLeftAfter(Task task, Instant time) {
     boolean isStopped =
