@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
@@ -19,11 +20,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,28 +42,48 @@ final class StuckTaskDetector {
 
   private final Map<String, Instant> updatedAt = new HashMap<>();
 
-  private final Map<NodeId, Instant> lastEnded = new HashMap<>();
-
   StuckTaskDetector(PlanningContext context, SimulationResult baseline, List<Rejection> refused) {
     this.context = context;
-    // The room that the plan sees may not be free before the surges end.
+    List<Task> tasks = context.observed.tasks();
+    // The room that the plan sees may not be free before the surges end, or be free only just now.
     boolean holdsRoom =
-        SurplusTasks.holdRoom(context.swarm, context.now)
-            && context.observed.tasks().stream().anyMatch(Task::isPending);
+        tasks.stream().anyMatch(Task::isPending)
+            && (SurplusTasks.holdRoom(context.swarm, context.now)
+                || tasks.stream().anyMatch(this::hasJustEnded));
     this.baseline =
-        holdsRoom ? Scenario.of(context.observed, context.now).run(context.runs) : baseline;
+        holdsRoom ? Scenario.of(withLastingRoom(), context.now).run(context.runs) : baseline;
     this.refused = refused;
+  }
+
+  /** Returns the swarm in which tasks that have just ended still hold their room. */
+  private SwarmState withLastingRoom() {
+    record Place(ServiceId service, long slot, Optional<NodeId> node) {}
+    SwarmState swarm = context.observed;
+    Function<Task, Place> place = it -> new Place(it.service(), it.slot(), it.node());
+    // A task that has restarted on its node has the same room as before.
+    Set<Place> taken =
+        swarm.tasks().stream()
+            .filter(Task::holdsResources)
+            .map(place)
+            .collect(Collectors.toCollection(HashSet::new));
+    List<Task> tasks =
+        swarm.tasks().stream()
+            .map(it -> hasJustEnded(it) && taken.add(place.apply(it)) ? it.asStopping() : it)
+            .toList();
+    return new SwarmState(
+        swarm.nodes(), swarm.services(), tasks, swarm.volumes(), swarm.unreadable());
+  }
+
+  private boolean hasJustEnded(Task task) {
+    Instant recently = context.now.minus(context.capacity.stuckAfter());
+    return task.hasEnded()
+        && task.node().isPresent()
+        && task.statusUpdatedAt().filter(it -> !it.isBefore(recently)).isPresent();
   }
 
   List<StuckTaskRelease> find() {
     for (Task task : context.observed.tasks()) {
-      if (task.statusUpdatedAt().isPresent()) {
-        updatedAt.put(task.id(), task.statusUpdatedAt().get());
-        if (task.hasEnded() && task.node().isPresent()) {
-          lastEnded.merge(
-              task.node().get(), task.statusUpdatedAt().get(), StuckTaskDetector::later);
-        }
-      }
+      task.statusUpdatedAt().ifPresent(it -> updatedAt.put(task.id(), it));
     }
     List<StuckTaskRelease> found = new ArrayList<>();
     Set<ServiceId> seen = new LinkedHashSet<>();
@@ -128,7 +152,7 @@ final class StuckTaskDetector {
         .toList();
   }
 
-  /** When one of the service's nodes was updated, or one of their tasks ended. */
+  /** When one of the service's nodes was updated. */
   private Instant lastChange(ServiceId service) {
     // In some orders, other services take all the room.
     return baseline.placements().stream()
@@ -136,11 +160,7 @@ final class StuckTaskDetector {
         .filter(nodes -> !nodes.isEmpty())
         .limit(1)
         .flatMap(Set::stream)
-        .flatMap(
-            it ->
-                Stream.concat(
-                    context.node(it).flatMap(Node::updatedAt).stream(),
-                    Stream.ofNullable(lastEnded.get(it))))
+        .flatMap(it -> context.node(it).flatMap(Node::updatedAt).stream())
         .max(Instant::compareTo)
         .orElse(Instant.MIN);
   }

@@ -89,6 +89,23 @@ public record Task(
         updatedAt);
   }
 
+  /** Returns it as it was just before it ended, when it still held its room. */
+  public Task asStopping() {
+    return new Task(
+        id,
+        slot,
+        revision,
+        node,
+        container,
+        State.RUNNING,
+        State.SHUTDOWN,
+        "",
+        volumes,
+        createdAt,
+        statusUpdatedAt,
+        updatedAt);
+  }
+
   public boolean isRunning() {
     return state == State.RUNNING && desiredState == State.RUNNING;
   }

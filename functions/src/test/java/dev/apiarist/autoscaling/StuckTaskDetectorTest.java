@@ -62,17 +62,22 @@ class StuckTaskDetectorTest {
   }
 
   @Test
+  void findsATaskThatHadRoomBesideOneThatHasJustEnded() {
+    justEnded(1);
+
+    assertThat(cluster.pending("web", 1, EARLIER).plan().stuckTasks()).hasSize(1);
+  }
+
+  @Test
   void ignoresATaskWhoseRoomHasJustBecomeFree() {
-    cluster.task(
-        "web", "n1", Task.State.SHUTDOWN, Task.State.SHUTDOWN, MutableClock.START.minusSeconds(2));
+    justEnded(2);
 
     assertThat(cluster.pending("web", 1, EARLIER).plan().stuckTasks()).isEmpty();
   }
 
   @Test
   void ignoresTasksThatCompeteForRoomWhichHasJustBecomeFree() {
-    cluster.task(
-        "web", "n1", Task.State.SHUTDOWN, Task.State.SHUTDOWN, MutableClock.START.minusSeconds(2));
+    justEnded(2);
     cluster.service("api", 1, 1).pending("api", 2, EARLIER).pending("web", 2, EARLIER);
 
     assertThat(cluster.plan().stuckTasks()).isEmpty();
@@ -91,5 +96,10 @@ class StuckTaskDetectorTest {
                 "web",
                 "release of stuck tasks of web",
                 "an update or rollback of it is in progress or paused"));
+  }
+
+  private void justEnded(double cpus) {
+    Instant at = MutableClock.START.minusSeconds(2);
+    cluster.service("old", cpus, 1).task("old", "n1", Task.State.SHUTDOWN, Task.State.SHUTDOWN, at);
   }
 }
