@@ -11,6 +11,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationResult.TaskGroupResult;
@@ -57,9 +58,9 @@ final class StuckTaskDetector {
 
   /** Returns the swarm in which tasks that have just ended still hold their room. */
   private SwarmState withLastingRoom() {
-    record Place(ServiceId service, long slot, Optional<NodeId> node) {}
+    record Place(TaskSpecRevision revision, long slot, Optional<NodeId> node) {}
     SwarmState swarm = context.observed;
-    Function<Task, Place> place = it -> new Place(it.service(), it.slot(), it.node());
+    Function<Task, Place> place = it -> new Place(it.revision(), it.slot(), it.node());
     // A task that has restarted on its node has the same room as before.
     Set<Place> taken =
         swarm.tasks().stream()

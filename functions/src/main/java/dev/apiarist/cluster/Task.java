@@ -89,7 +89,7 @@ public record Task(
         updatedAt);
   }
 
-  /** Returns it as it was just before it ended, when it still held its room. */
+  /** Returns a task that has ended as one that is stopping, and still holds its room. */
   public Task asStopping() {
     return new Task(
         id,

@@ -110,7 +110,17 @@ final class RemovalFacts {
     // The state has the ended tasks only of workers.
     Stream<Task> tasks =
         node.role() == Node.Role.WORKER ? tasksOn(node) : state.swarm().tasksOn(node.id()).stream();
-    return servicesOf(tasks.filter(it -> ServiceWatch.wasDesiredAt(it, removal.since())));
+    return servicesOf(
+        tasks.filter(
+            it ->
+                it.isDesired()
+                    || ServiceWatch.hasLeftAfter(it, removal.since())
+                    || (ServiceWatch.isRejectedAfter(it, removal.since()) && runs(it.service()))));
+  }
+
+  /** A service that every node rejects has nothing to lose, and must not keep a node. */
+  private boolean runs(ServiceId service) {
+    return state.tasks().stream().anyMatch(it -> it.service().equals(service) && it.isRunning());
   }
 
   /** A service that has returned to another node in a rollback does not need this one. */

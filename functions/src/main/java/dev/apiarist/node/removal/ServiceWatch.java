@@ -63,11 +63,8 @@ record ServiceWatch(
     return new Move(service.id(), (int) slots, watch);
   }
 
-  /** Whether a task of a node was still desired when the node was paused. */
-  static boolean wasDesiredAt(Task task, Instant pausedAt) {
-    return task.isDesired()
-        || hasLeftAfter(task, pausedAt)
-        || (task.state() == Task.State.REJECTED && changedAt(task).isAfter(pausedAt));
+  static boolean isRejectedAfter(Task task, Instant time) {
+    return task.state() == Task.State.REJECTED && changedAt(task).isAfter(time);
   }
 
   /** Whether a task has exited, or an update has stopped it. A paused node gets no successor. */
