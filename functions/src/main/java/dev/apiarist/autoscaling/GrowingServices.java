@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -24,9 +25,13 @@ final class GrowingServices {
   private GrowingServices() {}
 
   static Optional<Service> first(PlanningContext context) {
+    return first(context, _ -> true);
+  }
+
+  static Optional<Service> first(PlanningContext context, Predicate<Service> which) {
     List<Service> byCpu =
         context.swarm.services().stream()
-            .filter(it -> it.label("cpu").isPresent() && !it.isUpdating())
+            .filter(it -> it.label("cpu").isPresent() && !it.isUpdating() && which.test(it))
             .toList();
     if (byCpu.isEmpty() || context.usage.nodes().isEmpty()) {
       return Optional.empty();

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,13 +85,15 @@ public final class NeededAfterAll {
         return Optional.of(new Need(ReliefPlanner.MAY_NEED, false, isRelieving));
       }
     }
+    if (!removal.hasReached(Removal.Step.DRAIN) || !isUnneeded(node)) {
+      return Optional.empty();
+    }
     // Only a plan knows whether relief uses the node, and a pause may have ended since the last
     // one.
-    return removal.hasReached(Removal.Step.DRAIN)
-            && isUnneeded(node)
-            && ReliefPlanner.mayNeed(context, node, !wasOffered)
+    return ReliefPlanner.mayNeed(context, node, !wasOffered)
         ? Optional.of(new Need(ReliefPlanner.MAY_NEED, isCertain))
-        : Optional.empty();
+        : GrowingServices.first(context, it -> Constraint.areMet(node, it.constraints()))
+            .map(Need::forGrowthOf);
   }
 
   private boolean canGrow(Node node) {
