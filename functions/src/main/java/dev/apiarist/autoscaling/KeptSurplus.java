@@ -20,7 +20,9 @@ final class KeptSurplus {
   KeptSurplus(PlanningContext context, Scenario expected) {
     this.context = context;
     this.state = expected;
-    context.groups.stream().filter(_ -> context.hasHeadroom()).forEach(this::keep);
+    if (context.hasHeadroom()) {
+      context.groups.forEach(this::keep);
+    }
   }
 
   /** Returns the expected state with the nodes that come back. */
@@ -39,10 +41,13 @@ final class KeptSurplus {
             .flatMap(it -> it.node().flatMap(context::node).stream())
             .filter(it -> Removal.active(it).filter(KeptSurplus::isSurplus).isPresent())
             .toList();
+    if (leaving.isEmpty()) {
+      return;
+    }
     // A node comes back only if more nodes are leaving than the group has too many.
     int increase = group.facts().surplus() - leaving.size();
     int room = room(group);
-    int missing = leaving.isEmpty() ? 0 : missing(state, group);
+    int missing = missing(state, group);
     for (Node node : leaving) {
       if (missing == 0 || increase >= room || !NeededAfterAll.isCandidate(node)) {
         continue;
