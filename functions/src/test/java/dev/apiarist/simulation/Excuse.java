@@ -1,132 +1,117 @@
 package dev.apiarist.simulation;
 
 /**
- * The exceptions to the {@link Invariant}s. Each rests on words of the documentation, so users know
- * it too. Never add one to make a story pass: fix the controller, or change the promise first.
+ * The exceptions to the {@link Invariant}s. Each is a limit that the manual documents, so users
+ * know it too. Never document a fault to make a story pass: fix the controller.
  */
 enum Excuse {
-  JUST_CHANGED(
-      "concepts.md",
-      "A pass takes a few seconds, and does not see changes that happen after it has read the"
-          + " state."),
-  ONE_REPLICA("rescheduling.md", "| one replica | It stops, then starts elsewhere."),
-  LOCAL_VOLUME("rescheduling.md", "| has a named local volume | It stops, then starts elsewhere,"),
-  BLOCK_VOLUME(
-      "rescheduling.md",
-      "has a block volume, or [uses its slot](#services-that-use-their-slot) | It stops, then"
-          + " starts elsewhere."),
-  UPDATING("rescheduling.md", "Apiarist waits for up to 3 minutes. Then the drain moves it."),
-  /** Only for a node that must go, and only if the journal has that entry. */
-  LEFT_TO_THE_DRAIN(
-      "rescheduling.md", "The drain moves it. The journal records `leave` … `failed`."),
-  AS_BEFORE("rescheduling.md", "a service needs as many running tasks as before the move"),
-  SCALED_TO_SURGE(
-      "rescheduling.md",
-      "With 6 replicas and 2 additional tasks, Swarm's replica count is already 8. If you scale to"
-          + " exactly 8 during that move, Apiarist does not notice, and returns the service to 6"
-          + " replicas."),
-  UPDATE_WAITS(
-      "rescheduling.md",
-      "If you update a service during a move, Swarm updates the additional tasks too, and Apiarist"
-          + " adds nodes for them. If the group cannot grow, the update waits"),
-  SURGE_OF_PAUSED_UPDATE(
-      "rescheduling.md", "While an update is paused, Apiarist keeps the additional tasks running."),
-  END_OF_SURGE(
-      "rescheduling.md",
-      "may stop running tasks on other nodes. It stops at most as many tasks as the service had on"
-          + " the leaving node."),
-  SPOT("rescheduling.md", "the drain starts within 90 seconds of the warning."),
-  INTERRUPTED(
-      "runbook.md",
-      "*EC2 interrupts this Spot instance* | Its tasks move, and a replacement launches."),
-  ONLY_HOST(
-      "rescheduling.md",
-      "No other node can serve that port before the drain, so Apiarist does not wait for another"
-          + " target."),
-  LONGEST_WAIT("rescheduling.md", "each last at most a third of `timeouts.drain`."),
-  FUNCTIONS_FAIL("recovery.md", "| a terminating worker | It is terminated without a drain. |"),
-  CUT_OFF("data.md", "**A node that is cut off** loses the volume by force"),
-  /** Only while Swarm keeps restarting a broken task on other nodes. */
-  VOLUME_NEEDED("concepts.md", "a node needs or releases a block volume,"),
-  NOT_DURING_UPDATE(
-      "scaling-services.md", "**A service is not scaled** while its update is running or paused."),
-  FULL_NODE("scaling-services.md", "A full node hides how much CPU its tasks need"),
-  MISSING_DATA("scaling-services.md", "**Missing data** never scales a service down."),
-  RELIEF_WAITS(
-      "pausing.md",
-      "Growth, repairs, lifecycle hooks, and the removal of empty nodes or surplus managers never"
-          + " wait."),
-  AT_MAXIMUM("planning.md", "No group grows above its `max`."),
-  AT_CEILING("costs.md", "Apiarist buys no node that takes the group above $500 a month."),
-  TEMPORARY_NODE(
-      "costs.md", "the temporary nodes of an upgrade or replacement, may exceed the ceiling."),
-  FITS_NO_GROUP("planning.md", "If no group could run a task, no node is added."),
-  STUCK(
-      "planning.md",
-      "get no additional task. The plan and the journal name a command for the stuck task."),
+  /** A pass does not see what changes after it has read the state. */
+  JUST_CHANGED("concepts.md#what-starts-the-controller"),
+  /** A single replica stops, then starts elsewhere. */
+  ONE_REPLICA("rescheduling.md#when-a-node-leaves"),
+  /** A task with a local volume stops, then starts elsewhere. */
+  LOCAL_VOLUME("rescheduling.md#when-a-node-leaves"),
+  /** A task that has a block volume, or uses its slot, stops, then starts elsewhere. */
+  BLOCK_VOLUME("rescheduling.md#when-a-node-leaves"),
+  /** A node that must go waits only three minutes for an update. */
+  UPDATING("rescheduling.md#nodes-that-cannot-come-back"),
+  /** A node that must go is drained although a move has failed. The journal must record that. */
+  LEFT_TO_THE_DRAIN("rescheduling.md#nodes-that-cannot-come-back"),
+  /** A service needs only as many running tasks as before the move. */
+  AS_BEFORE("rescheduling.md#the-watch"),
+  /** Apiarist does not notice a user who scales to exactly the replicas of a surge. */
+  SCALED_TO_SURGE("rescheduling.md#what-you-will-notice"),
+  /** An update waits if the group cannot grow for the additional tasks of a surge. */
+  UPDATE_WAITS("rescheduling.md#what-you-will-notice"),
+  /** The additional tasks keep running while an update is paused. */
+  SURGE_OF_PAUSED_UPDATE("rescheduling.md#what-you-will-notice"),
+  /** The end of a surge may stop as many tasks on other nodes as the leaving node had. */
+  END_OF_SURGE("rescheduling.md#when-a-node-leaves"),
+  /** The drain starts within 90 seconds of a Spot warning. */
+  SPOT("rescheduling.md#behind-the-load-balancer"),
+  /** EC2 interrupts a Spot instance. */
+  INTERRUPTED("runbook.md#the-controller-found-something-controller-alarm"),
+  /** No other node can serve a port before the drain. */
+  ONLY_HOST("rescheduling.md#behind-the-load-balancer"),
+  /** Each wait for the load balancer lasts at most a third of {@code timeouts.drain}. */
+  LONGEST_WAIT("rescheduling.md#behind-the-load-balancer"),
+  /** While the functions do not run, a worker is terminated without a drain. */
+  FUNCTIONS_FAIL("recovery.md#the-functions-do-not-run"),
+  /** A node that is cut off loses its block volume by force. */
+  CUT_OFF("data.md#rules-and-limits"),
+  /** A block volume wakes the controller. Only while Swarm keeps restarting a task elsewhere. */
+  VOLUME_NEEDED("concepts.md#what-starts-the-controller"),
+  /** A service is not scaled while its update is running or paused. */
+  NOT_DURING_UPDATE("scaling-services.md#up-and-down"),
+  /** A full node hides how much CPU its tasks need. */
+  FULL_NODE("scaling-services.md#scale-by-cpu-or-memory"),
+  /** Missing data never scales a service down. */
+  MISSING_DATA("scaling-services.md#up-and-down"),
+  /** Relief waits for a pause or a window, and the removal of an empty node does not. */
+  RELIEF_WAITS("pausing.md#when-apiarist-may-move-tasks"),
+  AT_MAXIMUM("planning.md#adding-nodes"),
+  AT_CEILING("costs.md#a-ceiling"),
+  /** The temporary nodes of an upgrade or replacement may exceed the ceiling. */
+  TEMPORARY_NODE("costs.md#a-ceiling"),
+  FITS_NO_GROUP("planning.md#adding-nodes"),
+  /** Some services get no additional task to release a stuck task. */
+  STUCK("planning.md#stuck-tasks"),
   /**
-   * Only while the update is paused, or itself waits for room that no group can add, or has just
-   * got it.
+   * Stuck tasks are not released during an update. Only while the update is paused, or itself waits
+   * for room that no group can add, or has just got it.
    */
-  STUCK_IN_UPDATE(
-      "runbook.md", "*its stuck tasks cannot be released* | The service is being updated"),
-  UPDATE_GOES_ON(
-      "rescheduling.md",
-      "Once Apiarist removes that node, Swarm continues, pauses or rolls back the update."),
-  PAUSED_UPDATE(
-      "rescheduling.md",
-      "If a service's update is paused, Apiarist starts no additional tasks for it. Tasks that are"
-          + " already updated stop in the drain, and restart elsewhere."),
-  FAILS_REPEATEDLY(
-      "rescheduling.md",
-      "If a service was already failing repeatedly before the move, further failures do not bring"
-          + " the node back."),
-  COMPLETES(
-      "rescheduling.md", "If a service did so before the move, Apiarist accepts these exits."),
-  STARTS_NOWHERE(
-      "rescheduling.md",
-      "A rollback cannot help a single replica that no longer starts even on its own node."),
-  CAME_BACK(
-      "rescheduling.md",
-      "After a rollback, Apiarist keeps the node that came back. It also keeps every other node"
-          + " that runs the service whose move failed."),
-  OUT_OF_TIME("rescheduling.md", "The time ran out, for example for lack of room."),
-  WOULD_OVERLOAD("moving.md", "If that does not help within 15 minutes, the node comes back."),
-  OPERATOR("rescheduling.md", "You changed the node's availability. The node keeps your choice."),
-  EARLIER_REVISION(
-      "planning.md",
-      "still runs a service's old version, and the update to the new version is paused or failing"),
-  ONE_MORE("upgrade.md", "So a group may exceed its `max` by one node"),
-  MUST_STAY("planning.md", "Apiarist never chooses a node for removal in these cases"),
-  /** Only for a node that had another reason to stay until then. */
-  DOWN_FOR_LONG(
-      "planning.md",
-      "| has been Down for 23 hours | Swarm may then delete the node's tasks, so Apiarist cannot"
-          + " tell whether the node has a volume."),
-  LAST_TARGET(
-      "rescheduling.md",
-      "if the node is a port's last healthy target and no other target becomes healthy."),
-  THREE_NODES("planning.md", "With three or more replicas, it keeps three nodes."),
-  UNKNOWN_NEED(
-      "planning.md",
-      "So nodes with such tasks rarely leave, and rarely take the tasks of another node."),
-  ADVISE("planning.md", "To keep those nodes too, set `scaleDown: advise`."),
-  FOREIGN("moving.md", "Apiarist then leaves your nodes and join tokens alone."),
-  LAST_FOREIGN_MANAGER(
-      "moving.md", "One of your managers stays beside the cluster's two managers."),
-  DID_NOT_JOIN("upgrade.md", "The upgrade stops when a new node does not join.");
+  STUCK_IN_UPDATE("runbook.md#capacity-does-not-change-capacity"),
+  /** An update waits for a task on a Down node until Apiarist removes that node. */
+  UPDATE_GOES_ON("rescheduling.md#nodes-that-cannot-come-back"),
+  /** A service whose update is paused gets no additional tasks, so its tasks stop in the drain. */
+  PAUSED_UPDATE("rescheduling.md#when-a-node-leaves"),
+  /** The failures of a service that was failing before the move do not bring the node back. */
+  FAILS_REPEATEDLY("rescheduling.md#the-watch"),
+  /** The tasks of a service may complete, if they did so before the move. */
+  COMPLETES("rescheduling.md#the-watch"),
+  /** A rollback cannot help a single replica that no longer starts even on its own node. */
+  STARTS_NOWHERE("rescheduling.md#when-a-node-comes-back"),
+  /** After a rollback, Apiarist keeps that node, and the others of the service that failed. */
+  CAME_BACK("rescheduling.md#when-a-node-comes-back"),
+  /** A node comes back when the time runs out, for example for lack of room. */
+  OUT_OF_TIME("rescheduling.md#when-a-node-comes-back"),
+  /** A foreign node comes back if its tasks would still overload other nodes after 15 minutes. */
+  WOULD_OVERLOAD("moving.md#take-over"),
+  /** A node keeps the availability that an operator has chosen. */
+  OPERATOR("rescheduling.md#when-a-node-comes-back"),
+  /** A node stays if it runs a service's old version, and the update is paused or failing. */
+  EARLIER_REVISION("planning.md#nodes-that-stay"),
+  /** A group may exceed its maximum by one node while its nodes are replaced. */
+  ONE_MORE("upgrade.md#what-happens"),
+  MUST_STAY("planning.md#nodes-that-stay"),
+  /**
+   * After 23 hours, Apiarist cannot tell whether a Down node has a volume. Only for a node that had
+   * another reason to stay until then.
+   */
+  DOWN_FOR_LONG("planning.md#nodes-that-stay"),
+  /** A node stays while it is the last healthy target of a port. */
+  LAST_TARGET("rescheduling.md#behind-the-load-balancer"),
+  /** A group with sizes keeps three nodes for a service with three or more replicas. */
+  THREE_NODES("planning.md#how-sizes-are-chosen"),
+  /** Nodes whose tasks reserve nothing rarely leave, and rarely take other tasks. */
+  UNKNOWN_NEED("planning.md#tasks-without-reservations"),
+  /** A group with {@code scaleDown: advise} keeps its nodes. */
+  ADVISE("planning.md#removing-nodes"),
+  /** Apiarist leaves foreign nodes alone until a takeover. */
+  FOREIGN("moving.md#bring-your-swarm"),
+  /** One foreign manager stays beside a cluster's two managers. */
+  LAST_FOREIGN_MANAGER("moving.md#take-over"),
+  /** An upgrade stops when a new node does not join. */
+  DID_NOT_JOIN("upgrade.md#when-it-stops");
 
-  /** The page in {@code docs/}. */
-  final String page;
+  /** A page in {@code docs/}, and the anchor of a heading. */
+  final String section;
 
-  final String words;
-
-  Excuse(String page, String words) {
-    this.page = page;
-    this.words = words;
+  Excuse(String section) {
+    this.section = section;
   }
 
-  /** An excuse, and whether the world is as its words describe. */
+  /** An excuse, and whether the world is as its section describes. */
   record Claim(Excuse excuse, boolean applies) {}
 
   Claim when(boolean applies) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,11 +43,21 @@ class InvariantTest {
 
   @ParameterizedTest
   @EnumSource
-  void anExcuseRestsOnWordsOfTheDocumentation(Excuse excuse) throws IOException {
-    String page = Files.readString(Path.of("../docs", excuse.page)).replaceAll("\\s+", " ");
+  void anExcuseNamesASectionOfTheManual(Excuse excuse) throws IOException {
+    String page = excuse.section.replaceFirst("#.*", "");
 
-    assertThat(page.contains(excuse.words))
-        .as("docs/%s says: %s", excuse.page, excuse.words)
-        .isTrue();
+    assertThat(Files.readAllLines(Path.of("../docs", page)))
+        .filteredOn(line -> line.startsWith("#"))
+        .map(heading -> page + "#" + anchor(heading))
+        .contains(excuse.section);
+  }
+
+  /** Headings become anchors as on GitHub. */
+  private static String anchor(String heading) {
+    return heading
+        .replaceFirst("#+ ", "")
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("[^a-z0-9 -]", "")
+        .replace(' ', '-');
   }
 }
