@@ -43,6 +43,8 @@ enum Excuse {
   VOLUME_NEEDED("concepts.md#what-starts-the-controller"),
   /** A service is not scaled while its update is running or paused. */
   NOT_DURING_UPDATE("scaling-services.md#up-and-down"),
+  /** A service that a user scales to 0 stays off. */
+  SWITCHED_OFF("scaling-services.md#bounds-and-steps"),
   /** A full node hides how much CPU its tasks need. */
   FULL_NODE("scaling-services.md#scale-by-cpu-or-memory"),
   /** Missing data never scales a service down. */
