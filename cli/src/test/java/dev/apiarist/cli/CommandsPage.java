@@ -1,6 +1,5 @@
 package dev.apiarist.cli;
 
-import dev.apiarist.cli.access.StatsOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +15,10 @@ final class CommandsPage {
   /** The text above this line is written by hand. */
   static final String MARKER =
       "<!-- The rest of this page is generated from the commands' help. See CONTRIBUTING.md. -->\n";
+
+  /** The top of the page says this once. It stays where a further sentence depends on it. */
+  private static final String DEFAULT_CLUSTER =
+      "\n\nWithout a cluster name or a running local cloud, [^.]*\\.(?= See |$)";
 
   private CommandsPage() {}
 
@@ -49,7 +52,11 @@ final class CommandsPage {
     lines.addAll(List.of(spec.usageMessage().header()));
     lines.addAll(List.of("```text", synopsis.replace('=', ' '), "```"));
     List<String> paragraphs = List.of(spec.usageMessage().description());
-    lines.add(withLinks(String.join("\n\n", paragraphs).replace("\n\nSee ", " See ")));
+    String description =
+        String.join("\n\n", paragraphs)
+            .replace("\n\nSee ", " See ")
+            .replaceAll(DEFAULT_CLUSTER, "");
+    lines.add(withLinks(description));
     List<String> rows = new ArrayList<>();
     for (ArgSpec argument : spec.positionalParameters()) {
       addRow(spec, argument, argument.paramLabel(), rows);
@@ -67,20 +74,20 @@ final class CommandsPage {
     return lines;
   }
 
-  /** The top of the page explains {@code --help} and the arguments that choose a cluster. */
+  /** The top of the page explains {@code --help}, shared options, and how to choose a cluster. */
   private static void addRow(CommandSpec spec, ArgSpec argument, String name, List<String> rows) {
-    boolean choosesCluster =
-        spec.mixins().values().stream()
-            .filter(mixin -> !(mixin.userObject() instanceof StatsOption))
-            .anyMatch(mixin -> mixin.args().contains(argument));
-    if (!argument.hidden() && !argument.inherited() && !choosesCluster) {
+    boolean isShared =
+        name.equals("--config FILE")
+            || spec.mixins().values().stream().anyMatch(mixin -> mixin.args().contains(argument));
+    if (!argument.hidden() && !argument.inherited() && !isShared) {
       String meaning = withLinks(String.join(" ", argument.description()));
       rows.add("| `" + name.replace("|", "\\|") + "` | " + meaning + " |");
     }
   }
 
+  /** A release has the manual, but no {@code CONTRIBUTING.md}. */
   private static String withLinks(String text) {
     return text.replaceAll("docs/(([a-z-]+\\.md)(#[a-z0-9-]+)?)", "[$2]($1)")
-        .replaceAll("(CONTRIBUTING\\.md)(#[a-z0-9-]+)?", "[$1](../$0)");
+        .replaceAll("CONTRIBUTING\\.md(#[a-z0-9-]+)?", "`$0` in a clone");
   }
 }

@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +26,12 @@ class ManualTest {
   /** A path after a slash belongs to another project. */
   private static final Pattern PAGE =
       Pattern.compile("(?<!/)(docs/[a-z0-9/-]+\\.md|CONTRIBUTING\\.md)(?:#([a-z0-9-]+))?");
+
+  private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]+))?\\)");
+
+  /** A price, a share, a range or a number, but no part of a name such as EC2. */
+  private static final Pattern FIGURE =
+      Pattern.compile("(?<![\\w.,])\\$?\\d+(?:[.,]\\d+)*(?:%| to \\d+)?");
 
   @Test
   void hasTheHelpOfEachCommand() throws IOException {
@@ -110,13 +118,89 @@ class ManualTest {
     assertThat(named).contains("docs/runbook.md#what-the-doctor-finds");
   }
 
-  /** Headings become anchors as on GitHub. */
+  @Test
+  void statesEachHeadlineFigureInTheSectionThatTheReadmeLinks() throws IOException {
+    String headlines = section(ROOT.resolve("README.md"), "limits-and-figures");
+    assertThat(figures(headlines)).isNotEmpty();
+
+    for (String item : headlines.split("\n- ", -1)) {
+      List<String> sourced = new ArrayList<>();
+      Matcher link = LINK.matcher(item);
+      while (link.find()) {
+        Path page = ROOT.resolve(link.group(1));
+        sourced.addAll(
+            figures(link.group(2) == null ? Files.readString(page) : section(page, link.group(2))));
+      }
+      assertThat(figures(item)).as(item).isSubsetOf(sourced);
+    }
+  }
+
+  @Test
+  void linksOnlyToFilesAndHeadingsOfTheRelease() throws IOException {
+    Matcher copy =
+        Pattern.compile("cp -r \"\\$CHECKOUT\"/\\{(.*)}")
+            .matcher(Files.readString(ROOT.resolve("cli/package.sh")));
+    assertThat(copy.find()).as("package.sh copies the manual").isTrue();
+    List<String> released = List.of((copy.group(1) + ",README.md").split(",", -1));
+
+    try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
+      for (Path page : files.filter(it -> it.toString().endsWith(".md")).toList()) {
+        Matcher link = LINK.matcher(Files.readString(page));
+        while (link.find()) {
+          String where = page + " links to " + link.group();
+          Path target =
+              link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize();
+          assertThat(target).as(where).exists();
+          assertThat(released).as(where).contains(ROOT.relativize(target).getName(0).toString());
+          if (link.group(2) != null) {
+            assertThat(anchors(target)).as(where).contains(link.group(2));
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void listsEachDesignDecision() throws IOException {
+    String index = Files.readString(ROOT.resolve("docs/adr/README.md"));
+
+    try (Stream<Path> files = Files.list(ROOT.resolve("docs/adr"))) {
+      assertThat(files.map(it -> String.valueOf(it.getFileName())))
+          .filteredOn(name -> !name.equals("README.md") && !index.contains("(" + name + ")"))
+          .as("missing from docs/adr/README.md")
+          .isEmpty();
+    }
+  }
+
+  private static List<String> figures(String text) {
+    String prose = text.replaceAll("`[^`]*`|]\\([^)]*\\)", " ");
+    return FIGURE.matcher(prose).results().map(MatchResult::group).toList();
+  }
+
+  /** Returns the text from a heading to the next heading. */
+  private static String section(Path page, String anchor) throws IOException {
+    assertThat(anchors(page)).as("the headings of %s", page).contains(anchor);
+    return Files.readAllLines(page).stream()
+        .dropWhile(line -> !(line.startsWith("#") && anchor(line).equals(anchor)))
+        .skip(1)
+        .takeWhile(line -> !line.startsWith("#"))
+        .collect(Collectors.joining("\n"));
+  }
+
   private static List<String> anchors(Path page) throws IOException {
     return Files.readAllLines(page).stream()
         .filter(line -> line.startsWith("#"))
-        .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
-        .map(heading -> heading.replaceAll("[^a-z0-9 -]", "").replace(' ', '-'))
+        .map(ManualTest::anchor)
         .toList();
+  }
+
+  /** Headings become anchors as on GitHub. */
+  private static String anchor(String heading) {
+    return heading
+        .replaceFirst("#+ ", "")
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("[^a-z0-9 -]", "")
+        .replace(' ', '-');
   }
 
   /** The start of a longer name does not count. */
