@@ -1,6 +1,7 @@
 package dev.apiarist.autoscaling;
 
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * How many tasks one scaling label of a service asks for at this moment.
@@ -8,8 +9,9 @@ import java.time.Duration;
  * @param tasks a fraction in general
  * @param reason what was measured, or what is missing: "the queue orders has 58 messages, 5 for
  *     each task"
+ * @param inputs the label and its numbers, for the journal; empty if nothing was measured
  */
-public record ReplicaDemand(Kind kind, double tasks, String reason) {
+public record ReplicaDemand(Kind kind, double tasks, String reason, Map<String, String> inputs) {
   /** Many programs need more CPU while they start, so a younger task's use adds no replicas. */
   public static final Duration START = Duration.ofMinutes(2);
 
@@ -28,11 +30,11 @@ public record ReplicaDemand(Kind kind, double tasks, String reason) {
   }
 
   public static ReplicaDemand measured(double tasks, String reason) {
-    return new ReplicaDemand(Kind.MEASURED, tasks, reason);
+    return new ReplicaDemand(Kind.MEASURED, tasks, reason, Map.of());
   }
 
   public static ReplicaDemand atLeast(double tasks, String whatIsMissing) {
-    return new ReplicaDemand(Kind.INCOMPLETE, tasks, whatIsMissing);
+    return new ReplicaDemand(Kind.INCOMPLETE, tasks, whatIsMissing, Map.of());
   }
 
   public static ReplicaDemand missing(String why) {
@@ -40,7 +42,13 @@ public record ReplicaDemand(Kind kind, double tasks, String reason) {
   }
 
   public static ReplicaDemand exactly(int tasks, String reason) {
-    return new ReplicaDemand(Kind.EXACT, tasks, reason);
+    return new ReplicaDemand(Kind.EXACT, tasks, reason, Map.of());
+  }
+
+  /** Adds what a label has measured, and how much of it one task should handle. */
+  public ReplicaDemand withInputs(String label, String load, String perTask) {
+    return new ReplicaDemand(
+        kind, tasks, reason, Map.of("label", label, "load", load, "perTask", perTask));
   }
 
   /** Whether the label gave a number at all. */

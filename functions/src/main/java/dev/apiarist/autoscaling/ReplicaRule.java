@@ -7,6 +7,7 @@ import dev.apiarist.settings.Quantities;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,9 +36,11 @@ public record ReplicaRule(int min, int max, Duration downAfter, int downBy) {
    *
    * @param needed the replicas that the known demands ask for at this moment
    * @param reason completes "12 replicas: "
+   * @param inputs those of the highest demand
    * @param window for the next decision, if the service gets these replicas
    */
-  public record Result(int replicas, int needed, String reason, ReplicaWindow window) {}
+  public record Result(
+      int replicas, int needed, String reason, Map<String, String> inputs, ReplicaWindow window) {}
 
   /**
    * Decides for a service.
@@ -96,7 +99,8 @@ public record ReplicaRule(int min, int max, Duration downAfter, int downBy) {
     } else if (to == needed && replicas < Math.min(to, beforeReset)) {
       reason += "; a deployment or a command had left it with " + replicas;
     }
-    return new Result(to, needed, reason, new ReplicaWindow(now, to, window.peaks()));
+    return new Result(
+        to, needed, reason, highest.inputs(), new ReplicaWindow(now, to, window.peaks()));
   }
 
   private String remaining(ReplicaWindow.Peak peak, Instant now) {

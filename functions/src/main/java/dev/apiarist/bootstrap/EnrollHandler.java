@@ -31,6 +31,7 @@ import dev.apiarist.store.Subject;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -319,15 +320,28 @@ public final class EnrollHandler {
 
   /** Records once for each group if its nodes lack features for services. */
   private EnrollResponse confirmJoin(JoiningInstance instance, EnrollRequest request) {
-    String timings = request.timings(instance.instance().launchedAt(), clients.now());
-    EnrollResponse response = joiner.confirmJoin(instance, printable(timings));
+    Instant launched = instance.instance().launchedAt();
+    Instant now = clients.now();
+    String timings = request.timings(launched, now);
+    Map<String, Object> inputs =
+        timings.isEmpty()
+            ? instance.inputs()
+            : instance.inputsWith("seconds", Duration.between(launched, now).toSeconds());
+    EnrollResponse response = joiner.confirmJoin(instance, printable(timings), inputs);
     if (response instanceof EnrollResponse.Accepted && !request.text("warning").isEmpty()) {
-      String reason = "it joined, but " + printable(request.text("warning"));
+      String warning = printable(request.text("warning"));
+      String reason = "it joined, but " + warning;
       // Nodes of a group have the same image, so what one of them lacks is said once.
       String group = instance.group().pool();
       String key = LeaseKeys.recorded(DecisionKind.ENROLL.word(), group, reason);
       if (clients.leases().claimedUntil(key, clients.now()).isEmpty()) {
-        record(instance, Outcome.FAILED, reason);
+        clients
+            .journalWriter(DecisionKind.ENROLL)
+            .record(
+                Subject.of(instance.id()),
+                Outcome.FAILED,
+                reason,
+                instance.inputsWith("warning", warning));
         clients.leases().claim(key, clients.now(), WARNING_INTERVAL);
       }
     }

@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Instance;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.store.Subject;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -29,5 +30,12 @@ record JoiningInstance(Group group, Instance instance, boolean warm) {
   /** The inputs for journal entries about this instance. */
   Map<String, Object> inputs() {
     return Subject.inputs(group, Map.of("role", role().word(), "address", address()));
+  }
+
+  /** The same inputs, and one more. */
+  Map<String, Object> inputsWith(String name, Object value) {
+    Map<String, Object> inputs = new HashMap<>(inputs());
+    inputs.put(name, value);
+    return inputs;
   }
 }

@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -249,8 +248,7 @@ public final class SwarmJoiner {
     // from engines that put each service's load balancer into every container. Now a node has one
     // for each network: https://github.com/moby/moby/pull/37372
     body.put("SubnetSize", 20);
-    Map<String, Object> inputs = new HashMap<>(instance.inputs());
-    inputs.put("firstManager", "true");
+    Map<String, Object> inputs = instance.inputsWith("firstManager", "true");
     String reason = "it creates the swarm: it holds the first manager's lease";
     clients
         .journalWriter(DecisionKind.ENROLL)
@@ -259,9 +257,10 @@ public final class SwarmJoiner {
   }
 
   /** Verifies with a manager that an instance has joined, and records it with its timings. */
-  EnrollResponse confirmJoin(JoiningInstance instance, String timings) {
+  EnrollResponse confirmJoin(JoiningInstance instance, String timings, Map<String, ?> inputs) {
     if (instance.role() == Node.Role.WORKER) {
-      return directory.call(manager -> confirmJoin(instance, timings, manager, false), () -> true);
+      return directory.call(
+          manager -> confirmJoin(instance, timings, inputs, manager, false), () -> true);
     }
     List<String> managers = otherManagers(instance);
     boolean restored = orderedBackup(instance).isPresent();
@@ -271,11 +270,15 @@ public final class SwarmJoiner {
     if (managers.isEmpty()) {
       return new EnrollResponse.Wait(SHORT_RETRY, "no manager is known yet");
     }
-    return confirmJoin(instance, timings, clients.managers().connect(managers), restored);
+    return confirmJoin(instance, timings, inputs, clients.managers().connect(managers), restored);
   }
 
   private EnrollResponse confirmJoin(
-      JoiningInstance instance, String timings, SwarmClient manager, boolean restored) {
+      JoiningInstance instance,
+      String timings,
+      Map<String, ?> inputs,
+      SwarmClient manager,
+      boolean restored) {
     List<Node> nodes = manager.nodes();
     Optional<Node> joined = nodes.stream().filter(node -> hasJoined(node, instance)).findFirst();
     if (joined.isEmpty()) {
@@ -299,7 +302,9 @@ public final class SwarmJoiner {
       clients.parameters().delete(List.of(ExistingSwarm.TOKEN));
       clients.leases().release(LeaseKeys.EXISTING_SWARM, instance.id().value());
     }
-    record(instance, Outcome.DONE, "its node is Ready" + timings);
+    clients
+        .journalWriter(DecisionKind.ENROLL)
+        .record(Subject.of(instance.id()), Outcome.DONE, "its node is Ready" + timings, inputs);
     return new EnrollResponse.Accepted();
   }
 

@@ -113,7 +113,8 @@ public record LoadTarget(LoadSource source, double perTask) {
     return "%s %s, %s for each task".formatted(source.text(), load, number(perTask));
   }
 
-  private static String number(double amount) {
+  /** Rounds to three digits, or to a whole number from 100 on. */
+  public static String number(double amount) {
     BigDecimal exact = BigDecimal.valueOf(amount);
     return (amount < 100
             ? exact.round(new MathContext(3))

@@ -52,9 +52,11 @@ public record ServiceScaler(
    * of a refusal is only its reason.
    *
    * @param earlier the replicas before a deployment took some away. No cool-down delays them
+   * @param measured further inputs of the journal entry
    * @throws DependencyException if the service cannot be locked or changed
    */
-  public ScaleResult scaleByLabels(Service seen, int to, int earlier, String reason) {
+  public ScaleResult scaleByLabels(
+      Service seen, int to, int earlier, String reason, Map<String, String> measured) {
     ScaleRequest.Replicas request =
         new ScaleRequest.Replicas(
             new ScaleRequest.Origin(
@@ -68,13 +70,13 @@ public record ServiceScaler(
             OptionalLong.empty(),
             OptionalLong.of(to));
     Optional<ByLabels> labels = Optional.of(new ByLabels(seen.version(), earlier, reason));
+    Map<String, String> inputs = request.inputs();
+    inputs.putAll(measured);
     return new MutualExclusion(clients, journal::warn)
         .run(
             "service#" + seen.name(),
             "scaling " + seen.name(),
-            lock ->
-                new Attempt(request, labels, lock)
-                    .scale(DecisionKind.SCALE_SERVICE, request.inputs()));
+            lock -> new Attempt(request, labels, lock).scale(DecisionKind.SCALE_SERVICE, inputs));
   }
 
   /** A decision of the controller, for this version of the service. */

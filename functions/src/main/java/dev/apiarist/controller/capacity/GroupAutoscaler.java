@@ -207,11 +207,7 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
                 return;
               }
               String name = locked.group().shortName();
-              Map<String, Object> inputs =
-                  Map.of(
-                      "from", increase.from(),
-                      "to", increase.to(),
-                      "waiting", plan.pending().size());
+              Map<String, Object> inputs = inputs(increase, plan);
               Optional<String> obstacle =
                   GroupCapacity.suspension(clients.groups(), locked.group(), "Launch");
               if (obstacle.isPresent()) {
@@ -243,6 +239,20 @@ public record GroupAutoscaler(ClusterClients clients, ClusterObserver observer)
               replacement.ifPresent(it -> remember(it, observation.memory()));
               locked.setDesiredCapacity(increase.to());
             });
+  }
+
+  private static Map<String, Object> inputs(
+      CapacityPlan.CapacityIncrease increase, CapacityPlan plan) {
+    Map<String, Object> inputs = new HashMap<>();
+    inputs.put("from", increase.from());
+    inputs.put("to", increase.to());
+    inputs.put("waiting", plan.pending().size());
+    inputs.put("forRelief", plan.relief().purchase().equals(Optional.of(increase)));
+    increase.dollarsPerMonth().ifPresent(price -> inputs.put("dollarsPerMonth", price));
+    if (increase.group().hasSizes() && !increase.group().instanceTypes().isEmpty()) {
+      inputs.put("instanceType", increase.group().instanceTypes().getFirst());
+    }
+    return inputs;
   }
 
   /** A request may have added nodes of another size since the plan. AWS limits only each size. */

@@ -101,7 +101,7 @@ final class ReliefStep {
     }
     Optional<String> interruption = interruption();
     if (interruption.isPresent()) {
-      return end("its relief ends early: " + interruption.get());
+      return endEarly(interruption.get());
     }
     Optional<ForcedUpdate> unfinished = updates.stream().filter(it -> !it.isDone()).findFirst();
     if (unfinished.isPresent()) {
@@ -236,13 +236,14 @@ final class ReliefStep {
   private Optional<String> watchTasks() {
     Duration length = Collections.max(List.of(watch, use.scaled(ReliefPlan.TIME_TO_MEASURE)));
     if (updates.isEmpty()) {
-      return end("its relief ends early: no update could begin");
+      return endEarly("no update could begin");
     }
     if (updates.stream().allMatch(it -> it.hasRunSince(now.minus(length)))
         || !now.isBefore(relief.deadline().plus(length))) {
       return end(
           "its relief has ended, after the move of "
-              + ResourceText.count(updates.size(), "service"));
+              + ResourceText.count(updates.size(), "service"),
+          Map.of("node", leading.id(), "moved", updates.size()));
     }
     List<Relief.Move> begun = relief.moves().subList(0, relief.started());
     Relief watched =
@@ -302,8 +303,12 @@ final class ReliefStep {
         : "";
   }
 
-  private Optional<String> end(String why) {
-    journal(clients).record(Subject.of(leading), Outcome.DONE, why, Map.of("node", leading.id()));
+  private Optional<String> endEarly(String why) {
+    return end("its relief ends early: " + why, Map.of("node", leading.id()));
+  }
+
+  private Optional<String> end(String why, Map<String, ?> inputs) {
+    journal(clients).record(Subject.of(leading), Outcome.DONE, why, inputs);
     release(state, leading);
     return Optional.empty();
   }

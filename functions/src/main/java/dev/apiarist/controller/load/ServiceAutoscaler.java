@@ -234,7 +234,7 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
       ReplicaDemand use = new UseDemand(clients, state).of(service, target);
       // An idle task uses something too, which must not keep the last replica.
       boolean isIdle = labels.scalesToZero() && use.tasks() <= 1;
-      demands.add(isIdle ? new ReplicaDemand(use.kind(), 0, use.reason()) : use);
+      demands.add(isIdle ? new ReplicaDemand(use.kind(), 0, use.reason(), use.inputs()) : use);
     }
     return demands;
   }
@@ -293,7 +293,11 @@ public record ServiceAutoscaler(ClusterClients clients, ServiceScaler scaler) {
     try {
       result =
           scaler.scaleByLabels(
-              service, wanted.replicas(), choice.earlier().replicas(), wanted.reason());
+              service,
+              wanted.replicas(),
+              choice.earlier().replicas(),
+              wanted.reason(),
+              wanted.inputs());
     } catch (DependencyException failed) {
       if (failed.code() != ErrorCode.BUSY) {
         throw failed;

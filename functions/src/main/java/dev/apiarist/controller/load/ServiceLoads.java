@@ -66,7 +66,7 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
       target(
           service,
           label,
-          target -> demands.add(demand(target)),
+          target -> demands.add(demand(label, target)),
           problem -> demands.add(ReplicaDemand.missing(problem)));
     }
     return demands;
@@ -86,13 +86,16 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
         .collect(Collectors.joining("; "));
   }
 
-  private ReplicaDemand demand(LoadTarget target) {
+  private ReplicaDemand demand(String label, LoadTarget target) {
+    String perTask = LoadTarget.number(target.perTask());
     LoadReading unread = new LoadReading.Missing(target.source().text() + " was not read");
     return switch (readings.getOrDefault(target.source(), unread)) {
       case LoadReading.Value(double amount) ->
-          ReplicaDemand.measured(target.tasks(amount), target.describe(amount));
+          ReplicaDemand.measured(target.tasks(amount), target.describe(amount))
+              .withInputs(label, LoadTarget.number(amount), perTask);
       case LoadReading.AtLeast(double amount, String reason) ->
-          ReplicaDemand.atLeast(target.tasks(amount), target.describe(amount) + ", but " + reason);
+          ReplicaDemand.atLeast(target.tasks(amount), target.describe(amount) + ", but " + reason)
+              .withInputs(label, LoadTarget.number(amount), perTask);
       case LoadReading.Missing(String reason) -> ReplicaDemand.missing(reason);
     };
   }

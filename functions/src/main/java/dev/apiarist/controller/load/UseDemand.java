@@ -2,6 +2,7 @@ package dev.apiarist.controller.load;
 
 import dev.apiarist.autoscaling.ReplicaDemand;
 import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.LoadTarget;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
@@ -88,7 +89,9 @@ public record UseDemand(ClusterClients clients, ClusterState state) {
                     ? whyThrottled(measured)
                     : Optional.empty())
         .map(why -> ReplicaDemand.atLeast(tasks, why + "; " + reason))
-        .orElseGet(() -> ReplicaDemand.measured(tasks, reason));
+        .orElseGet(() -> ReplicaDemand.measured(tasks, reason))
+        .withInputs(
+            target.resource().label(), LoadTarget.number(use), target.perTask().toPlainString());
   }
 
   /** A task that waits for a node is no missing value: it uses nothing. */

@@ -95,7 +95,8 @@ class RouterRatesTest {
 
     assertThat(ServiceLoads.read(bench.clients, state, List.of(web(ROUTED))).of(web(ROUTED)))
         .containsExactly(
-            ReplicaDemand.measured(0.08, "the router sends 4 requests a second, 50 for each task"));
+            ReplicaDemand.measured(0.08, "the router sends 4 requests a second, 50 for each task")
+                .withInputs("requests", "4", "50"));
   }
 
   @Test
