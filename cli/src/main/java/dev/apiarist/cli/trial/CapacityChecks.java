@@ -10,6 +10,7 @@ import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Rollback;
+import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,41 @@ final class CapacityChecks {
   /** One such task fits on a t4g.small, and none on a t4g.micro. */
   private static final String LARGE = "--reserve-memory 1100m";
 
+  static final String SCALE_UP = "{\"scale\": \"up\", \"type\": \"node\", \"group\": \"front\"}";
+
+  static final ExpectedDecision AT_MAXIMUM =
+      new ExpectedDecision(
+          DecisionKind.SCALE_NODES,
+          Outcome.REFUSED,
+          List.of(Checks.FRONT),
+          Map.of("scale", "up", "effect", "none", "desired", "2", "max", "2"));
+
+  static final ExpectedDecision BOUGHT_SIZE =
+      new ExpectedDecision(
+          DecisionKind.CAPACITY,
+          Outcome.DONE,
+          List.of(SIZED, "search"),
+          Map.of(
+              "from",
+              "0",
+              "to",
+              "1",
+              "forRelief",
+              "false",
+              "instanceType",
+              "t4g.small",
+              "dollarsPerMonth",
+              ExpectedDecision.ANY));
+
   private CapacityChecks() {}
+
+  static ExpectedDecision rolledBack(Node node) {
+    return new ExpectedDecision(
+        DecisionKind.REMOVAL,
+        Outcome.FAILED,
+        List.of(node.instance().orElseThrow().value()),
+        Map.of("step", "rollback", "service", "licensed"));
+  }
 
   /**
    * Fills the group {@code work}, and returns its two nodes, which stay until they are released.
@@ -64,8 +99,8 @@ final class CapacityChecks {
     cluster
         .aws()
         .topic(Objects.requireNonNull(outputs.get("AlarmTopicArn")))
-        .publish("trial", "{\"scale\": \"up\", \"type\": \"node\", \"group\": \"front\"}");
-    cluster.awaitDecision(DecisionKind.SCALE_NODES, Checks.FRONT, "maximum number of 2 nodes");
+        .publish("trial", SCALE_UP);
+    cluster.awaitDecision(AT_MAXIMUM);
     int desired = cluster.state().group(Checks.FRONT).desired();
     require(desired == 2, "the desired capacity is " + desired);
   }
@@ -105,7 +140,7 @@ final class CapacityChecks {
                       Rollback.of(now).map(Rollback::error).orElse("none")));
         });
     change(cluster, home, "--label-add " + LabelKeys.PROTECT + "=true");
-    cluster.awaitDecision(DecisionKind.REMOVAL, home.instance().orElseThrow().value(), "licensed");
+    cluster.awaitDecision(rolledBack(home));
   }
 
   static void shrink(TrialCluster cluster) {
@@ -124,10 +159,7 @@ final class CapacityChecks {
 
   static void buySize(TrialCluster cluster) {
     cluster.services().create("search", on(SIZED) + LARGE, Services.IDLE);
-    cluster.awaitDecision(
-        DecisionKind.CAPACITY,
-        SIZED,
-        "it grows by 1 node of .* \\(t4g.small\\) for \\$\\d+ a month: no room for 1 task of search");
+    cluster.awaitDecision(BOUGHT_SIZE);
     cluster.awaitReplicas("search", 1);
     String type = cluster.awaitNodes(SIZED, 1).getFirst().instanceType();
     require(type.equals("t4g.small"), "the node's type is " + type);

@@ -2,6 +2,8 @@ package dev.apiarist.cli.trial;
 
 import static dev.apiarist.cli.trial.Checks.BUSY;
 import static dev.apiarist.cli.trial.Checks.FRONT;
+import static dev.apiarist.cli.trial.ExpectedDecision.ANY;
+import static dev.apiarist.cli.trial.ExpectedDecision.done;
 import static dev.apiarist.cli.trial.Services.on;
 import static dev.apiarist.cli.trial.TrialCluster.require;
 
@@ -34,7 +36,27 @@ final class LoadChecks {
   /** Uses as much CPU as it may, until {@link #calm} has run on its node. */
   private static final String LOOP = "until [ -e /host/calm ]; do :; done; " + Services.IDLE;
 
+  static final ExpectedDecision GREW_FOR_RELIEF =
+      done(DecisionKind.CAPACITY, BUSY, Map.of("forRelief", "true"));
+  static final ExpectedDecision FOLLOWED_CPU =
+      scaled("api", Map.of("scale", "up", "from", "1", "label", "cpu", "perTask", "0.01"));
+  static final ExpectedDecision FOLLOWED_QUEUE =
+      scaled("orders", Map.of("to", "3", "label", "queue", "load", "12", "perTask", "5"));
+  static final ExpectedDecision SCALED_TO_ZERO = scaled("orders", Map.of("to", "0"));
+  static final ExpectedDecision FOLLOWED_METRIC =
+      scaled(
+          "jobs", Map.of("from", "0", "to", "2", "label", "metric", "load", "17", "perTask", "10"));
+
   private LoadChecks() {}
+
+  private static ExpectedDecision scaled(String service, Map<String, String> inputs) {
+    return done(DecisionKind.SCALE_SERVICE, service, inputs);
+  }
+
+  /** A relief that ends early does not say how many services it has moved. */
+  static ExpectedDecision relieved(Node node) {
+    return done(DecisionKind.RELIEF, node.id().value(), Map.of("moved", ANY));
+  }
 
   /** No task reserves anything. Together they need 120% of a node. */
   static void relieveAndShrink(TrialCluster cluster) {
@@ -63,8 +85,8 @@ final class LoadChecks {
                   && !Relief.isUnderWay(services.swarm().nodes()),
               "shop runs on %s, report on %s".formatted(shops, reports));
         });
-    cluster.awaitDecision(DecisionKind.CAPACITY, BUSY, "no room for tasks of the hot node");
-    cluster.awaitDecision(DecisionKind.RELIEF, node.id().value(), "its relief has ended");
+    cluster.awaitDecision(GREW_FOR_RELIEF);
+    cluster.awaitDecision(relieved(node));
     rest(cluster);
 
     calm(cluster, BUSY);
@@ -121,7 +143,7 @@ final class LoadChecks {
         "--label apiarist.cpu=50% --label apiarist.scaleMin=1 --label apiarist.scaleMax=3"
             + " --label apiarist.scaleDownAfter=10s --reserve-cpu 0.02 ";
     cluster.services().create("api", on(FRONT) + HOST_FOLDER + labels + limit(0.05), LOOP);
-    cluster.awaitDecision(DecisionKind.SCALE_SERVICE, "api", "from 1 to .*should use 0.01 CPUs");
+    cluster.awaitDecision(FOLLOWED_CPU);
     cluster.awaitReplicas("api", 3);
     calm(cluster, FRONT);
     cluster.awaitReplicas("api", 1);
@@ -147,14 +169,13 @@ final class LoadChecks {
     } else {
       cluster.services().create("orders", options, Services.IDLE);
     }
-    cluster.awaitDecision(
-        DecisionKind.SCALE_SERVICE, "orders", "to 3 replicas.*has 12 messages, 5 for each task");
+    cluster.awaitDecision(FOLLOWED_QUEUE);
     if (local.isEmpty()) {
       // No container gets the user's credentials, so none can take the messages.
       cluster.awaitReplicas("orders", 3);
       sqs(cluster, "PurgeQueue", Map.of("QueueUrl", url));
     }
-    cluster.awaitDecision(DecisionKind.SCALE_SERVICE, "orders", "to 0 replicas");
+    cluster.awaitDecision(SCALED_TO_ZERO);
     cluster.awaitReplicas("orders", 0);
   }
 
@@ -178,10 +199,7 @@ final class LoadChecks {
           putMetric(cluster);
           return cluster.services().runs("jobs", 2);
         });
-    cluster.awaitDecision(
-        DecisionKind.SCALE_SERVICE,
-        "jobs",
-        "from 0 to 2 replicas.*Open jobs is 17, 10 for each task");
+    cluster.awaitDecision(FOLLOWED_METRIC);
   }
 
   /** Only whole minutes count, so the value belongs to the previous one. */

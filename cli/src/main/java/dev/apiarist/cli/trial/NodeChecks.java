@@ -14,14 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** How nodes join, report, reboot and are replaced. */
 final class NodeChecks {
   private static final String MANAGERS = "managers";
   private static final int JOIN_SECONDS = 180;
-  private static final Pattern JOIN_TIME = Pattern.compile("Ready after (\\d+) s");
 
   private NodeChecks() {}
 
@@ -65,15 +62,26 @@ final class NodeChecks {
   /** Local nodes share one machine's CPUs, so their time says nothing. */
   static void joinQuickly(TrialCluster cluster) {
     for (InstanceId instance : inService(cluster)) {
-      cluster.awaitDecision(DecisionKind.ENROLL, instance.value(), JOIN_TIME.pattern());
+      cluster.awaitDecision(joined(instance));
     }
     for (Decision decision : cluster.decisions(DecisionKind.ENROLL)) {
-      Matcher time = JOIN_TIME.matcher(decision.reason());
-      boolean isSlow = time.find() && Integer.parseInt(time.group(1)) > JOIN_SECONDS;
       require(
-          !decision.reason().contains("it joined, but") && (!isSlow || cluster.isLocal()),
+          !hasWarning(decision) && (!isSlow(decision) || cluster.isLocal()),
           decision.subject() + ": " + decision.reason());
     }
+  }
+
+  static ExpectedDecision joined(InstanceId instance) {
+    return ExpectedDecision.done(
+        DecisionKind.ENROLL, instance.value(), Map.of("seconds", ExpectedDecision.ANY));
+  }
+
+  static boolean hasWarning(Decision join) {
+    return join.inputs().containsKey("warning");
+  }
+
+  static boolean isSlow(Decision join) {
+    return Long.parseLong(join.inputs().getOrDefault("seconds", "0")) > JOIN_SECONDS;
   }
 
   static void reportUse(TrialCluster cluster) {

@@ -14,6 +14,7 @@ import dev.apiarist.store.Journal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -107,21 +108,25 @@ record TrialCluster(Trial trial, AwsClients aws, Services services, DemoCluster 
         .toList();
   }
 
-  /** Waits for a decision about a group, service or instance whose reason contains a pattern. */
-  void awaitDecision(DecisionKind kind, String subject, String pattern) {
+  /** Waits for a decision. Meanwhile it shows the others of this kind about the same subject. */
+  void awaitDecision(ExpectedDecision expected) {
+    String subject = expected.about().getFirst();
     until(
-        "the journal says '" + pattern + "'",
+        "the journal has " + expected,
         () -> {
-          List<String> reasons =
-              decisions(kind).stream()
-                  .filter(it -> it.isAbout(subject))
-                  .map(Decision::reason)
-                  .distinct()
-                  .toList();
+          List<Decision> seen =
+              decisions(expected.kind()).stream().filter(it -> it.isAbout(subject)).toList();
           return Observation.of(
-              reasons.stream().anyMatch(it -> contains(it, pattern)),
-              "decisions about %s: %s".formatted(subject, reasons));
+              seen.stream().anyMatch(expected::matches),
+              "decisions about %s: %s"
+                  .formatted(
+                      subject, seen.stream().map(TrialCluster::describe).distinct().toList()));
         });
+  }
+
+  private static String describe(Decision decision) {
+    return "%s: %s %s"
+        .formatted(decision.outcome().word(), decision.reason(), new TreeMap<>(decision.inputs()));
   }
 
   /**
@@ -151,11 +156,7 @@ record TrialCluster(Trial trial, AwsClients aws, Services services, DemoCluster 
         "./apiarist %s says '%s'".formatted(command, pattern),
         () -> {
           String output = apiarist(command);
-          return Observation.of(contains(output, pattern), output);
+          return Observation.of(Pattern.compile(pattern).matcher(output).find(), output);
         });
-  }
-
-  private static boolean contains(String text, String pattern) {
-    return Pattern.compile(pattern).matcher(text).find();
   }
 }
