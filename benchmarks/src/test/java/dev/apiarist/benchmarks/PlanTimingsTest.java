@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.benchmarks.PlanTimings.Row;
 import dev.apiarist.benchmarks.PlanTimings.Step;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class PlanTimingsTest {
@@ -25,11 +27,16 @@ class PlanTimingsTest {
   }
 
   @Test
-  void showsTheLimitsAndResultsOfOtherAutoscalers() {
-    assertThat(String.join("\n", timings().lines()))
-        .contains("10000 tasks placed per second, plan, sizes and use 2000 ms, cold 6000 ms")
-        .contains("100 pods per second")
-        .contains("10 s (1000 nodes, 30 pods each)");
+  void appliesTheLimitsThatItShows() {
+    int nodes = shown("limits at");
+    int placed = shown("nodes:");
+    for (Step step : List.of(Step.PLAN, Step.SIZES, Step.USE, Step.COLD)) {
+      int millis = shown(step == Step.COLD ? "cold" : "plan, sizes and use");
+      assertThat(timings(new Row(step, nodes, millis, 0)).missed()).as(step.word()).isEmpty();
+      assertThat(timings(new Row(step, nodes, millis + 1, 0)).missed()).as(step.word()).hasSize(1);
+    }
+    assertThat(timings(new Row(Step.PASS, nodes, 1000, placed)).missed()).isEmpty();
+    assertThat(timings(new Row(Step.PASS, nodes, 1000, placed - 1)).missed()).hasSize(1);
   }
 
   @Test
@@ -62,6 +69,13 @@ class PlanTimingsTest {
     assertThat(timings(small, new Row(Step.WHOLE, 5000, 120, 0)).missed()).isEmpty();
     assertThat(timings(small, new Row(Step.WHOLE, 5000, 121, 0)).missed())
         .containsExactly("whole  x12.1 for x10.0 nodes");
+  }
+
+  /** Returns the number that follows some words below the table. */
+  private static int shown(String words) {
+    Matcher number = Pattern.compile(words + " (\\d+)").matcher(timings().lines().getFirst());
+    assertThat(number.find()).as(words).isTrue();
+    return Integer.parseInt(number.group(1));
   }
 
   private static PlanTimings timings(Row... rows) {
