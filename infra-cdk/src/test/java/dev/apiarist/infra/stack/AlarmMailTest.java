@@ -21,10 +21,16 @@ class AlarmMailTest {
   @Test
   void isSentForEveryAlarmButThoseThatOnlyScale() {
     assertThat(stack.all("AWS::CloudWatch::Alarm"))
+        .anyMatch(AlarmMailTest::onlyScales)
+        .anyMatch(alarm -> !onlyScales(alarm))
         .allSatisfy(
             alarm ->
                 assertThat(alarm.json("AlarmActions").contains(topic.id()))
                     .as(alarm.json("AlarmName"))
-                    .isEqualTo(!alarm.json("AlarmName").contains("-scale-")));
+                    .isEqualTo(!onlyScales(alarm)));
+  }
+
+  private static boolean onlyScales(Resource alarm) {
+    return alarm.json("AlarmName").contains("-scale-");
   }
 }
