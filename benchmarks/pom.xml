@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.apiarist</groupId>
     <artifactId>apiarist</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>apiarist-benchmarks</artifactId>
   <name>Apiarist benchmarks</name>
@@ -55,7 +55,7 @@
           <execution>
             <!-- The class path for ./apiarist. -->
             <id>classpath</id>
-            <phase>process-classes</phase>
+            <phase>package</phase>
             <goals>
               <goal>build-classpath</goal>
             </goals>

@@ -3,10 +3,11 @@
 set -euo pipefail
 
 readonly CHECKOUT="$1" OUT="$2"
-VERSION="$(<"$CHECKOUT/functions/target/classes/dev/apiarist/cluster/version.txt")"
+VERSION="$("$CHECKOUT/dev/version.sh")"
 NAME="apiarist-$VERSION-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')"
 CDK_CLI="$(grep -o 'aws-cdk@[0-9.]*' "$CHECKOUT/cli/src/main/java/dev/apiarist/cli/deploy/Cdk.java")"
-readonly VERSION NAME CDK_CLI FOLDER="$OUT/$NAME"
+MAVEN_VERSION="$(sed -n 's/^version=//p' "$CHECKOUT/cli/target/maven-archiver/pom.properties")"
+readonly VERSION NAME CDK_CLI MAVEN_VERSION FOLDER="$OUT/$NAME"
 
 fail() {
   echo "package.sh: $*" >&2
@@ -98,7 +99,8 @@ cp "$CHECKOUT/local/docker.sh" "$FOLDER/local"
 
 # One jar names the others, so that the folder can be moved.
 tr ':' '\n' <"$CHECKOUT/cli/target/classpath" | xargs cp -t "$FOLDER/lib"
-cp "$CHECKOUT"/cli/target/apiarist-cli-"$VERSION".jar "$FOLDER/lib"
+cp "$CHECKOUT/cli/target/apiarist-cli-$MAVEN_VERSION.jar" "$FOLDER/lib"
+for jar in "$FOLDER"/lib/apiarist-*.jar; do mv "$jar" "${jar%"-$MAVEN_VERSION.jar"}.jar"; done
 trim_cdk "$FOLDER"/lib/aws-cdk-lib-*.jar
 remove_layer "$FOLDER"/lib/cdk-asset-awscli-*.jar
 remove_layer "$FOLDER"/lib/cdk-asset-node-proxy-agent-*.jar
@@ -127,4 +129,5 @@ cp "$CHECKOUT/functions/target/apiarist-lambda.zip" .
 add_notices apiarist-lambda.zip
 "$FOLDER/jre/bin/java" -cp "$FOLDER/lib/apiarist.jar" dev.apiarist.infra.StandardTemplate apiarist.template.json
 tar --create --gzip --file "$NAME.tar.gz" --owner 0 --group 0 "$NAME"
+rm -r "$FOLDER"
 sha256sum "$NAME.tar.gz" apiarist-lambda.zip apiarist.template.json >SHA256SUMS

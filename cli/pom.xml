@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.apiarist</groupId>
     <artifactId>apiarist</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>apiarist-cli</artifactId>
   <name>Apiarist commands</name>
@@ -148,7 +148,7 @@
           <execution>
             <!-- What ./apiarist puts behind java -cp. -->
             <id>classpath</id>
-            <phase>process-classes</phase>
+            <phase>package</phase>
             <goals>
               <goal>build-classpath</goal>
             </goals>

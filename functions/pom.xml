@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.apiarist</groupId>
     <artifactId>apiarist</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>apiarist-functions</artifactId>
   <name>Apiarist functions</name>
@@ -84,21 +84,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>dev/apiarist/cluster/version.txt</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <includes>
-          <include>dev/apiarist/cluster/version.txt</include>
-        </includes>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -173,6 +158,21 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <execution>
+            <id>version</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>process-classes</phase>
+            <configuration>
+              <target>
+                <exec executable="bash" failonerror="true">
+                  <arg file="${project.basedir}/../dev/version.sh" />
+                  <arg file="${project.build.outputDirectory}/dev/apiarist/cluster/version.txt" />
+                </exec>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>lambda</id>
             <goals>

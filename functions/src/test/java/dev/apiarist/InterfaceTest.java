@@ -3,6 +3,7 @@ package dev.apiarist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.ServiceLabels;
+import dev.apiarist.cluster.Version;
 import dev.apiarist.request.ResourceIdKind;
 import dev.apiarist.store.DecisionKind;
 import java.io.IOException;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reads from the compiled functions what users can write against. */
 class InterfaceTest {
-  private static final Path CLASSES = Path.of("target", "classes");
+  private static final Path CLASSES = RecordedInterface.classesBeside(Version.class);
 
   private static final Map<String, Pattern> CONSTANTS =
       Map.of(

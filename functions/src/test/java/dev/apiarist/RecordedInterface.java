@@ -3,6 +3,7 @@ package dev.apiarist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -16,6 +17,11 @@ public final class RecordedInterface {
   private static final Path FOLDER = Path.of("..", "compat");
 
   private RecordedInterface() {}
+
+  /** The folder with the classes of a type's module. Maven and {@code ./apiarist} each have one. */
+  public static Path classesBeside(Class<?> type) {
+    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+  }
 
   /**
    * Fails if a recorded line has disappeared, or if a new one is not recorded yet.

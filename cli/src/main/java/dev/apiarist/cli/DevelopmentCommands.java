@@ -16,15 +16,20 @@ final class DevelopmentCommands {
             "Install the tools that the other commands need, and build.",
             "Installs Debian packages and a Docker engine, and builds the project."),
         command(
-            "test [arguments for Maven]",
-            "Run every test, as CI does.",
-            "Runs shellcheck and `mvn verify`. With `-pl functions`, only one module is tested."
-                + " With `-Plocalstack`, the tests run against an AWS emulator."),
+                "test [CLASS... | --all | [--share N] [arguments for Maven]]",
+                "Run the tests.",
+                "Runs the linters and `mvn verify`, but only one of the tests with Docker engines. With"
+                    + " `-pl functions`, only one module is tested. With `-Plocalstack`, the tests run"
+                    + " against an AWS emulator.",
+                "With the names of test classes, or `CLASS#METHOD`, it compiles only what has changed,"
+                    + " without the linters, and runs these tests. `-DNAME=VALUE` may follow.")
+            .addOption(flag("--all", "Run every test and check, the demos and the trial."))
+            .addOption(number("--share", "Add this share of the tests with engines, or `all`.")),
         command(
                 "simulate [--first-seed N] [--seeds N] [--hours N] [--shrink N] [--trace] [STORY...]",
                 "Run the controller in simulated clusters with faults.",
                 "Plays the STORY files, or else stories generated from seeds. The command exits"
-                    + " with status 1 if a story breaks one of Apiarist's promises.",
+                    + " with status 1 if a story breaks one of Apiarist's promises, or the seeds exceed a budget.",
                 "See CONTRIBUTING.md#the-simulation.")
             .addOption(number("--first-seed", "The first seed (default: 1)."))
             .addOption(number("--seeds", "How many seeds to play (default: 100)."))

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The version of this build, from pom.xml. */
+/** The version of this build, from dev/version.sh. */
 public final class Version {
   private Version() {}
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Lists what CDK apps compile against: this module's public classes, and the types they name. */
 class InterfaceTest {
-  private static final Path CLASSES = Path.of("target", "classes");
+  private static final Path CLASSES = RecordedInterface.classesBeside(ApiaristApp.class);
   private static final Pattern OUR_TYPE = Pattern.compile("dev\\.apiarist\\.[\\w.$]+");
 
   @Test

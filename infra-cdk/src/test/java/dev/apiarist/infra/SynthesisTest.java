@@ -2,6 +2,7 @@ package dev.apiarist.infra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.RecordedInterface;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
@@ -18,7 +19,7 @@ class SynthesisTest {
   /** Comparing two templates would miss a difference whenever both JVMs choose the same order. */
   @Test
   void writesTheSameTemplateInEveryJvm() throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of("target", "classes"))) {
+    try (Stream<Path> files = Files.walk(RecordedInterface.classesBeside(ApiaristApp.class))) {
       List<String> unordered =
           files
               .filter(file -> file.toString().endsWith(".class"))

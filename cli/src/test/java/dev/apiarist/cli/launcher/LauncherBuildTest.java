@@ -1,5 +1,6 @@
 package dev.apiarist.cli.launcher;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.local.engine.Command;
@@ -7,8 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when the launcher builds the project, and how it runs the tests. */
 class LauncherBuildTest extends LauncherCheckout {
@@ -82,8 +87,56 @@ class LauncherBuildTest extends LauncherCheckout {
     Command.Result tests = launch("test", "-pl", "local");
 
     assertThat(tests.succeeded()).as(tests.error()).isTrue();
-    assertThat(Files.readString(checkout.resolve("mvn.log"))).contains("-B verify -pl local");
+    assertThat(checkout.resolve("mvn.log")).content().containsPattern("-B verify \\S+ -pl local");
     assertThat(Files.readString(checkout.resolve("shellcheck.log"))).contains("./apiarist");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"test, OneTest TwoTest", "test --share 2, OneTest", "test --share all, ''"})
+  void testLeavesOutTheOtherShares(String command, String leftOut) throws IOException {
+    fakeProgram("bin/shellcheck", "exit 0");
+
+    Command.Result tests = launch(command.split(" ", -1));
+
+    assertThat(tests.succeeded()).as(tests.error()).isTrue();
+    Path list = checkout.resolve("target/left-out");
+    assertThat(checkout.resolve("mvn.log")).content().endsWith("excludesFile=" + list + "\n");
+    assertThat(Files.readAllLines(list).stream().skip(1).collect(joining(" ")))
+        .isEqualTo(leftOut.replaceAll("\\w+", "dev/apiarist/a/$0.java"));
+  }
+
+  @Test
+  void testRefusesAShareThatDoesNotExist() {
+    assertThat(launch("test", "--share", "3").error()).contains("There is no share '3'");
+    assertThat(checkout.resolve("mvn.log")).doesNotExist();
+  }
+
+  @Test
+  void listsOnlyExistingClassesInSharesWithoutAGap() throws IOException {
+    List<String[]> lines =
+        Files.readAllLines(Path.of("../dev/shares.txt")).stream()
+            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .map(line -> line.split(" ", -1))
+            .toList();
+
+    assertThat(lines)
+        .isNotEmpty()
+        .map(line -> Path.of("../e2e/src/test/java/dev/apiarist", line[1] + ".java"))
+        .doesNotHaveDuplicates()
+        .allMatch(Files::exists);
+    List<Integer> shares = lines.stream().map(line -> Integer.valueOf(line[0])).distinct().toList();
+    assertThat(shares).isEqualTo(IntStream.rangeClosed(1, shares.size()).boxed().toList());
+  }
+
+  @Test
+  void buildsOnlyTheCliAndLeavesItsChecksToTheNextBuild() throws IOException {
+    String compiled = "cli/target/maven-status/maven-compiler-plugin/compile/it/inputFiles.lst";
+    write(compiled, "Main.java");
+
+    launch("demo");
+
+    assertThat(checkout.resolve("mvn.log")).content().contains("-Dquick --projects cli");
+    assertThat(checkout.resolve(compiled)).doesNotExist();
   }
 
   @Test

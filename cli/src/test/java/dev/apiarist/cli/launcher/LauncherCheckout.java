@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A temporary checkout with the launcher script, and fakes of the programs that it calls. */
 abstract class LauncherCheckout {
   private static final Duration LIMIT = Duration.ofSeconds(60);
-  private static final Path LAUNCHER = Path.of("..", "apiarist");
 
   @TempDir Path checkout;
   Path temporary;
@@ -23,9 +22,10 @@ abstract class LauncherCheckout {
   @BeforeEach
   void installFakePrograms() throws IOException {
     temporary = Files.createDirectories(checkout.resolve("tmp"));
-    Files.copy(LAUNCHER, checkout.resolve("apiarist"), StandardCopyOption.COPY_ATTRIBUTES);
     Files.createDirectories(checkout.resolve("local/src"));
-    Files.copy(Path.of("../local/docker.sh"), checkout.resolve("local/docker.sh"));
+    copy("apiarist", "local/docker.sh", "dev/commands.sh", "dev/compile.sh", "dev/version.sh");
+    Files.writeString(checkout.resolve("dev/shares.txt"), "# Shares\n1 a/OneTest\n2 a/TwoTest\n");
+    Files.createDirectories(checkout.resolve("benchmarks/target"));
     Files.createDirectories(checkout.resolve("cli/target"));
     Files.writeString(checkout.resolve("cli/target/classpath"), "some.jar");
     Files.writeString(checkout.resolve("pom.xml"), "");
@@ -41,19 +41,31 @@ abstract class LauncherCheckout {
     setUserId(1000);
   }
 
+  /** Copies files of this project into the checkout. */
+  void copy(String... files) throws IOException {
+    for (String file : files) {
+      Files.createDirectories(checkout.resolve(file).resolveSibling("."));
+      Files.copy(Path.of("..", file), checkout.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+  }
+
+  void write(String path, String text) throws IOException {
+    Files.createDirectories(checkout.resolve(path).resolveSibling("."));
+    Files.writeString(checkout.resolve(path), text);
+  }
+
   void setUserId(int id) throws IOException {
     fakeProgram("bin/id", "[ \"$1\" = -u ] && echo " + id + " || echo user");
   }
 
   void fakeProgram(String path, String script) throws IOException {
-    Path file = checkout.resolve(path);
-    Files.createDirectories(file.resolveSibling("."));
-    Files.writeString(file, "#!/bin/sh\n" + script + "\n");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    write(path, "#!/bin/sh\n" + script + "\n");
+    Files.setPosixFilePermissions(
+        checkout.resolve(path), PosixFilePermissions.fromString("rwx------"));
   }
 
-  Command.Result launch(Map<String, String> environment, String... arguments) {
-    ProcessBuilder builder = new ProcessBuilder(checkout.resolve("apiarist").toString());
+  Command.Result run(String program, Map<String, String> environment, String... arguments) {
+    ProcessBuilder builder = new ProcessBuilder(checkout.resolve(program).toString());
     builder.command().addAll(List.of(arguments));
     builder.environment().keySet().removeIf(name -> name.startsWith("DOCKER_"));
     builder.environment().put("PATH", checkout.resolve("bin") + ":/usr/sbin:/usr/bin:/sbin:/bin");
@@ -64,6 +76,10 @@ abstract class LauncherCheckout {
     builder.environment().put("TMPDIR", temporary.toString());
     builder.environment().putAll(environment);
     return Command.run(LIMIT, List.of(builder));
+  }
+
+  Command.Result launch(Map<String, String> environment, String... arguments) {
+    return run("apiarist", environment, arguments);
   }
 
   Command.Result launch(String... arguments) {

@@ -19,7 +19,6 @@ class LauncherEngineTest extends LauncherCheckout {
   @Test
   void benchAndStatusNeedNoDockerEngine() throws IOException {
     fakeProgram("bin/docker", "echo \"$*\" >>\"$CHECKOUT/docker.log\"");
-    Files.createDirectories(checkout.resolve("benchmarks/target"));
     Files.writeString(checkout.resolve("benchmarks/target/classpath"), "jmh.jar");
 
     assertThat(launch("bench", "--runs", "3").output()).contains("ColdStart --runs 3");

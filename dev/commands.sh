@@ -1,0 +1,150 @@
+#!/usr/bin/env bash
+# The commands of ./apiarist that need a clone.
+
+readonly BENCHMARKS_BUILT="$ROOT/benchmarks/target/.built"
+# As in functions/pom.xml, which says why.
+readonly SIMULATION_JVM=(-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9)
+
+find_test_tools() {
+  find_local_tools
+  if on_debian; then
+    need_packages shellcheck jq python3 curl wget openssl openssh-client procps haproxy zip unzip
+    # In a container, the package starts no server.
+    if [[ "$(id -u)" -eq 0 && ! -d /run/systemd/system ]]; then need_packages openssh-server && mkdir -p /run/sshd; fi
+    # A kernel with NFS, for the test of stacks/database.yml. Only Debian for x86 has it.
+    if apt-cache show user-mode-linux >/dev/null 2>&1; then need_packages user-mode-linux; fi
+    # For the tests of the console's page. Ubuntu has no such package.
+    if apt-cache show chromium >/dev/null 2>&1; then need_packages chromium; fi
+  else
+    type shellcheck jq python3 curl wget openssl ssh-keygen ps haproxy zip unzip >/dev/null || fail "The tests need the programs above."
+  fi
+}
+
+run_prepare() {
+  find_test_tools
+  build
+}
+
+run_package() {
+  # A new tag or commit changes the version, but no source.
+  local built
+  built="$(unzip -p "$ROOT/functions/target/shrunk.jar" dev/apiarist/cluster/version.txt 2>/dev/null || true)"
+  [[ "$built" == "$("$ROOT/dev/version.sh")" ]] || rm -f "$BUILT"
+  build
+  "$ROOT/cli/package.sh" "$ROOT" "$(readlink -m "${1:-dist}")"
+}
+
+run_bench() {
+  find_jdk
+  # The benchmarks use the fakes and the simulation.
+  is_built "$BENCHMARKS_BUILT" "$ROOT"/pom.xml "$ROOT"/*/{pom.xml,src} ||
+    build_with_maven "$BENCHMARKS_BUILT" --projects benchmarks --also-make -Dmaven.test.skip=false -DskipTests
+  local class_path
+  class_path="$ROOT/benchmarks/target/classes:$(cat "$ROOT/benchmarks/target/classpath")"
+  [[ "${1:-}" != use ]] || start_java "$class_path" "${SIMULATION_JVM[@]}" dev.apiarist.benchmarks.use.UseBenchmark "${@:2}"
+  cd "$ROOT" || exit
+  case "${1:-}" in
+    warm) start_java "$class_path" dev.apiarist.benchmarks.Warm "${@:2}" ;;
+    plan) start_java "$class_path" dev.apiarist.benchmarks.Plans "${@:2}" ;;
+    fleet) start_java "$class_path" dev.apiarist.benchmarks.Fleets "${@:2}" ;;
+    *) start_java "$class_path" dev.apiarist.benchmarks.function.ColdStart "$@" ;;
+  esac
+}
+
+# compile MODULE: compiles what has changed, and sets `class_path` for the module's tests.
+compile() {
+  find_jdk
+  find_maven
+  class_path="$(MAVEN="$MAVEN" "$ROOT/dev/compile.sh" "$1")" || fail "The build failed."
+}
+
+run_simulate() {
+  compile functions
+  start_java "$class_path" "${SIMULATION_JVM[@]}" dev.apiarist.simulation.Simulate "$@"
+}
+
+run_test() {
+  if [[ "${1:-}" == --all ]]; then
+    exec "$ROOT/.ci/run" "$@"
+  elif [[ "${1:-}" =~ ^([^-].*[./])?[A-Z] ]]; then
+    test_classes "$@"
+  elif [[ "${1:-}" == --share ]]; then
+    test_with_maven "${2:-}" "${@:3}"
+  else
+    test_with_maven none "$@"
+  fi
+}
+
+# test_with_maven SHARE [ARGUMENTS FOR MAVEN]: runs the tests that dev/shares.txt does not list, and those of the share.
+test_with_maven() {
+  cd "$ROOT" || exit
+  [[ "$1" == none || "$1" == all ]] || { [[ "$1" =~ ^[0-9]+$ ]] && grep -q "^$1 " dev/shares.txt; } ||
+    fail "There is no share '$1'." "Name a number from dev/shares.txt, or all."
+  find_maven
+  find_test_tools
+  shopt -s globstar nullglob
+  say "shellcheck"
+  shellcheck -x -P SCRIPTDIR ./apiarist .ci/* ./*/*.sh ./*/src/**/*.sh ./stacks/**/*.sh
+  mkdir -p target
+  echo "$ROOT" >target/started
+  # The first pattern is Surefire's default, which this file replaces.
+  awk -v share="$1" 'BEGIN { print "**/*$*" } /^[0-9]/ && share != "all" && share != $1 { print "dev/apiarist/" $2 ".java" }' \
+    dev/shares.txt >target/left-out
+  # Meanwhile, Maven runs the unit tests. The first test with an image loads what is missing, and reports problems.
+  if [[ $# -eq 1 ]]; then load_node_packages >/dev/null 2>&1 & fi
+  "$MAVEN" -B verify -Dsurefire.excludesFile="$ROOT/target/left-out" "${@:2}"
+  if [[ $# -eq 1 ]]; then cp -p target/started "$BUILT" && cp -p target/started "$BENCHMARKS_BUILT"; fi
+}
+
+# Loads the packages of the node images, so that the tests with Docker engines need not wait for them.
+load_node_packages() {
+  local suite
+  for suite in trixie bookworm forky; do
+    bash "$ROOT/local/src/main/resources/dev/apiarist/local/engine/node-image.sh" "$suite"
+  done
+}
+
+# test_classes CLASS[#METHOD]... [-DNAME=VALUE]...: a class is a simple name, a qualified name or a file.
+test_classes() {
+  local argument name matches file files=() methods=() properties=() module status=0
+  cd "$ROOT" || exit
+  for argument in "$@"; do
+    case "$argument" in
+      -D*) properties+=("$argument") && continue ;;
+      -*) fail "$argument does not go with the name of a class." "For Maven: ./apiarist test -pl MODULE -am -Dtest=CLASS …" ;;
+    esac
+    name="${argument%%#*}" && name="${name%.java}" && name="${name##*src/test/java/}"
+    mapfile -t matches < <(find -- */src/test/java -path "*/${name//.//}.java")
+    [[ ${#matches[@]} -gt 0 ]] || fail "There is no test class $name."
+    files+=("${matches[@]}")
+    [[ "$argument" == *'#'* ]] || argument+='#.*'
+    methods+=(--include-methodname "(.*\\.)?${name##*[./]}(\\$.*)?#${argument#*#}")
+  done
+  [[ "$*" == *'#'* ]] || methods=()
+  for module in $(printf '%s\n' "${files[@]%%/*}" | sort -u); do
+    mapfile -t matches < <(printf '%s\n' "${files[@]}" | grep "^$module/")
+    compile "$module"
+    local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC) selected=()
+    for file in "${matches[@]}"; do
+      name="${file#*/java/}" && name="${name%.java}"
+      selected+=(--select-class "${name//\//.}")
+      [[ "$file" != */simulation/* ]] || options=("${SIMULATION_JVM[@]}")
+    done
+    if [[ "$module" == e2e ]] || grep -q '@Tag("integration")' "${matches[@]}"; then
+      find_test_tools
+      build # the functions' zip
+    fi
+    (cd "$module" && start_junit "${options[@]}" "${properties[@]}" org.junit.platform.console.ConsoleLauncher execute \
+      --disable-banner --details=summary --fail-if-no-tests --exclude-tag emulator "${selected[@]}" "${methods[@]}") || status=1
+  done
+  return "$status"
+}
+
+# Starts Java with the settings that the POMs give to Surefire.
+start_junit() {
+  unset AWS_ENDPOINT_URL
+  export AWS_EC2_METADATA_DISABLED=true
+  [[ "$PWD" == */infra-cdk ]] || export CDK_VALIDATION=false
+  exec "$JAVA_HOME/bin/java" -ea --enable-native-access=ALL-UNNAMED -cp "$class_path" -Djunit.jupiter.execution.parallel.enabled=true \
+    -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool "$@"
+}
