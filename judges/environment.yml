@@ -10,3 +10,4 @@ dependencies:
   - pyyaml=6.0.3
   - mypy=2.3.0
   - ruff=0.16.9
+  - actionlint=1.7.12

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints the judges, their tests and the JavaScript of other tests, and checks the types of the judges.
+# Lints the judges, their tests, the JavaScript of other tests and the workflows, and checks the types of the judges.
 set -euo pipefail
 cd "$(dirname "$0")"
 ./install.sh
@@ -10,3 +10,4 @@ ruff format --check
 mypy
 (cd .. && eslint --config judges/eslint.config.js --max-warnings 0 judges e2e/src)
 tsc
+(cd .. && actionlint .github/workflows/*.yml)

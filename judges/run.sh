@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Judges the calls that `./apiarist test` has recorded, and stacks with every feature. Then tests the judges themselves.
-# After a run of only some tests, the IAM judge reports the actions of the other tests as unused.
+# run.sh [--all]: judges the calls that `./apiarist test` has recorded, and stacks with every feature. Then tests the judges.
+# Pass --all after a run of every test. The IAM judge then also reports the permissions that no test has used.
 set -euo pipefail
 cd "$(dirname "$0")"
 ./install.sh
@@ -16,7 +16,7 @@ done
 status=0
 "$PYTHON" template.py target/stacks/*/*.template.json || status=1
 "$PYTHON" wire.py ../target/calls target/decoded || status=1
-node iam/main.js target/decoded target/stacks/*/*.template.json || status=1
+node iam/main.js "$@" target/decoded target/stacks/*/*.template.json || status=1
 
 "$PYTHON" -m unittest discover --start-directory test || status=1
 node --test test/*.test.js || status=1

@@ -8,25 +8,19 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  tag:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
-        with:
-          node-version: 24
-      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
-        with:
-          init-shell: none
-      # Root installs the Debian packages that the tests need.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
+      - run: .ci/release tag "$GITHUB_REF_NAME"
+
+  test:
+    needs: tag
+    uses: ./.github/workflows/test.yml
+    with:
+      all: true
 
   package:
     needs: test
@@ -45,11 +39,11 @@ jobs:
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with:
           node-version: 24
-      - run: ./apiarist package
+      - run: .ci/release package dist
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: ${{ matrix.runner }}
-          path: dist/*.*
+          path: dist
 
   # Runs if the repository has the variables TRIAL_ROLE and TRIAL_REGION. The role must trust the repository's tags (OIDC),
   # have administrator permissions in a bootstrapped account, and allow sessions of six hours. A failure stops the release.
@@ -59,13 +53,18 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 345
     permissions:
+      contents: read
       id-token: write
     outputs:
       day: ${{ steps.trial.outputs.day }}
     steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
           name: ubuntu-24.04
+          path: dist
       - uses: aws-actions/configure-aws-credentials@61815dcd50bd041e203e49132bacad1fd04d2708 # v5.1.1
         with:
           role-to-assume: ${{ vars.TRIAL_ROLE }}
@@ -74,11 +73,7 @@ jobs:
           mask-aws-account-id: true
       # The runner's image has Docker, the AWS CLI and its Session Manager plugin.
       - id: trial
-        run: |
-          mkdir release
-          tar xzf ./*.tar.gz --directory release --strip-components 1
-          release/apiarist trial --yes
-          echo "day=$(date --utc +%F)" >>"$GITHUB_OUTPUT"
+        run: .ci/release trial dist --yes
       - if: always()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
@@ -92,11 +87,19 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 150
     permissions:
+      contents: read
       id-token: write
     steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
-          pattern: "{trial,ubuntu-24.04}"
+          name: ubuntu-24.04
+          path: dist
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with:
+          pattern: trial
           merge-multiple: true
       - uses: aws-actions/configure-aws-credentials@61815dcd50bd041e203e49132bacad1fd04d2708 # v5.1.1
         with:
@@ -104,11 +107,7 @@ jobs:
           aws-region: ${{ vars.TRIAL_REGION }}
           role-duration-seconds: 10800
           mask-aws-account-id: true
-      - run: |
-          mkdir release
-          tar xzf ./*.tar.gz --directory release --strip-components 1
-          shopt -s nullglob
-          for result in trial-*.json; do release/apiarist trial --clean "${result%.json}"; done
+      - run: .ci/release clean dist
 
   publish:
     needs: [package, trial]
@@ -117,15 +116,14 @@ jobs:
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
           pattern: ubuntu-*
-          merge-multiple: true
-      - run: |
-          sha256sum -- * >SHA256SUMS
-          notes="This release has not had a trial on AWS."
-          [ -z "$TRIAL_DAY" ] || notes="This release passed its trial on AWS in $TRIAL_REGION on $TRIAL_DAY."
-          gh release create "$GITHUB_REF_NAME" --verify-tag --notes "$notes" --generate-notes -- *
+          path: dist
+      - run: .ci/release publish "$GITHUB_REF_NAME" dist/ubuntu-24.04 dist/ubuntu-24.04-arm
         env:
           TRIAL_DAY: ${{ needs.trial.outputs.day }}
           TRIAL_REGION: ${{ vars.TRIAL_REGION }}

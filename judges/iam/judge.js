@@ -40,11 +40,12 @@ const allowedIn = account =>
   );
 
 /**
- * @param {Iterable<Entry[]>} records of all tests
+ * @param {Iterable<Entry[]>} records of the tests
  * @param {Account[]} stacks further stacks, with features that no test may have deployed
  * @param {Reasons} reasons
+ * @param {boolean} complete whether every test has run. Otherwise a missing call proves nothing
  */
-export async function judge(records, stacks, reasons) {
+export async function judge(records, stacks, reasons, complete = true) {
   const [neverCalled, untested, expectedDenials] = [reasons.neverCalled, reasons.untested, reasons.denied].map(pairs);
   const allowed = new Set(stacks.flatMap(allowedIn));
   /** @type {Set<string>[]} */
@@ -66,13 +67,14 @@ export async function judge(records, stacks, reasons) {
   }
   if (!evaluated) return { findings: [...findings, 'no role has made a call: run the tests first'], notes: [], evaluated };
 
-  for (const pair of without(allowed, used, new Set(without(denied, expectedDenials)), neverCalled, untested)) {
+  const unused = complete ? without(allowed, used, new Set(without(denied, expectedDenials)), neverCalled, untested) : [];
+  for (const pair of unused) {
     findings.add(`${pair} is allowed, but no test uses it: test it, remove it, or give a reason in iam/reasons.json`);
   }
   const stale = [
-    ...without(new Set([...neverCalled, ...untested]), allowed).map(pair => `${pair} is not allowed`),
+    ...(complete ? without(new Set([...neverCalled, ...untested]), allowed) : []).map(pair => `${pair} is not allowed`),
     ...[...neverCalled].filter(pair => used.has(pair)).map(pair => `${pair} is called`),
-    ...without(expectedDenials, denied).map(pair => `${pair} was not denied`),
+    ...(complete ? without(expectedDenials, denied) : []).map(pair => `${pair} was not denied`),
   ];
   stale.forEach(fact => findings.add(`${fact}: remove its reason from iam/reasons.json`));
   const notes = [...untested].filter(pair => used.has(pair)).map(pair => `${pair} was used: if a test now needs it, remove its reason`);

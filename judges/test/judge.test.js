@@ -52,6 +52,14 @@ test('evaluates the partition key of a query', async () => {
   await assertFinds(run([journalOnly, query('lease')]), /cannot name the partition key/, /no role has made a call/);
 });
 
+test('reports only the calls that were made after a run of some tests', async () => {
+  const reasons = { neverCalled: [], untested: reason('ec2:DescribeImages'), denied: reason('ec2:DescribeSubnets') };
+  const some = record => judge([record], [], reasons, false);
+
+  await assertFinds(some([allowing([USED, OTHER]), call(USED)]));
+  await assertFinds(some([allowing(USED), call(OTHER)]), /ec2:DescribeVolumes on .*: ImplicitlyDenied/);
+});
+
 test('needs a reason for an unused action', async () => {
   const record = [allowing([USED, OTHER]), call(USED)];
 

@@ -11,13 +11,16 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares the scheduler simulation with Swarm's own scheduler. System properties change the number
  * of cases ({@code scheduler.cases}), the random seed ({@code scheduler.seed}) and the engine
- * ({@code scheduler.engine}: {@code trixie} or {@code bookworm}).
+ * ({@code scheduler.engine}: {@code trixie} or {@code bookworm}). {@code .ci/run --all} takes the
+ * seed from the commit, and passes it as {@code SCHEDULER_SEED}.
  */
 @Tag("integration")
 @Order(1)
 class SchedulerAgainstSwarmTest {
   private static final int CASES = Integer.getInteger("scheduler.cases", 80);
-  private static final long SEED = Long.getLong("scheduler.seed", 1);
+  private static final long SEED =
+      Long.getLong(
+          "scheduler.seed", Long.parseLong(System.getenv().getOrDefault("SCHEDULER_SEED", "1")));
   private static final NodeImage ENGINE =
       NodeImage.valueOf(System.getProperty("scheduler.engine", "trixie").toUpperCase(Locale.ROOT));
 
