@@ -77,12 +77,13 @@ final class Workload {
   /** When its tasks have ended by themselves. */
   final List<Long> endings = new ArrayList<>();
 
-  /** When a user last scaled it down while no surge or update moved its tasks. */
+  /** When a user last lowered its replicas while no surge or update moved its tasks. */
   long loweredAt = Long.MIN_VALUE;
 
   final List<Failure> failures = new ArrayList<>();
 
   int rollbacks;
+  boolean hadSurge;
   private long scaledAt;
   boolean isRemoved;
 
@@ -187,11 +188,9 @@ final class Workload {
 
   void scale(int replicas) {
     if (isReplicated()) {
-      // An earlier change ends the move only when Apiarist has seen it, and may update the service.
-      boolean moves =
-          service().surge().isPresent() || service().isUpdating() || scaledAt > world.readAt;
+      boolean moves = isMoving();
+      noteIfLowered(replicas);
       scaledAt = world.now;
-      loweredAt = !moves && replicas < wanted ? world.now : loweredAt;
       Optional<Surge> surge = Surge.of(service().labels(), replicas);
       if (replicas != wanted && moves && surge.isPresent()) {
         want(surge.get().replicas());
@@ -209,10 +208,20 @@ final class Workload {
 
   void deploy(int replicas) {
     if (isReplicated()) {
+      noteIfLowered(replicas);
       want(replicas);
       world.swarm.edit(
           id, it -> it.labels(labelsInStackFile()).surge(Optional.empty()).replicas(replicas));
     }
+  }
+
+  /** An earlier change ends a move only when Apiarist has seen it, and may update the service. */
+  private boolean isMoving() {
+    return service().surge().isPresent() || service().isUpdating() || scaledAt > world.readAt;
+  }
+
+  private void noteIfLowered(int replicas) {
+    loweredAt = !isMoving() && replicas < wanted ? world.now : loweredAt;
   }
 
   /** Starts a rolling update to a version that works on every node. */
