@@ -3,6 +3,7 @@ package dev.apiarist.simulation;
 import dev.apiarist.cluster.Group;
 import dev.apiarist.cluster.GroupName;
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Relief;
@@ -49,6 +50,9 @@ record Audit(World world) implements Call.Interceptor {
     Optional<Node.Availability> availability = change.availability().filter(it -> !machine.is(it));
     ServiceChecks.Before before = world.services.before();
     Object result = call.proceed();
+    if (change.setLabels().containsKey(LabelKeys.REMOVAL)) {
+      world.voluntaryRemovals.labelled(machine);
+    }
     change.role().ifPresent(it -> world.act("make " + machine + " a " + it.word()));
     if (change.role().equals(Optional.of(Node.Role.WORKER))) {
       world.removals.demoted(machine);
@@ -89,6 +93,7 @@ record Audit(World world) implements Call.Interceptor {
               + " "
               + id
               + surge.map(it -> " " + it.replicas() + "+" + it.extra()).orElse(""));
+      workload.hadSurge |= surge.isPresent();
       world.services.check(call.name(), Optional.empty(), before, extra);
     }
     return result;
@@ -131,7 +136,11 @@ record Audit(World world) implements Call.Interceptor {
     world.act("desired of %s %d -> %d".formatted(before.shortName(), before.desired(), desired));
     if (desired > before.desired()) {
       Pool pool = world.machines.pool(before.name());
-      world.capacity.grew(pool, Objects.requireNonNull(pool.sizes.get(before.name())));
+      world.capacity.grew(pool);
+      // Up to its surplus, a group only keeps instances that it has.
+      if (desired > before.desired() + before.surplus()) {
+        world.capacity.bought(Objects.requireNonNull(pool.sizes.get(before.name())));
+      }
       world.capacity.checkCeiling(pool, call.caller());
     }
     return result;
@@ -164,6 +173,7 @@ record Audit(World world) implements Call.Interceptor {
   private @Nullable Object changeTargets(Call call) {
     Object result = call.proceed();
     Collection<?> instances = call.argument(Collection.class);
+    instances.forEach(it -> world.machines.of((InstanceId) it).wasTarget = true);
     String change =
         call.name()
             + " "
@@ -198,6 +208,7 @@ record Audit(World world) implements Call.Interceptor {
     world.capacity.recorded(decision);
     world.gate.recorded(decision);
     world.relief.recorded(decision);
+    world.voluntaryRemovals.recorded(decision);
     return call.proceed();
   }
 }

@@ -1,6 +1,7 @@
 package dev.apiarist.simulation;
 
 import dev.apiarist.cluster.Group;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.takeover.Takeover;
@@ -58,7 +59,7 @@ final class CapacityChecks {
     }
   }
 
-  void grew(Pool pool, Size size) {
+  void grew(Pool pool) {
     increases += world.now >= World.HISTORY ? 1 : 0;
     checkMaximum(
         pool,
@@ -67,6 +68,10 @@ final class CapacityChecks {
     // An increase takes back only the surplus instances of its own size.
     int surplus = pool.view().sizes().stream().mapToInt(Group::surplus).sum();
     unwanted.computeIfPresent(pool, (_, count) -> Math.min(count, surplus));
+  }
+
+  /** Apiarist has launched an instance. */
+  void bought(Size size) {
     sales.removeIf(sale -> sale.at <= world.now - BOUGHT_BACK_WITHIN);
     boolean isForRelief = lastGrowth.contains("tasks of the hot node");
     for (Sale sale : sales) {
@@ -83,6 +88,7 @@ final class CapacityChecks {
   }
 
   void checkCeiling(Pool pool, Call.Caller caller) {
+    world.violations.arm(Invariant.ABOVE_CEILING, pool.line.has("ceiling"));
     if (pool.dollarsLeft() < 0) {
       boolean replaces =
           caller == Call.Caller.CONTROLLER
@@ -169,6 +175,8 @@ final class CapacityChecks {
 
   void checkMaximum(Pool pool, String detail, Excuse.Claim... excuses) {
     var group = pool.view();
+    world.violations.arm(
+        Invariant.ABOVE_MAX, pool.role == Node.Role.WORKER && group.desired() >= group.max());
     if (group.desired() > group.max()) {
       String what =
           "%s has %d nodes, its maximum is %d".formatted(pool.name(), group.desired(), group.max());
@@ -186,10 +194,13 @@ final class CapacityChecks {
       unwanted.merge(machine.pool, -1, Integer::sum);
     } else if (!isSurplusAmidOtherMoves(machine)) {
       sales.add(new Sale(world.now, machine, restless()));
+      world.violations.arm(Invariant.BOUGHT_BACK, isCalm(sales.getLast()));
     }
     // Purchases suffice for the worst order in which Swarm can place the tasks, so some are spare.
     long used = world.machines.launched.stream().filter(it -> it.hasRunTasks).count();
-    if (world.now < World.HISTORY && !machine.hasRunTasks && ++soldUnused > used + 2) {
+    boolean wasSpare = world.now < World.HISTORY && !machine.hasRunTasks;
+    world.violations.arm(Invariant.BOUGHT_TOO_MANY, wasSpare);
+    if (wasSpare && ++soldUnused > used + 2) {
       world.violations.report(
           Invariant.BOUGHT_TOO_MANY,
           "",
@@ -200,7 +211,8 @@ final class CapacityChecks {
   /** Compares the price with that of a new cluster for the same services. */
   void checkCost() {
     double price = dollarsPerHour(world, _ -> true);
-    if (!world.violations.list().isEmpty() || !isExpensive(price, lowestPrice())) {
+    if (world.violations.list().stream().anyMatch(it -> it.invariant().isPromise())
+        || !isExpensive(price, lowestPrice())) {
       return;
     }
     World fresh = new World(sameServices());
@@ -214,6 +226,7 @@ final class CapacityChecks {
     Predicate<Machine> isKept = mustStay.or(it -> it.chosenByOperator.isPresent());
     Predicate<Predicate<Machine>> explains =
         which -> !isExpensive(dollarsPerHour(world, which.negate()), compared);
+    world.violations.arm(Invariant.COST, runsAll);
     if (runsAll && isExpensive(price, compared)) {
       world.violations.report(
           Invariant.COST,

@@ -86,9 +86,6 @@ final class Demand {
   }
 
   void play(Line event) {
-    if (isBy("schedule")) {
-      return;
-    }
     if (event.kind() == Kind.LOAD) {
       tasks.put(world.now, event.number("to", 0));
     } else {

@@ -60,6 +60,10 @@ final class Events {
         waiting.remove(i--);
         play(event);
       } else if (event.has("when") && (holds(event.text("when")) || isOverdue)) {
+        world.census.awaited.count(event.text("when"));
+        if (holds(event.text("when"))) {
+          world.census.met.count(event.text("when"));
+        }
         waiting.set(
             i,
             new Due(world.now + event.number("after", 0), event.without("when").without("after")));
@@ -83,14 +87,20 @@ final class Events {
 
   private void play(Line event) {
     world.disturb(event.without("at").toString());
+    world.census.events.count(event.kind());
     long until = world.now + event.number("for", 0);
     // Growth and repair must go on during a pause, so it does not postpone their checks.
     world.disturbedAt = Math.max(world.disturbedAt, event.kind() == Kind.PAUSE ? 0 : until);
     if (event.has("service")) {
       Workload workload = world.workloads.of(new ServiceId(event.text("service")));
       if (event.kind().isAboutDemand()) {
-        workload.demand.ifPresent(demand -> demand.play(event));
-      } else if (!workload.isRemoved) {
+        workload
+            .demand
+            .filter(it -> !it.isBy("schedule"))
+            .ifPresentOrElse(demand -> demand.play(event), () -> miss(event));
+      } else if (workload.isRemoved) {
+        miss(event);
+      } else {
         workload.disturbedAt = world.now;
         change(workload, event);
       }
@@ -240,6 +250,8 @@ final class Events {
         String zone = FakeAutoScalingGroups.ZONES.get(event.number("zone", 0));
         if (canLose(world.machines.in(zone))) {
           world.machines.loseZone(zone, Math.max(until, world.now + 1));
+        } else {
+          miss(event);
         }
       }
       case THROTTLE -> world.faults.throttle(event.number("share", 100), until);
@@ -280,11 +292,16 @@ final class Events {
             .toList();
     if (all.isEmpty()) {
       world.log("it finds no machine");
+      miss(event);
       return Optional.empty();
     }
     Machine picked = all.get(event.number("node", 0) % all.size());
     world.log("it hits " + picked);
     return Optional.of(picked);
+  }
+
+  private void miss(Line event) {
+    world.census.missedEvents.count(event.kind());
   }
 
   private void setAvailability(Machine machine, String word) {

@@ -59,6 +59,7 @@ final class Expectations {
   }
 
   private void check(Line line) {
+    world.violations.arm(Invariant.EXPECTATION);
     line.values()
         .forEach(
             (key, expected) -> {

@@ -207,6 +207,7 @@ final class Functions {
     Controller instance = controller == null ? coldStart() : controller;
     controller = instance;
     isRunning = true;
+    world.violations.arm(Invariant.EXCEPTION);
     world.faults.invoke(world.now + TIMEOUT);
     try {
       attempt(

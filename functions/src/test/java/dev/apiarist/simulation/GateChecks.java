@@ -75,9 +75,10 @@ final class GateChecks {
   }
 
   void step() {
-    if (isPaused(world.now) || withWindows.stream().anyMatch(it -> isClosed(it, world.now))) {
+    if (isClosed(world.now)) {
       closedAt = world.now;
-      if (world.now % 60 == 0 && world.now > world.disturbedAt + ENDS_WITHIN) {
+      if (world.now % 60 == 0) {
+        world.violations.arm(Invariant.GATE);
         world.machines.stream().filter(it -> it.node.isPresent()).forEach(this::checkEnded);
       }
     }
@@ -89,7 +90,11 @@ final class GateChecks {
   }
 
   private void checkEnded(Machine machine) {
-    Removal.of(world.swarm.node(machine.node.orElseThrow().id))
+    Optional<Removal> removal = Removal.of(world.swarm.node(machine.node.orElseThrow().id));
+    world.violations.arm(
+        Invariant.UNFINISHED, removal.isPresent() && isClosed(world.now + ENDS_WITHIN));
+    removal
+        .filter(_ -> world.now > world.disturbedAt + ENDS_WITHIN)
         .filter(it -> it.since().plusSeconds(ENDS_WITHIN).isBefore(world.clock.instant()))
         .ifPresent(
             it ->
@@ -199,6 +204,10 @@ final class GateChecks {
 
   private boolean isPaused(long time) {
     return pausedFrom <= time && time < pausedUntil;
+  }
+
+  private boolean isClosed(long time) {
+    return isPaused(time) || withWindows.stream().anyMatch(it -> isClosed(it, time));
   }
 
   private static boolean isClosed(Line line, long time) {

@@ -3,8 +3,8 @@ package dev.apiarist.simulation;
 import java.util.Locale;
 
 /**
- * Apiarist's promises. Their checks look at the world as it is, not at the controller's memory.
- * Each has a planted bug that shows that its check can fail.
+ * Apiarist's promises, and the goals that have {@link Budgets}. Their checks look at the world as
+ * it is, not at the controller's memory. Each has a planted bug that shows that its check can fail.
  */
 enum Invariant {
   // ---- Always
@@ -88,6 +88,11 @@ enum Invariant {
 
   /** What the story's lines {@code expect} is true. */
   EXPECTATION;
+
+  /** A promise holds in every story. The others only cost money, so a few seeds may miss them. */
+  boolean isPromise() {
+    return this != BOUGHT_BACK && this != BOUGHT_TOO_MANY && this != COST;
+  }
 
   String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -59,6 +59,9 @@ final class Machine {
   long terminatedAt = World.NEVER;
   boolean hasRunTasks;
 
+  /** Whether Apiarist has ever registered it with the load balancer. */
+  boolean wasTarget;
+
   /** The availability that an operator has set last. */
   Optional<Node.Availability> chosenByOperator = Optional.empty();
 

@@ -228,6 +228,7 @@ final class Machines {
     switch (world.functions.enroll(
         machine, Map.of("phase", machine.hasJoined ? "joined" : "join"))) {
       case EnrollResponse.EngineCall call -> {
+        world.violations.arm(Invariant.SECOND_SWARM, machine.pool == managers && !byNode.isEmpty());
         if (call.action() == EnrollResponse.Action.INIT && !byNode.isEmpty()) {
           world.violations.report(Invariant.SECOND_SWARM, "", machine + " is to create a swarm");
         }

@@ -70,6 +70,7 @@ final class ReliefChecks {
   }
 
   private void checkRest(Workload workload) {
+    world.violations.arm(Invariant.RELIEF_REPEATS);
     List<Long> times = restartedAt.computeIfAbsent(workload, _ -> new ArrayList<>());
     if (workload.wanted == 1
         && !isRedeployed(workload)

@@ -172,6 +172,8 @@ final class RemovalChecks {
     ServiceChecks.Before now = world.services.before();
     begin(machine, now);
     checkPinned(machine, now);
+    world.violations.arm(
+        Invariant.TERMINATED_FIRST, machine.cause() == Machine.Cause.CHOSEN && machine.hasRunTasks);
     if (machine.is(Node.Availability.DRAIN)) {
       checkWork(machine);
     } else if (machine.cause() == Machine.Cause.CHOSEN && !served(machine).isEmpty()) {
@@ -190,6 +192,7 @@ final class RemovalChecks {
 
   /** A manager of a takeover is not terminated. Its demotion begins the last step. */
   void demoted(Machine machine) {
+    world.violations.arm(Invariant.QUORUM);
     if (drained.contains(machine) && !machine.isOwn()) {
       checkWork(machine);
     }
@@ -203,6 +206,7 @@ final class RemovalChecks {
   /** Auto Scaling shuts an instance down. */
   void ends(Machine machine) {
     List<Workload> served = served(machine);
+    world.violations.arm(Invariant.NOT_DRAINED, machine.isUp(world.now) && machine.hasRunTasks);
     if (machine.isUp(world.now) && !served.isEmpty()) {
       long timeout = FakeAutoScalingGroups.HOOK_TIMEOUT.toSeconds();
       world.violations.report(
@@ -214,6 +218,8 @@ final class RemovalChecks {
   }
 
   private void checkPinned(Machine machine, ServiceChecks.Before before) {
+    world.violations.arm(
+        Invariant.PINNED, world.machines.stream().anyMatch(it -> it.pinnedAt >= world.now - 1));
     for (Workload workload : world.workloads.list()) {
       if (workload.ties.keeps(machine) || workload.ties.needs(machine, before)) {
         world.violations.report(
@@ -241,6 +247,9 @@ final class RemovalChecks {
   }
 
   private void checkConnections(Machine machine, ServiceChecks.Before before) {
+    world.violations.arm(
+        Invariant.CONNECTIONS_CUT,
+        world.port.isPresent() && machine.isUp(world.now) && machine.wasTarget);
     if (world.port.isEmpty()
         || !machine.isUp(world.now)
         || !world.loadBalancer.connected(world.port.get()).contains(machine.id())) {
@@ -293,6 +302,7 @@ final class RemovalChecks {
     Workload workload = work.workload;
     long needed = work.asWanted().working;
     long running = workload.running().stream().filter(task -> !workload.isAway(task)).count();
+    world.violations.arm(Invariant.WORK_LOST, !workload.isRemoved && needed > 0);
     if (!workload.isRemoved && running < needed) {
       world.violations.report(
           Invariant.WORK_LOST,

@@ -21,6 +21,7 @@ record RestChecks(World world) {
   static final int MINUTES = 10;
 
   void check() {
+    arm();
     checkIdle();
     world.services.checkTasksRun(Duration.ZERO);
     world.removals.checkGivenBack();
@@ -34,6 +35,24 @@ record RestChecks(World world) {
     ControllerMemory memory = world.clients().memory();
     Upgrade.read(memory).ifPresentOrElse(this::checkUpgrade, this::checkWithoutUpgrade);
     Takeover.read(memory).ifPresent(this::checkTakeover);
+  }
+
+  /** Most of these checks can fail only if the story had something that could be left. */
+  private void arm() {
+    List<Machine> machines = world.machines.launched;
+    boolean hadSurge = world.workloads.list().stream().anyMatch(it -> it.hadSurge);
+    long managers = machines.stream().filter(it -> it.pool == world.machines.managers).count();
+    world.violations.arm(Invariant.BUSY);
+    world.violations.arm(Invariant.LOCK_LEFT);
+    world.violations.arm(Invariant.REPLICAS, hadSurge);
+    world.violations.arm(Invariant.SURGE_LEFT, hadSurge);
+    world.violations.arm(
+        Invariant.LEFT_PAUSED, machines.stream().anyMatch(it -> it.cameBackAt >= 0));
+    world.violations.arm(
+        Invariant.DEAD_NODE, machines.stream().anyMatch(it -> it.hasJoined && !it.isUp(world.now)));
+    world.violations.arm(Invariant.HOOK_LEFT, machines.stream().anyMatch(Machine::isTerminating));
+    world.violations.arm(Invariant.MANAGERS, managers != world.machines.managers.view().min());
+    world.violations.arm(Invariant.TARGET_MISSING, world.port.isPresent());
   }
 
   private void checkIdle() {
@@ -146,6 +165,7 @@ record RestChecks(World world) {
   }
 
   private void checkUpgrade(Upgrade upgrade) {
+    world.violations.arm(Invariant.UPGRADE);
     if (upgrade.status() == Upgrade.Status.RUNNING) {
       report(Invariant.UPGRADE, "running", upgrade.progress());
       return;
@@ -176,6 +196,7 @@ record RestChecks(World world) {
   }
 
   private void checkTakeover(Takeover takeover) {
+    world.violations.arm(Invariant.TAKEOVER);
     if (takeover.status() == Upgrade.Status.RUNNING) {
       report(Invariant.TAKEOVER, "running", takeover.progress());
       return;

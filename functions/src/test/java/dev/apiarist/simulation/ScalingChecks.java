@@ -29,14 +29,15 @@ final class ScalingChecks {
     workload.disturbedAt = world.now;
     if (caller == Call.Caller.WEBHOOK) {
       requests.put(workload, new Request(world.now, from, to));
+      world.violations.arm(Invariant.REQUEST_UNDONE);
       return;
     }
     String change = "scale %s %d -> %d".formatted(workload, from, to);
     world.act(change);
     long noticed = demand.silentFrom + NOTICED_WITHIN;
-    if (to < from
-        && noticed < Math.min(world.now, demand.silentUntil)
-        && world.now < demand.silentUntil + demand.window() - NOTICED_WITHIN) {
+    boolean isDownAfterSilence = to < from && noticed < Math.min(world.now, demand.silentUntil);
+    world.violations.arm(Invariant.DOWN_WITHOUT_DATA, isDownAfterSilence);
+    if (isDownAfterSilence && world.now < demand.silentUntil + demand.window() - NOTICED_WITHIN) {
       world.violations.report(Invariant.DOWN_WITHOUT_DATA, "", change);
     }
     Request request = requests.get(workload);
@@ -60,13 +61,14 @@ final class ScalingChecks {
   void checkAtRest(Workload workload, Demand demand) {
     int replicas = workload.service().replicas().orElseThrow();
     int needed = demand.highestSince(world.now);
-    boolean isSwitchedOff = replicas == 0 && demand.min() > 0;
-    if (!isSwitchedOff && (replicas > needed || replicas * 1.1 < needed - 0.2)) {
+    world.violations.arm(Invariant.DEMAND);
+    if (replicas > needed || replicas * 1.1 < needed - 0.2) {
       world.violations.report(
           Invariant.DEMAND,
           replicas > needed ? "above" : "below",
           "%s has %d replicas and needs %d: %s"
               .formatted(workload, replicas, needed, workload.describe()),
+          Excuse.SWITCHED_OFF.when(replicas == 0 && demand.min() > 0),
           Excuse.NOT_DURING_UPDATE.when(workload.service().isUpdating()),
           Excuse.MISSING_DATA.when(demand.isBy("cpu") && workload.running().isEmpty()),
           Excuse.AT_MAXIMUM.when(

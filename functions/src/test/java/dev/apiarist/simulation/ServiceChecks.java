@@ -1,5 +1,6 @@
 package dev.apiarist.simulation;
 
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
@@ -77,6 +78,11 @@ final class ServiceChecks {
     for (Workload workload : world.workloads.list()) {
       List<Task> stopped = new ArrayList<>(before.running(workload));
       stopped.removeAll(after.running(workload));
+      if (stopped.isEmpty()) {
+        continue;
+      }
+      world.voluntaryRemovals.stopped(workload, machine);
+      world.violations.arm(Invariant.NEEDLESS_RESTART);
       for (Task task : stopped) {
         if (machine.filter(it -> it.has(task)).isEmpty()) {
           world.violations.report(
@@ -91,11 +97,12 @@ final class ServiceChecks {
       }
       int running = after.running(workload).size();
       // If the replicas in Swarm are not those of the user, that is the violation.
-      if (!stopped.isEmpty()
-          && running < workload.wanted
-          && workload.service().replicas().equals(OptionalInt.of(workload.wanted))
+      if (workload.service().replicas().equals(OptionalInt.of(workload.wanted))
           && machine.filter(it -> !it.isUp(world.now)).isEmpty()) {
-        reportDip(change, machine, workload, running);
+        world.violations.arm(Invariant.DIP);
+        if (running < workload.wanted) {
+          reportDip(change, machine, workload, running);
+        }
       }
     }
   }
@@ -156,6 +163,7 @@ final class ServiceChecks {
 
   /** Checks the tasks that have had this much time to start. */
   void checkTasksRun(Duration age) {
+    world.violations.arm(Invariant.NOT_RUNNING);
     Instant latest = world.clock.instant().minus(age);
     for (Workload workload : world.workloads.list()) {
       for (Task task : workload.tasks()) {
@@ -203,9 +211,24 @@ final class ServiceChecks {
                     || workload.tasks().stream()
                         .anyMatch(
                             it -> lacksRoomForGood(workload, it) || hasJustGotRoom(workload, it)))),
+        Excuse.UPDATE_GOES_ON.when(
+            task.isPending()
+                && !needsNode
+                && !task.revision().equals(workload.service().currentRevision())
+                && waitsForNodeThatStays(workload)),
         Excuse.FITS_NO_GROUP.when(needsNode && suitable.isEmpty()),
         Excuse.AT_MAXIMUM.when(needsNode && suitable.stream().allMatch(Pool::isAtMaximum)),
         Excuse.AT_CEILING.when(needsNode && lacksRoomForGood(workload, task)));
+  }
+
+  /** Whether an update waits for a task to stop on a Down node that Apiarist must not remove. */
+  private boolean waitsForNodeThatStays(Workload workload) {
+    return workload.service().updateStatus() == Service.UpdateStatus.IN_PROGRESS
+        && workload.tasks().stream()
+            .filter(task -> !task.isActive())
+            .flatMap(task -> task.node().stream())
+            .map(world.machines::of)
+            .anyMatch(it -> it.is(Node.State.DOWN) && world.workloads.pins(it));
   }
 
   /** Whether no node has room for a task, and no group can grow for it. */

@@ -6,12 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
@@ -19,7 +21,15 @@ import java.util.stream.LongStream;
 /** The command {@code ./apiarist simulate}. */
 public final class Simulate {
   private static final Map<String, Integer> DEFAULTS =
-      Map.of("--first-seed", 1, "--seeds", 100, "--hours", 0, "--shrink", 3);
+      Map.of(
+          "--first-seed",
+          FixedSeeds.FIRST,
+          "--seeds",
+          FixedSeeds.COUNT,
+          "--hours",
+          0,
+          "--shrink",
+          3);
 
   /** A long run says how far it is after every so many stories. */
   private static final int PROGRESS = 250;
@@ -27,18 +37,17 @@ public final class Simulate {
   /** Results are printed in order, so a slow story must not leave the other cores without work. */
   private static final int AT_ONCE = 16 * Runtime.getRuntime().availableProcessors();
 
-  /** A story that has been played. */
-  private record Played(String name, Story story, List<Violation> violations, List<String> trace) {}
-
   private final PrintStream out;
   private final Map<String, Integer> options = new HashMap<>(DEFAULTS);
   private final Map<String, Story> stories = new LinkedHashMap<>();
 
-  /** The names of the stories that have failed, by the kind of violation. */
-  private final Map<String, List<String>> failures = new TreeMap<>();
+  /** The names of the stories with each kind of violation. */
+  private final Map<String, List<String>> names = new TreeMap<>();
 
+  private final Set<String> failedKinds = new HashSet<>();
+  private final Census census = new Census();
+  private boolean playsSeeds;
   private boolean printsTraces;
-  private int finished;
   private int failed;
   private int shrunk;
 
@@ -50,7 +59,7 @@ public final class Simulate {
     System.exit(run(System.out, arguments));
   }
 
-  /** Returns the exit status: 1 if a story has failed, and 2 if the arguments are wrong. */
+  /** Returns the exit status: 1 if the run has failed, and 2 if the arguments are wrong. */
   static int run(PrintStream out, String... arguments) {
     Simulate command = new Simulate(out);
     try {
@@ -79,7 +88,8 @@ public final class Simulate {
         stories.put(argument, readStory(Path.of(argument)));
       }
     }
-    if (stories.isEmpty()) {
+    playsSeeds = stories.isEmpty();
+    if (playsSeeds) {
       LongStream.range(0, option("--seeds"))
           .map(index -> option("--first-seed") + index)
           .forEach(seed -> stories.put("seed " + seed, Generator.story(seed, option("--hours"))));
@@ -105,49 +115,59 @@ public final class Simulate {
   }
 
   private int playAll() {
+    Budgets budgets =
+        playsSeeds ? Budgets.forSeeds(stories.size()) : Budgets.forSavedStories(stories.size());
     stories.entrySet().stream()
-        .gather(Gatherers.mapConcurrent(AT_ONCE, it -> play(it.getKey(), it.getValue())))
-        .forEach(this::print);
-    failures.forEach(
-        (kind, names) ->
+        .gather(Gatherers.mapConcurrent(AT_ONCE, it -> Played.play(it.getKey(), it.getValue())))
+        .forEach(played -> print(played, budgets.charge(played.violations())));
+    out.print(CensusReport.of(census));
+    out.println(budgets.rates());
+    names.forEach(
+        (kind, all) ->
             out.printf(
                 "%5d %s: %s%n",
-                names.size(),
-                kind,
-                String.join(", ", names.subList(0, Math.min(8, names.size())))));
+                all.size(), kind, String.join(", ", all.subList(0, Math.min(8, all.size())))));
+    List<String> problems = playsFixedSeeds() ? FixedSeeds.problems(census) : List.of();
+    problems.forEach(it -> out.println("The fixed seeds fail: " + it));
     out.printf(
         "%d %s, %d failed%n", stories.size(), stories.size() == 1 ? "story" : "stories", failed);
-    return failed == 0 ? 0 : 1;
+    return failed == 0 && problems.isEmpty() ? 0 : 1;
   }
 
-  private static Played play(String name, Story story) {
-    World world = new World(story);
-    return new Played(name, story, world.play(), world.trace);
+  private boolean playsFixedSeeds() {
+    return playsSeeds
+        && option("--first-seed") == FixedSeeds.FIRST
+        && option("--seeds") == FixedSeeds.COUNT
+        && option("--hours") == 0;
   }
 
-  /** Shrinks only for a kind of violation that is new, because that takes up to a minute. */
-  private void print(Played played) {
+  /** Its failures are the violations that no budget covers. */
+  private void print(Played played, List<Violation> failures) {
+    census.add(played.census());
     if (printsTraces) {
-      out.print(played.story);
-      played.trace.forEach(out::println);
+      out.print(played.story());
+      played.trace().forEach(out::println);
     }
-    failed += played.violations.isEmpty() ? 0 : 1;
-    Optional<String> newKind =
-        played.violations.stream()
-            .map(Violation::kind)
-            .filter(kind -> !failures.containsKey(kind))
-            .findFirst();
-    for (Violation violation : played.violations) {
-      out.println(played.name + ": " + violation);
-      failures.computeIfAbsent(violation.kind(), _ -> new ArrayList<>()).add(played.name);
+    for (Violation violation : played.violations()) {
+      String note = failures.contains(violation) ? "" : ", within the budget";
+      out.println(played.name() + note + ": " + violation);
+      names.computeIfAbsent(violation.kind(), _ -> new ArrayList<>()).add(played.name());
     }
+    failed += failures.isEmpty() ? 0 : 1;
+    shrinkIfNew(played, failures.stream().map(Violation::kind).toList());
+    if (census.stories % PROGRESS == 0 && census.stories < stories.size()) {
+      out.printf("%d of %d played%n", census.stories, stories.size());
+    }
+  }
+
+  /** Shrinks only for a kind of failure that is new, because that takes up to a minute. */
+  private void shrinkIfNew(Played played, List<String> kinds) {
+    Optional<String> newKind = kinds.stream().filter(it -> !failedKinds.contains(it)).findFirst();
+    failedKinds.addAll(kinds);
     if (newKind.isPresent() && shrunk++ < option("--shrink")) {
       out.printf(
           "# %s, shrunk for %s%n%s%n",
-          played.name, newKind.get(), Shrinker.shrink(played.story, newKind.get()));
-    }
-    if (++finished % PROGRESS == 0 && finished < stories.size()) {
-      out.printf("%d of %d played%n", finished, stories.size());
+          played.name(), newKind.get(), Shrinker.shrink(played.story(), newKind.get()));
     }
   }
 }

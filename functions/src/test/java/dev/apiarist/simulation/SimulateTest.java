@@ -30,7 +30,21 @@ class SimulateTest {
     assertThat(simulate(save("one", SMALL), save("two", SMALL + "expect group=web nodes=1")))
         .isZero();
 
-    assertThat(printed()).isEqualTo("2 stories, 0 failed\n");
+    assertThat(printed()).endsWith("\n2 stories, 0 failed\n");
+  }
+
+  @Test
+  void printsWhatHasHappenedWithoutAnyExcuse() throws IOException {
+    String story = SMALL + "service name=app\nupgrade at=0\nspot at=0 when=surge\n";
+
+    assertThat(simulate(save("one", story), save("two", SMALL))).isZero();
+
+    assertThat(printed())
+        .containsPattern("a single replica, or a block volume +1 of 1 ")
+        .containsPattern("starts for each moved task, without a surge +1.00")
+        .contains("ONE_REPLICA 1/1", " work-lost 1 ", " takeover 0")
+        .contains("upgrade 1/1", "spot 0/1", "surge 0/1")
+        .contains("Budgets, each 0 of 2: bought-back 0 (0.00%)");
   }
 
   @Test

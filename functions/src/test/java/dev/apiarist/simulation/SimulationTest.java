@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,32 +21,77 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SimulationTest {
   private static final Path SAVED = Path.of("src/test/resources/dev/apiarist/simulation");
 
+  /** Faults of the controller that are not fixed yet. Each story says what goes wrong. */
+  private static final Path KNOWN = SAVED.resolve("known");
+
+  /** Several tests look at each seed, which is played only once. */
+  private static final Map<Long, Played> PLAYED = new ConcurrentHashMap<>(FixedSeeds.COUNT);
+
   static List<Path> saved() throws IOException {
-    try (Stream<Path> files = Files.list(SAVED)) {
-      return files.map(Path::getFileName).sorted().toList();
-    }
+    return stories(SAVED);
   }
 
-  static LongStream seeds() {
-    return LongStream.rangeClosed(1, 100);
+  static List<Path> known() throws IOException {
+    return stories(KNOWN);
   }
 
   @ParameterizedTest
   @MethodSource("saved")
   void keepsItsPromisesInASavedStory(Path name) throws IOException {
     Path file = SAVED.resolve(name);
-    assertKept(Story.parse(Files.readString(file)), "functions/" + file);
+
+    assertNone(play(file), "functions/" + file);
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  void keepsItsPromisesInTheStoryOfASeed(long seed) {
-    assertKept(Generator.story(seed, 0), "--first-seed " + seed + " --seeds 1");
+  @MethodSource("known")
+  void stillFailsInAKnownStory(Path name) throws IOException {
+    assertThat(play(KNOWN.resolve(name))).as("%s passes: move it to %s", name, SAVED).isNotEmpty();
   }
 
-  private static void assertKept(Story story, String arguments) {
-    List<Violation> violations = new World(story).play();
+  @ParameterizedTest
+  @MethodSource("dev.apiarist.simulation.FixedSeeds#all")
+  void keepsItsPromisesInTheStoryOfASeed(long seed) {
+    List<Violation> broken =
+        play(seed).violations().stream().filter(it -> it.invariant().isPromise()).toList();
 
+    assertNone(broken, "--first-seed " + seed + " --seeds 1");
+  }
+
+  @Test
+  void fixedSeedsKeepTheBudgetsAndBoundsAndArmEveryCheck() {
+    Budgets budgets = Budgets.forSeeds(FixedSeeds.COUNT);
+    Census census = new Census();
+    List<String> problems = new ArrayList<>();
+    // From the end, so that it does not wait for the test that plays them from the start.
+    for (long seed : FixedSeeds.all().boxed().toList().reversed()) {
+      Played played = play(seed);
+      census.add(played.census());
+      budgets.charge(played.violations()).stream()
+          .filter(it -> !it.invariant().isPromise())
+          .forEach(it -> problems.add(played.name() + " exceeds the budget: " + it));
+    }
+    problems.addAll(FixedSeeds.problems(census));
+
+    System.out.println(CensusReport.of(census) + budgets.rates());
+    assertThat(problems).isEmpty();
+  }
+
+  private static List<Path> stories(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(Files::isRegularFile).map(Path::getFileName).sorted().toList();
+    }
+  }
+
+  private static List<Violation> play(Path file) throws IOException {
+    return new World(Story.parse(Files.readString(file))).play();
+  }
+
+  private static Played play(long seed) {
+    return PLAYED.computeIfAbsent(seed, _ -> Played.play("seed " + seed, Generator.story(seed, 0)));
+  }
+
+  private static void assertNone(List<Violation> violations, String arguments) {
     assertThat(violations)
         .as("%s%n./apiarist simulate %s shows the trace", violations, arguments)
         .isEmpty();

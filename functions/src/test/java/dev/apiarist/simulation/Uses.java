@@ -167,6 +167,9 @@ final class Uses {
     if (left == null || world.disturbedAt > left.at - TIME_TO_NOTICE) {
       return;
     }
+    world.violations.arm(
+        Invariant.OVERLOADED,
+        left.tasks.stream().anyMatch(it -> world.workloads.of(it.service()).isReplicated()));
     boolean isSurging =
         world.workloads.list().stream()
             .filter(

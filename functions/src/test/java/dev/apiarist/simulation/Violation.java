@@ -1,7 +1,7 @@
 package dev.apiarist.simulation;
 
 /**
- * A broken promise.
+ * A broken promise, or a missed goal.
  *
  * @param detail a few words that tell causes apart; may be empty
  * @param at the second of the history

@@ -16,6 +16,17 @@ final class Violations {
     this.world = world;
   }
 
+  /** Notes that the world is in a situation in which the check of an invariant can fail. */
+  void arm(Invariant invariant) {
+    world.census.armed.count(invariant);
+  }
+
+  void arm(Invariant invariant, boolean canFail) {
+    if (canFail) {
+      arm(invariant);
+    }
+  }
+
   /** Reports that a promise is broken, unless one of the excuses applies. */
   void report(Invariant invariant, String detail, String what, Excuse.Claim... excuses) {
     Violation violation =
@@ -23,6 +34,7 @@ final class Violations {
     Optional<Excuse.Claim> excuse =
         Arrays.stream(excuses).filter(Excuse.Claim::applies).findFirst();
     if (excuse.isPresent()) {
+      world.census.excuses.count(excuse.get().excuse());
       world.log("excused by %s: %s: %s".formatted(excuse.get().excuse(), violation.kind(), what));
     } else if (first.putIfAbsent(violation.kind(), violation) == null) {
       world.log("VIOLATION " + violation.kind() + ": " + what);

@@ -39,6 +39,9 @@ final class VolumeDrivers {
         && isAttached(mount)) {
       mounted.put(mount, task);
       Workload workload = world.workloads.of(task.service());
+      world.violations.arm(
+          Invariant.VOLUME_TAKEN,
+          lastMachines.getOrDefault(mount.volume, mount.machine) != mount.machine);
       boolean hasMoved = lastMachines.put(mount.volume, mount.machine) != mount.machine;
       if (hasMoved && (workload.startsNowhere() || workload.keepsEnding())) {
         followedBrokenTaskAt = world.now;

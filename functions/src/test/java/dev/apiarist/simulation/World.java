@@ -40,6 +40,7 @@ final class World extends EnrollTestCluster {
   final Story story;
   final long seed;
   final List<String> trace = new ArrayList<>();
+  final Census census = new Census();
   final FakeLoadBalancer loadBalancer = new FakeLoadBalancer(instances, clock);
 
   /** The port of the load balancer; empty if the cluster has none. */
@@ -56,6 +57,7 @@ final class World extends EnrollTestCluster {
   final ScalingChecks scaling = new ScalingChecks(this);
   final ReliefChecks relief = new ReliefChecks(this);
   final RemovalChecks removals;
+  final VoluntaryRemovals voluntaryRemovals = new VoluntaryRemovals(this);
   final CapacityChecks capacity;
   final GateChecks gate;
   final Uses uses;
@@ -141,6 +143,7 @@ final class World extends EnrollTestCluster {
         return;
       }
     }
+    violations.arm(Invariant.NEVER_QUIET, acts > 0);
     expectations.checkAtEnd();
     if (heartbeats.hasLeader()) {
       new RestChecks(this).check();
@@ -199,6 +202,7 @@ final class World extends EnrollTestCluster {
     removals.checkQuorum();
     services.step();
     relief.step();
+    voluntaryRemovals.step();
     expectations.step();
     everySecond.run();
   }

@@ -1,0 +1,36 @@
+package dev.apiarist.simulation;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The seeds that every build plays, and what they must show together. */
+final class FixedSeeds {
+  static final int FIRST = 1;
+  static final int COUNT = 100;
+
+  private FixedSeeds() {}
+
+  static LongStream all() {
+    return LongStream.range(FIRST, FIRST + COUNT);
+  }
+
+  /** Returns what is wrong with the census of all fixed seeds. */
+  static List<String> problems(Census census) {
+    return Stream.concat(neverArmed(census), aboveBounds(census)).toList();
+  }
+
+  /** Only saved stories have expectations. */
+  private static Stream<String> neverArmed(Census census) {
+    return Arrays.stream(Invariant.values())
+        .filter(it -> it != Invariant.EXPECTATION && census.armed.of(it) == 0)
+        .map(it -> "the check " + it.word() + " is never armed");
+  }
+
+  private static Stream<String> aboveBounds(Census census) {
+    return Figure.of(census).stream()
+        .filter(it -> it.value() > it.bound())
+        .map(it -> "\"%s\" is above %s: %s".formatted(it.name().strip(), it.bound(), it.text()));
+  }
+}
