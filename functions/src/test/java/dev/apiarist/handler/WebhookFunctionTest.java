@@ -6,6 +6,7 @@ import dev.apiarist.SavedFormats;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Version;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.fake.TestWebhook.Answer;
 import dev.apiarist.json.Json;
@@ -118,7 +119,9 @@ class WebhookFunctionTest {
     String body = Json.textAt(saved, "", "body");
     SavedFormats.assertKept(Json.at(saved, "headers"), answer.headers());
     if (body.startsWith("{")) {
-      SavedFormats.assertKept(Json.parse(body), Json.parse(answer.body()));
+      Map<String, @Nullable Object> members = Json.parseObject(body);
+      members.replace("version", Version.current());
+      SavedFormats.assertKept(members, Json.parse(answer.body()));
     } else {
       assertThat(answer.body()).isEqualTo(body);
     }
