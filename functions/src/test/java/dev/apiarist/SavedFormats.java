@@ -2,8 +2,11 @@ package dev.apiarist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.ClusterSnapshot;
 import dev.apiarist.json.Json;
+import dev.apiarist.snapshot.SnapshotReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public enum SavedFormats {
   V1("0.1"),
-  V2("0.2");
+  V2("0.2"),
+  V3("0.3");
 
   private final String version;
 
@@ -42,6 +46,13 @@ public enum SavedFormats {
   /** Returns the tree of a saved JSON file. */
   public @Nullable Object json(String name) {
     return Json.parse(text(name));
+  }
+
+  /** Reads a saved snapshot. */
+  public ClusterSnapshot snapshot(String name) throws IOException {
+    try (InputStream file = Files.newInputStream(path(name))) {
+      return SnapshotReader.read(file);
+    }
   }
 
   /**

@@ -1,50 +1,118 @@
 package dev.apiarist;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.apiarist.autoscaling.CapacityPlanJson;
 import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.bootstrap.SecretRotation;
 import dev.apiarist.bootstrap.setup.ClusterSetup;
 import dev.apiarist.cluster.ClusterSnapshot;
+import dev.apiarist.cluster.CostCeiling;
+import dev.apiarist.cluster.Group;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Pause;
+import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.Rollback;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.UpdateConfig;
+import dev.apiarist.cluster.Usage;
 import dev.apiarist.fake.FakeParameters;
 import dev.apiarist.fake.MutableClock;
+import dev.apiarist.fake.TestCluster;
 import dev.apiarist.json.Json;
-import dev.apiarist.snapshot.SnapshotReader;
+import dev.apiarist.snapshot.UsageJson;
+import dev.apiarist.store.PauseParameter;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads what the released versions stored. */
 class SavedFormatsTest {
+  private static final Pause PAUSE =
+      new Pause("alice", Optional.of(Instant.parse("2026-11-21T12:21:40Z")));
+
   @ParameterizedTest
   @EnumSource
   void plansFromASnapshot(SavedFormats version) throws IOException {
-    try (InputStream file = Files.newInputStream(version.path("snapshot.json"))) {
-      ClusterSnapshot cluster = SnapshotReader.read(file);
-      SavedFormats.assertKept(
-          version.json("plan.json"),
-          Json.parse(
-              CapacityPlanJson.write(CapacityPlanner.plan(cluster, CapacityPlanner.DEFAULT_RUNS))));
-    }
+    ClusterSnapshot cluster = version.snapshot("snapshot.json");
+    SavedFormats.assertKept(
+        version.json("plan.json"),
+        Json.parse(
+            CapacityPlanJson.write(CapacityPlanner.plan(cluster, CapacityPlanner.DEFAULT_RUNS))));
+  }
+
+  @Test
+  void readsTheUseAndTheUpdateSettingsOfASnapshot() throws IOException {
+    ClusterSnapshot cluster = SavedFormats.V3.snapshot("snapshot.json");
+
+    assertThat(cluster.usage().peaks())
+        .containsEntry(
+            new ServiceId("db"), new Usage.Peak(Resources.ofMilliAndMib(100, 300), false));
+    assertThat(cluster.usage().curves().services().get(new ServiceId("files")))
+        .endsWith(new Usage.Hour(Instant.parse("2026-11-21T10:00:00Z"), 1370, 3167));
+    SavedFormats.assertKept(
+        Json.at(SavedFormats.V3.json("snapshot.json"), "usage"),
+        Json.parse(UsageJson.write(cluster.usage())));
+    assertThat(cluster.restrictions().pause()).contains(PAUSE);
+    assertThat(cluster.swarm().services())
+        .extracting(Service::updateConfig, Service::stopGracePeriod)
+        .containsOnly(
+            tuple(
+                new UpdateConfig(2, Duration.ofSeconds(10), Duration.ofSeconds(20), 0.25f),
+                Duration.ofSeconds(30)));
+  }
+
+  /** The label has a hash of the task template, so the hash function is part of the format. */
+  @Test
+  void recognizesTheTaskTemplateThatFailedInARollback() throws IOException {
+    ClusterSnapshot cluster = SavedFormats.V3.snapshot("snapshot.json");
+
+    assertThat(cluster.swarm().services())
+        .filteredOn(
+            it -> Rollback.failureOf(it, cluster.swarm().nodes(), cluster.takenAt()).isPresent())
+        .extracting(Service::name)
+        .containsExactly("db");
+  }
+
+  @Test
+  void readsTheGroupsOfAnExistingSwarm() throws IOException {
+    assertThat(SavedFormats.V3.snapshot("existing-swarm-snapshot.json").groups())
+        .extracting(it -> it.tags().get(Group.LIKE_TAG))
+        .containsExactly("ip-10-9-0-2", "ip-10-9-0-1");
+  }
+
+  @Test
+  void readsTheCeilingFromTheTagsOfAGroup() {
+    TestCluster cluster = new TestCluster();
+    cluster.asg.create(
+        "web",
+        Node.Role.WORKER,
+        0,
+        1,
+        Json.texts(Json.objectAt(SavedFormats.V3.json("group-tags.json"))));
+
+    assertThat(CostCeiling.dollars(cluster.asg.view())).contains(900);
+  }
+
+  @Test
+  void staysPaused() {
+    assertThat(PauseParameter.find(parameters(SavedFormats.V3))).contains(PAUSE);
   }
 
   @ParameterizedTest
   @EnumSource
   void keepsAClustersSecrets(SavedFormats version) {
     FakeParameters parameters = new FakeParameters();
-    Map<String, String> saved = new HashMap<>();
-    for (String line : version.text("parameters.txt").lines().toList()) {
-      String[] parts = line.split(" ", 2);
-      // Scanners for secrets would report the real header.
-      String value = String.valueOf(Json.parse(parts[1])).replace("EXAMPLE", "PRIVATE KEY");
-      saved.put(parts[0], value);
-    }
+    Map<String, String> saved = parameters(version);
     String digests = saved.remove("digests");
     saved.forEach(parameters::put);
 
@@ -54,5 +122,16 @@ class SavedFormatsTest {
 
     assertThat(present.webhookTokenSha256() + " " + present.alertTokenSha256()).isEqualTo(digests);
     assertThat(parameters.get(List.copyOf(saved.keySet()))).isEqualTo(saved);
+  }
+
+  private static Map<String, String> parameters(SavedFormats version) {
+    Map<String, String> saved = new HashMap<>();
+    for (String line : version.text("parameters.txt").lines().toList()) {
+      String[] parts = line.split(" ", 2);
+      // Scanners for secrets would report the real header.
+      String value = String.valueOf(Json.parse(parts[1])).replace("EXAMPLE", "PRIVATE KEY");
+      saved.put(parts[0], value);
+    }
+    return saved;
   }
 }

@@ -2,18 +2,21 @@ package dev.apiarist.aws;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.apiarist.SavedFormats;
 import dev.apiarist.cluster.BlockVolumes.Volume;
 import dev.apiarist.json.Json;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Finds a block volume by the tags that version 0.2 gave it. */
+/** Finds a block volume by the tags that a released version gave it. */
 class SavedVolumeTest {
-  @Test
-  void belongsToItsClusterAndKeepsItsName() {
-    Map<String, String> tags = Json.texts(Json.asObject(SavedFormats.V2.json("volume-tags.json")));
+  @ParameterizedTest
+  @CsvSource({"V2, false", "V3, true"})
+  void belongsToItsClusterAndKeepsItsName(SavedFormats version, boolean isBlank) {
+    Map<String, String> tags = Json.texts(Json.objectAt(version.json("volume-tags.json")));
     String items =
         tags.entrySet().stream()
             .map(
@@ -33,8 +36,8 @@ class SavedVolumeTest {
               .formatted(items));
 
       assertThat(new AwsBlockVolumes(aws.caller(), "demo").volumes())
-          .extracting(Volume::name)
-          .containsExactly("shop_data");
+          .extracting(Volume::name, Volume::isBlank)
+          .containsExactly(tuple("shop_data", isBlank));
       Map<String, String> request = aws.received.getFirst().form();
       assertThat(tags)
           .containsEntry(

@@ -6,11 +6,24 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.apiarist.SavedFormats;
+import dev.apiarist.cluster.ClusterSnapshot;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.UsageHistory;
+import dev.apiarist.cluster.UsageReading;
+import dev.apiarist.cluster.UsageReports.Report;
+import dev.apiarist.fake.MutableClock;
+import dev.apiarist.fake.TestCluster;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.ServiceEvacuator;
+import dev.apiarist.pass.UsageStore;
+import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory.Kind;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -41,50 +54,8 @@ class SavedFactsTest {
     return KINDS.stream().filter(kind -> !kind.equals(ServiceEvacuator.EVACUATION_ABANDONED));
   }
 
-  /** Facts that no saved table has, as they were first written. */
-  private static final Map<String, String> ADDED =
-      Map.ofEntries(
-          Map.entry("HOT_REPORTED", "{}"),
-          Map.entry("RELIEVED", "{\"label\":\"at=2026-12-24T09:00:00Z count=1 move=web:n1:1\"}"),
-          Map.entry("JOINING", "{}"),
-          Map.entry("GIVEN_UP", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
-          Map.entry("SILENT_MANAGER", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
-          Map.entry("UNSTORED_MANAGERS", "{\"list\":\"[]\"}"),
-          Map.entry("VOLUME_PROOF", "{\"instance\":\"i-1\"}"),
-          Map.entry("PRICE_LIST_FAILED", "{\"at\":\"2026-12-24T09:00:00Z\"}"),
-          Map.entry(
-              "SCALING",
-              "{\"version\":7,\"replicas\":4,\"reason\":\"why\",\"needed\":2,\"kept\":4,"
-                  + "\"knownAt\":\"2026-12-24T09:00:00Z\",\"decidedAt\":\"2026-12-24T09:00:00Z\","
-                  + "\"peaks\":[{\"at\":\"2026-12-24T08:55:00Z\",\"replicas\":4}]}"),
-          Map.entry(
-              "REQUESTED_REPLICAS",
-              "{\"at\":\"2026-12-24T09:00:00Z\",\"version\":7,\"replicas\":4}"),
-          Map.entry(
-              "USE", "{\"parts\":1,\"deflated\":\"eJzLVcgzVDA0t7QwNDCyMDBQSEvMKU7lAgA88AWG\"}"),
-          Map.entry(
-              "USE_HOURS",
-              "{\"parts\":1,\"deflated\":\"eJwrVihPTVIwsrQ0szC2MNAxMjXQMTE04AIAR2IFLQ==\"}"),
-          Map.entry("ROUTER_RATES", "{\"at\":\"2026-12-24T09:00:00Z\",\"rates\":{\"web\":2.5}}"),
-          Map.entry("VOLUME_WANTED", "{}"),
-          Map.entry("VOLUME_RECORD", "{\"value\":\"vol-1\"}"),
-          Map.entry("VOLUME_WAS_LOCAL", "{\"service\":\"service-db\"}"),
-          Map.entry("VOLUME_IDLE", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
-          Map.entry("VOLUME_BACKOFF", "{}"),
-          Map.entry("SHRINKING", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
-          Map.entry("OWN_SURPLUS", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
-          Map.entry("UPGRADE_SEEN", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
-          Map.entry("GIVEN_BACK", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
-          Map.entry("LACKED_ROOM", "{}"),
-          Map.entry("FOR_RELIEF", "{}"),
-          Map.entry("HOOK_ENDED", "{}"),
-          Map.entry("OUT_OF_DATE", "{\"since\":\"2026-12-24T09:00:00Z\"}"),
-          Map.entry("UPGRADE_ATTEMPT", "{}"),
-          Map.entry(
-              "UPGRADE_FAILURES",
-              "{\"count\":1,\"at\":\"2026-12-24T09:00:00Z\",\"deployment\":\"5e1f\",\"request\":\"1\"}"),
-          Map.entry("DELAYED_DATA", "{\"label\":\"service-db:1\"}"),
-          Map.entry("DESIRED", "{\"desired\":\"3\"}"));
+  /** The JSON of facts that no saved table has yet, as first written, by the name of their kind. */
+  private static final Map<String, String> ADDED = Map.of();
 
   private static Stream<@Nullable Object> items() {
     return Stream.of(SavedFormats.values())
@@ -111,13 +82,17 @@ class SavedFactsTest {
 
       // A node template without plugins has Docker's own.
       fact.remove("plugins", List.of());
+      if (fact.get("template") instanceof Map<?, ?> template) {
+        template.remove("plugins", List.of());
+      }
       SavedFormats.assertKept(fact, Json.parseObject(written));
     }
   }
 
   @Test
   void hasANameOfItsOwn() {
-    assertThat(kinds().map(Kind::name)).doesNotHaveDuplicates().containsAll(ADDED.keySet());
+    assertThat(kinds().map(Kind::name)).doesNotHaveDuplicates();
+    assertThat(ADDED.keySet()).isSubsetOf(kinds().map(Kind::name).toList());
   }
 
   @Test
@@ -139,5 +114,37 @@ class SavedFactsTest {
             started ->
                 assertThat(ServiceEvacuator.EVACUATION_ABANDONED.reader().apply(started))
                     .isFalse());
+  }
+
+  /** The history is compressed text, and its reader skips lines that it does not understand. */
+  @Test
+  void keepsTheHistoryOfUse() throws IOException {
+    ClusterSnapshot then = SavedFormats.V3.snapshot("snapshot.json");
+    TestCluster cluster = new TestCluster("demo", new MutableClock(then.takenAt()));
+    for (Object item : Json.listAt(SavedFormats.V3.json("table.json"))) {
+      cluster.leases.putNote(
+          Json.textAt(item, "", "pk", "S").replace("notes#", ""),
+          Json.textAt(item, "", "sk", "S"),
+          Json.textAt(item, "", "note", "S"),
+          then.takenAt(),
+          Duration.ofHours(1));
+    }
+    UsageStore store = new UsageStore(cluster.clients());
+    Map<NodeId, Report> reports = new HashMap<>();
+    then.usage()
+        .nodes()
+        .forEach(
+            (node, use) ->
+                reports.put(node, new Report(then.takenAt(), use.current(), Map.of(), Set.of())));
+
+    UsageHistory history = store.history();
+
+    assertThat(
+            history
+                .usage(new UsageReading(reports, then.swarm(), then.takenAt()), UsePolicy.DEFAULT)
+                .with(history.extend(store.curves(), then.swarm(), then.takenAt())))
+        .usingRecursiveComparison()
+        .ignoringFields("tasks")
+        .isEqualTo(then.usage());
   }
 }

@@ -3,9 +3,11 @@ package dev.apiarist.infra.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.SavedFormats;
+import dev.apiarist.handler.FunctionSettings;
 import dev.apiarist.infra.config.ConfigReader;
 import dev.apiarist.infra.stack.StackView.Resource;
 import dev.apiarist.json.Json;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,9 @@ class SavedFormatsTest {
   @CsvSource({
     "V1, apiarist.yaml, resources.json",
     "V2, apiarist.yaml, resources.json",
-    "V2, existing-vpc.yaml, existing-vpc-resources.json"
+    "V2, existing-vpc.yaml, existing-vpc-resources.json",
+    "V3, apiarist.yaml, resources.json",
+    "V3, existing-vpc.yaml, existing-vpc-resources.json"
   })
   void replacesNoResource(SavedFormats version, String config, String resources) {
     Map<String, @Nullable Object> saved = Json.parseObject(version.text(resources));
@@ -57,5 +61,33 @@ class SavedFormatsTest {
   void readsAConfigurationWithAnExistingVpc() {
     Stacks.requireUsable(
         ConfigReader.parse("existing-vpc.yaml", SavedFormats.V1.text("existing-vpc.yaml")));
+  }
+
+  /** Nodes of version 0.3 keep writing to this table. */
+  @Test
+  void keepsTheUsageTableThatNodesWriteTo() {
+    Object request = SavedFormats.V3.json("usage-request.json");
+    Resource table =
+        Stacks.example()
+            .named("AWS::DynamoDB::Table", "TableName", Json.textAt(request, "", "TableName"));
+
+    assertThat(Json.objectAt(request, "Item"))
+        .containsKey(String.valueOf(table.at("TimeToLiveSpecification", "AttributeName")));
+  }
+
+  @Test
+  void givesTheFunctionsTheKeysThatVersionThreeAdded() {
+    FunctionSettings settings =
+        Stacks.functionSettings(ConfigReader.read(SavedFormats.V3.path("apiarist.yaml")));
+
+    assertThat(settings.nodes().watch()).isEqualTo(Duration.ofMinutes(2));
+    assertThat(settings.capacity())
+        .containsEntry("windows", List.of("sat 02:00-06:00 Europe/Berlin"))
+        .containsEntry("autoUpgrade", "on")
+        .containsEntry("maxUse", "70%")
+        .containsEntry("relieve", "on")
+        .containsEntry("useInterval", "30s");
+    assertThat(Json.textsAt(settings.capacity(), "groups", "batch", "windows"))
+        .containsExactly("mon-fri 22:00-05:00 UTC");
   }
 }

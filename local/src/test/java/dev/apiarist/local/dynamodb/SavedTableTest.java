@@ -1,6 +1,7 @@
 package dev.apiarist.local.dynamodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.apiarist.SavedFormats;
 import dev.apiarist.aws.AwsClients;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,9 +32,11 @@ class SavedTableTest {
   private static final Instant NOW = Instant.parse("2026-12-24T12:00:00Z");
   private final DynamoDb dynamo = DynamoDb.start();
   private final TestEndpoint endpoint = new TestEndpoint(dynamo);
+  private final SavedFormats version;
   private final List<@Nullable Object> items;
 
   SavedTableTest(SavedFormats version) {
+    this.version = version;
     items = Json.listAt(version.json("table.json"));
     dynamo.call(
         "CreateTable",
@@ -95,6 +99,15 @@ class SavedTableTest {
         .filteredOn(it -> it.is(DecisionKind.REBALANCE))
         .extracting(it -> it.subject().type())
         .containsOnly(Subject.Type.SERVICE);
+    if (version == SavedFormats.V3) {
+      assertThat(journal)
+          .filteredOn(it -> it.outcome() == Decision.Outcome.FAILED)
+          .filteredOn(it -> it.is(DecisionKind.REMOVAL) || it.is(DecisionKind.RELIEF))
+          .extracting(it -> it.subject().type(), Decision::concerns)
+          .containsExactlyInAnyOrder(
+              tuple(Subject.Type.NODE, Set.of(Subject.service("db"))),
+              tuple(Subject.Type.NODE, Set.of(Subject.service("a"))));
+    }
   }
 
   @Test
