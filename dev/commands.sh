@@ -12,9 +12,9 @@ find_test_tools() {
     # In a container, the package starts no server.
     if [[ "$(id -u)" -eq 0 && ! -d /run/systemd/system ]]; then need_packages openssh-server && mkdir -p /run/sshd; fi
     # A kernel with NFS, for the test of stacks/database.yml. Only Debian for x86 has it.
-    if apt-cache show user-mode-linux >/dev/null 2>&1; then need_packages user-mode-linux; fi
+    if has_package user-mode-linux; then need_packages user-mode-linux; fi
     # For the tests of the console's page. Ubuntu has no such package.
-    if apt-cache show chromium >/dev/null 2>&1; then need_packages chromium; fi
+    if has_package chromium; then need_packages chromium; fi
   else
     type shellcheck jq python3 curl wget openssl ssh-keygen ps haproxy zip unzip >/dev/null || fail "The tests need the programs above."
   fi
@@ -27,9 +27,9 @@ run_prepare() {
 
 run_package() {
   # A new tag or commit changes the version, but no source.
-  local built
-  built="$(unzip -p "$ROOT/functions/target/shrunk.jar" dev/apiarist/cluster/version.txt 2>/dev/null || true)"
-  [[ "$built" == "$("$ROOT/dev/version.sh")" ]] || rm -f "$BUILT"
+  local version
+  version="$(unzip -p "$ROOT/functions/target/shrunk.jar" dev/apiarist/cluster/version.txt 2>/dev/null || true)"
+  [[ "$version" == "$("$ROOT/dev/version.sh")" ]] || rm -f "$BUILT"
   build
   "$ROOT/cli/package.sh" "$ROOT" "$(readlink -m "${1:-dist}")"
 }
@@ -132,7 +132,8 @@ test_classes() {
     done
     if [[ "$module" == e2e ]] || grep -q '@Tag("integration")' "${matches[@]}"; then
       find_test_tools
-      build # the functions' zip
+      build
+      class_path+=":$ROOT/functions/target" # the CDK app looks for apiarist-lambda.zip on the class path
     fi
     (cd "$module" && start_junit "${options[@]}" "${properties[@]}" org.junit.platform.console.ConsoleLauncher execute \
       --disable-banner --details=summary --fail-if-no-tests --exclude-tag emulator "${selected[@]}" "${methods[@]}") || status=1

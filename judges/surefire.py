@@ -24,12 +24,11 @@ def read_reports(checkout: Path) -> tuple[dict[str, float], dict[str, str]]:
     skipped = {}
     for file in sorted(checkout.glob("*/target/surefire-reports/TEST-*.xml")):
         suite = ElementTree.parse(file).getroot()
-        name = top_level(suite.attrib["name"])
-        # The time of a class includes its nested classes.
-        seconds[name] = max(seconds.get(name, 0), float(suite.attrib["time"]))
+        # A class that aborts in @BeforeAll has a report without any case.
         for case in suite.iter("testcase"):
             owner = top_level(case.attrib["classname"])
-            seconds.setdefault(owner, 0)
+            # The time of a class includes its nested classes.
+            seconds[owner] = max(seconds.get(owner, 0), float(suite.attrib["time"]))
             for skip in case.iter("skipped"):
                 method = re.sub(r"\W.*", "", case.attrib["name"])
                 reason = skip.get("message") or (skip.text or "no reason").strip().splitlines()[0]

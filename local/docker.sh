@@ -6,6 +6,9 @@ readonly CACHE="${APIARIST_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/apiarist}" # c
 
 on_debian() { [[ -r /etc/debian_version ]] && command -v apt-get >/dev/null; }
 
+# apt-cache also succeeds, without output, for a name that other packages only mention.
+has_package() { [[ -n "$(apt-cache show "$1" 2>/dev/null)" ]]; }
+
 # Installs missing Debian packages. Without root, fails with the command to run.
 need_packages() {
   local package missing=()
@@ -55,7 +58,7 @@ find_docker() {
     on_debian || fail "Docker is not installed." "https://docs.docker.com/engine/install/"
     need_packages docker.io
     # Since Debian 13, the client is a separate package.
-    if ! command -v docker >/dev/null && apt-cache show docker-cli >/dev/null 2>&1; then need_packages docker-cli; fi
+    if ! command -v docker >/dev/null && has_package docker-cli; then need_packages docker-cli; fi
     command -v docker >/dev/null || fail "The docker command is not on the PATH."
   fi
   if [[ -d /run/systemd/system ]]; then

@@ -51,6 +51,7 @@ class SurefireTest(unittest.TestCase):
 
     def test_fails_for_a_class_that_did_not_run(self):
         self.write("cli/src/test/java/a/ForgottenTest.java", "class ForgottenTest {}")
+        self.write("cli/target/surefire-reports/TEST-a.xml", '<testsuite name="a.ForgottenTest" time="1"/>')
         self.write("cli/src/test/java/a/OtherShareTest.java", "class OtherShareTest {}")
         self.write("cli/src/test/java/a/BaseTest.java", "abstract class BaseTest {}")
 

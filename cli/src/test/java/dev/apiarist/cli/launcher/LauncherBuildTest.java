@@ -64,6 +64,18 @@ class LauncherBuildTest extends LauncherCheckout {
   }
 
   @Test
+  void buildsAgainAfterASourceWasSavedDuringTheBuild() throws IOException {
+    write("local/src/main/Saved.java", "");
+    fakeProgram(
+        "bin/mvn",
+        "echo 'Apache Maven 3.9.9'; [ \"$1\" = --version ] ||"
+            + " { sleep 0.1; touch local/src/main/Saved.java; }");
+    launch("up");
+
+    assertThat(launch("up").error()).contains("apiarist: building");
+  }
+
+  @Test
   void reportsAnOldNodeJsWithTheRequiredVersion() throws IOException {
     fakeProgram("bin/node", "echo v16.20.0");
 

@@ -210,7 +210,7 @@ class LauncherEngineTest extends LauncherCheckout {
     void upInstallsTheDockerClientWhereItIsASeparatePackage() throws IOException {
       Map<String, String> environment = withoutDockerClient();
       fakeProgram("bin/dpkg-query", "[ \"$3\" = docker-cli ] || echo installed");
-      fakeProgram("bin/apt-cache", "exit 0");
+      fakeProgram("bin/apt-cache", "echo Package: docker-cli");
       fakeProgram(
           "bin/apt-get",
           "case \"$*\" in *docker-cli*) cp \"$CHECKOUT/client\" \"$CHECKOUT/bin/docker\";; esac");
@@ -221,7 +221,9 @@ class LauncherEngineTest extends LauncherCheckout {
     @Test
     void upReportsAMissingDockerClient() throws IOException {
       Map<String, String> environment = withoutDockerClient();
-      fakeProgram("bin/apt-cache", "exit 100");
+      // As for a name that other packages only mention.
+      fakeProgram("bin/apt-cache", "exit 0");
+      fakeProgram("bin/dpkg-query", "[ \"$3\" = docker-cli ] || echo installed");
       fakeProgram("bin/apt-get", "exit 100");
 
       assertThat(launch(environment, "up").error())
