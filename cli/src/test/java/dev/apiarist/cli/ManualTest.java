@@ -2,13 +2,13 @@ package dev.apiarist.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.Anchors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -107,7 +107,7 @@ class ManualTest {
             Path page = ROOT.resolve(link.group(1));
             assertThat(page).as("%s names this page", file).exists();
             if (link.group(2) != null) {
-              assertThat(anchors(page))
+              assertThat(Anchors.in(page))
                   .as("%s names %s", file, link.group())
                   .contains(link.group(2));
             }
@@ -153,7 +153,7 @@ class ManualTest {
           assertThat(target).as(where).exists();
           assertThat(released).as(where).contains(ROOT.relativize(target).getName(0).toString());
           if (link.group(2) != null) {
-            assertThat(anchors(target)).as(where).contains(link.group(2));
+            assertThat(Anchors.in(target)).as(where).contains(link.group(2));
           }
         }
       }
@@ -179,28 +179,12 @@ class ManualTest {
 
   /** Returns the text from a heading to the next heading. */
   private static String section(Path page, String anchor) throws IOException {
-    assertThat(anchors(page)).as("the headings of %s", page).contains(anchor);
+    assertThat(Anchors.in(page)).as("the headings of %s", page).contains(anchor);
     return Files.readAllLines(page).stream()
-        .dropWhile(line -> !(line.startsWith("#") && anchor(line).equals(anchor)))
+        .dropWhile(line -> !(line.startsWith("#") && Anchors.of(line).equals(anchor)))
         .skip(1)
         .takeWhile(line -> !line.startsWith("#"))
         .collect(Collectors.joining("\n"));
-  }
-
-  private static List<String> anchors(Path page) throws IOException {
-    return Files.readAllLines(page).stream()
-        .filter(line -> line.startsWith("#"))
-        .map(ManualTest::anchor)
-        .toList();
-  }
-
-  /** Headings become anchors as on GitHub. */
-  private static String anchor(String heading) {
-    return heading
-        .replaceFirst("#+ ", "")
-        .toLowerCase(Locale.ROOT)
-        .replaceAll("[^a-z0-9 -]", "")
-        .replace(' ', '-');
   }
 
   /** The start of a longer name does not count. */

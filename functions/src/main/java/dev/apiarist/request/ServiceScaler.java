@@ -52,11 +52,11 @@ public record ServiceScaler(
    * of a refusal is only its reason.
    *
    * @param earlier the replicas before a deployment took some away. No cool-down delays them
-   * @param measured further inputs of the journal entry
+   * @param loadInputs further inputs of the journal entry
    * @throws DependencyException if the service cannot be locked or changed
    */
   public ScaleResult scaleByLabels(
-      Service seen, int to, int earlier, String reason, Map<String, String> measured) {
+      Service seen, int to, int earlier, String reason, Map<String, String> loadInputs) {
     ScaleRequest.Replicas request =
         new ScaleRequest.Replicas(
             new ScaleRequest.Origin(
@@ -71,7 +71,7 @@ public record ServiceScaler(
             OptionalLong.of(to));
     Optional<ByLabels> labels = Optional.of(new ByLabels(seen.version(), earlier, reason));
     Map<String, String> inputs = request.inputs();
-    inputs.putAll(measured);
+    inputs.putAll(loadInputs);
     return new MutualExclusion(clients, journal::warn)
         .run(
             "service#" + seen.name(),

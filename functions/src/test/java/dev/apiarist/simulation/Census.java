@@ -16,11 +16,6 @@ final class Census {
   /** The events that found nothing to change, such as a Spot warning without a Spot instance. */
   final Tally<Kind> missedEvents = new Tally<>();
 
-  /** The situations that events have waited for with {@code when}, and those that came. */
-  final Tally<String> awaited = new Tally<>();
-
-  final Tally<String> met = new Tally<>();
-
   final List<VoluntaryRemovals.Result> removals = new ArrayList<>();
   final List<TaskMoves.Result> moves = new ArrayList<>();
 
@@ -37,8 +32,6 @@ final class Census {
     story.excuses.keys().forEach(excusedStories::count);
     events.add(story.events);
     missedEvents.add(story.missedEvents);
-    awaited.add(story.awaited);
-    met.add(story.met);
     removals.addAll(story.removals);
     moves.addAll(story.moves);
   }

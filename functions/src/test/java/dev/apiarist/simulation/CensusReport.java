@@ -27,10 +27,6 @@ final class CensusReport {
         "Events, as hit/played",
         census.events.keys().stream()
             .map(it -> it.word() + " " + census.hits(it) + "/" + census.events.of(it)));
-    report.list(
-        "Situations of events, as met/awaited",
-        census.awaited.keys().stream()
-            .map(it -> it + " " + census.met.of(it) + "/" + census.awaited.of(it)));
     return report.text.toString();
   }
 

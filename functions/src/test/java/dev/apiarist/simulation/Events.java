@@ -60,10 +60,6 @@ final class Events {
         waiting.remove(i--);
         play(event);
       } else if (event.has("when") && (holds(event.text("when")) || isOverdue)) {
-        world.census.awaited.count(event.text("when"));
-        if (holds(event.text("when"))) {
-          world.census.met.count(event.text("when"));
-        }
         waiting.set(
             i,
             new Due(world.now + event.number("after", 0), event.without("when").without("after")));

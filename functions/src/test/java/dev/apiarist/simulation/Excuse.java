@@ -63,7 +63,7 @@ enum Excuse {
    * for room that no group can add, or has just got it.
    */
   STUCK_IN_UPDATE("runbook.md#capacity-does-not-change-capacity"),
-  /** An update waits for a task on a Down node until Apiarist removes that node. */
+  /** An update waits for a task on a Down node for as long as that node stays. */
   UPDATE_GOES_ON("rescheduling.md#nodes-that-cannot-come-back"),
   /** A service whose update is paused gets no additional tasks, so its tasks stop in the drain. */
   PAUSED_UPDATE("rescheduling.md#when-a-node-leaves"),

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * A raw figure of voluntary removals. No excuse changes it, so a wider excuse cannot hide that
  * Apiarist has become worse.
  *
+ * @param value not a number if nothing was measured
  * @param bound the highest value that the fixed seeds may have. The bounds leave room for a change
  *     of the generator
  */
@@ -86,23 +87,24 @@ record Figure(String name, double value, String text, double bound) {
   /** Its value is in percent. */
   private static <T> Figure share(String name, List<T> all, Predicate<T> which) {
     int count = filter(all, which).size();
-    double percent = 100.0 * count / Math.max(1, all.size());
+    double percent = 100.0 * count / all.size();
     String text = String.format(Locale.ROOT, "%d of %d (%.1f%%)", count, all.size(), percent);
-    return new Figure(name, percent, text, NO_BOUND);
+    return new Figure(name, percent, all.isEmpty() ? "-" : text, NO_BOUND);
   }
 
   private static Figure perTask(
       String name, List<TaskMoves.Result> moves, ToIntFunction<TaskMoves.Result> tasks) {
-    double moved = Math.max(1, moves.stream().mapToInt(TaskMoves.Result::moved).sum());
+    double moved = moves.stream().mapToInt(TaskMoves.Result::moved).sum();
     double ratio = moves.stream().mapToInt(tasks).sum() / moved;
-    return new Figure(name, ratio, String.format(Locale.ROOT, "%.2f", ratio), NO_BOUND);
+    String text = moved == 0 ? "-" : String.format(Locale.ROOT, "%.2f", ratio);
+    return new Figure(name, ratio, text, NO_BOUND);
   }
 
   /** Its value is the 90th percentile. */
   private static Figure seconds(String name, Stream<Long> times) {
     List<Long> sorted = times.sorted().toList();
     if (sorted.isEmpty()) {
-      return new Figure(name, 0, "-", NO_BOUND);
+      return new Figure(name, Double.NaN, "-", NO_BOUND);
     }
     long most = sorted.get(sorted.size() * 9 / 10);
     String text =

@@ -18,7 +18,9 @@ final class FixedSeeds {
 
   /** Returns what is wrong with the census of all fixed seeds. */
   static List<String> problems(Census census) {
-    return Stream.concat(neverArmed(census), aboveBounds(census)).toList();
+    return Stream.of(neverArmed(census), neverMeasured(census), aboveBounds(census))
+        .flatMap(it -> it)
+        .toList();
   }
 
   /** Only saved stories have expectations. */
@@ -26,6 +28,12 @@ final class FixedSeeds {
     return Arrays.stream(Invariant.values())
         .filter(it -> it != Invariant.EXPECTATION && census.armed.of(it) == 0)
         .map(it -> "the check " + it.word() + " is never armed");
+  }
+
+  private static Stream<String> neverMeasured(Census census) {
+    return Figure.of(census).stream()
+        .filter(it -> Double.isNaN(it.value()))
+        .map(it -> "\"%s\" is never measured".formatted(it.name().strip()));
   }
 
   private static Stream<String> aboveBounds(Census census) {

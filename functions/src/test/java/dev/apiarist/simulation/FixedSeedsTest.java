@@ -19,7 +19,18 @@ class FixedSeedsTest {
         .filter(it -> it != Invariant.QUORUM)
         .forEach(census.armed::count);
 
-    assertThat(FixedSeeds.problems(census)).containsExactly("the check quorum is never armed");
+    assertThat(FixedSeeds.problems(census))
+        .filteredOn(it -> it.contains("armed"))
+        .containsExactly("the check quorum is never armed");
+  }
+
+  @Test
+  void failIfAFigureIsNeverMeasured() {
+    census.removals.add(new Result(End.LEFT, 200, true, true, true, List.of()));
+
+    assertThat(FixedSeeds.problems(census))
+        .contains("\"time until a node came back\" is never measured")
+        .noneMatch(it -> it.contains("time until the termination"));
   }
 
   @Test

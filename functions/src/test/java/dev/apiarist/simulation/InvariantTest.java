@@ -2,10 +2,9 @@ package dev.apiarist.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.Anchors;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -46,18 +45,8 @@ class InvariantTest {
   void anExcuseNamesASectionOfTheManual(Excuse excuse) throws IOException {
     String page = excuse.section.replaceFirst("#.*", "");
 
-    assertThat(Files.readAllLines(Path.of("../docs", page)))
-        .filteredOn(line -> line.startsWith("#"))
-        .map(heading -> page + "#" + anchor(heading))
+    assertThat(Anchors.in(Path.of("../docs", page)))
+        .map(anchor -> page + "#" + anchor)
         .contains(excuse.section);
-  }
-
-  /** Headings become anchors as on GitHub. */
-  private static String anchor(String heading) {
-    return heading
-        .replaceFirst("#+ ", "")
-        .toLowerCase(Locale.ROOT)
-        .replaceAll("[^a-z0-9 -]", "")
-        .replace(' ', '-');
   }
 }

@@ -221,11 +221,15 @@ final class ServiceChecks {
         Excuse.AT_CEILING.when(needsNode && lacksRoomForGood(workload, task)));
   }
 
-  /** Whether an update waits for a task to stop on a Down node that Apiarist must not remove. */
+  /**
+   * Whether an update waits for its new task to start on a Down node that Apiarist must not remove.
+   * That wait has no limit (moby/swarmkit {@code update/updater.go}: {@code updateTask}).
+   */
   private boolean waitsForNodeThatStays(Workload workload) {
     return workload.service().updateStatus() == Service.UpdateStatus.IN_PROGRESS
         && workload.tasks().stream()
-            .filter(task -> !task.isActive())
+            .filter(task -> task.revision().equals(workload.service().currentRevision()))
+            .filter(task -> task.state().compareTo(Task.State.RUNNING) < 0)
             .flatMap(task -> task.node().stream())
             .map(world.machines::of)
             .anyMatch(it -> it.is(Node.State.DOWN) && world.workloads.pins(it));

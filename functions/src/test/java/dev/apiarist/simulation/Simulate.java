@@ -118,8 +118,9 @@ public final class Simulate {
     Budgets budgets =
         playsSeeds ? Budgets.forSeeds(stories.size()) : Budgets.forSavedStories(stories.size());
     stories.entrySet().stream()
-        .gather(Gatherers.mapConcurrent(AT_ONCE, it -> Played.play(it.getKey(), it.getValue())))
-        .forEach(played -> print(played, budgets.charge(played.violations())));
+        .gather(
+            Gatherers.mapConcurrent(AT_ONCE, it -> StoryResult.play(it.getKey(), it.getValue())))
+        .forEach(result -> print(result, budgets.charge(result.violations())));
     out.print(CensusReport.of(census));
     out.println(budgets.rates());
     names.forEach(
@@ -142,32 +143,32 @@ public final class Simulate {
   }
 
   /** Its failures are the violations that no budget covers. */
-  private void print(Played played, List<Violation> failures) {
-    census.add(played.census());
+  private void print(StoryResult result, List<Violation> failures) {
+    census.add(result.census());
     if (printsTraces) {
-      out.print(played.story());
-      played.trace().forEach(out::println);
+      out.print(result.story());
+      result.trace().forEach(out::println);
     }
-    for (Violation violation : played.violations()) {
+    for (Violation violation : result.violations()) {
       String note = failures.contains(violation) ? "" : ", within the budget";
-      out.println(played.name() + note + ": " + violation);
-      names.computeIfAbsent(violation.kind(), _ -> new ArrayList<>()).add(played.name());
+      out.println(result.name() + note + ": " + violation);
+      names.computeIfAbsent(violation.kind(), _ -> new ArrayList<>()).add(result.name());
     }
     failed += failures.isEmpty() ? 0 : 1;
-    shrinkIfNew(played, failures.stream().map(Violation::kind).toList());
+    shrinkIfNew(result, failures.stream().map(Violation::kind).toList());
     if (census.stories % PROGRESS == 0 && census.stories < stories.size()) {
       out.printf("%d of %d played%n", census.stories, stories.size());
     }
   }
 
   /** Shrinks only for a kind of failure that is new, because that takes up to a minute. */
-  private void shrinkIfNew(Played played, List<String> kinds) {
+  private void shrinkIfNew(StoryResult result, List<String> kinds) {
     Optional<String> newKind = kinds.stream().filter(it -> !failedKinds.contains(it)).findFirst();
     failedKinds.addAll(kinds);
     if (newKind.isPresent() && shrunk++ < option("--shrink")) {
       out.printf(
           "# %s, shrunk for %s%n%s%n",
-          played.name(), newKind.get(), Shrinker.shrink(played.story(), newKind.get()));
+          result.name(), newKind.get(), Shrinker.shrink(result.story(), newKind.get()));
     }
   }
 }

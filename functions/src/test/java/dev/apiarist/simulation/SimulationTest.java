@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SimulationTest {
   private static final Path SAVED = Path.of("src/test/resources/dev/apiarist/simulation");
 
-  /** Faults of the controller that are not fixed yet. Each story says what goes wrong. */
+  /** Faults of the controller that are not fixed yet. A first line names the violation. */
   private static final Path KNOWN = SAVED.resolve("known");
 
   /** Several tests look at each seed, which is played only once. */
-  private static final Map<Long, Played> PLAYED = new ConcurrentHashMap<>(FixedSeeds.COUNT);
+  private static final Map<Long, StoryResult> RESULTS = new ConcurrentHashMap<>(FixedSeeds.COUNT);
 
   static List<Path> saved() throws IOException {
     return stories(SAVED);
@@ -46,7 +46,13 @@ class SimulationTest {
   @ParameterizedTest
   @MethodSource("known")
   void stillFailsInAKnownStory(Path name) throws IOException {
-    assertThat(play(KNOWN.resolve(name))).as("%s passes: move it to %s", name, SAVED).isNotEmpty();
+    Path file = KNOWN.resolve(name);
+    String summary = Files.readAllLines(file).getFirst();
+
+    assertThat(play(file))
+        .as("If %s passes, move it to %s", name, SAVED)
+        .singleElement()
+        .satisfies(it -> assertThat(summary).contains(", " + it.kind() + ":"));
   }
 
   @ParameterizedTest
@@ -65,11 +71,11 @@ class SimulationTest {
     List<String> problems = new ArrayList<>();
     // From the end, so that it does not wait for the test that plays them from the start.
     for (long seed : FixedSeeds.all().boxed().toList().reversed()) {
-      Played played = play(seed);
-      census.add(played.census());
-      budgets.charge(played.violations()).stream()
+      StoryResult result = play(seed);
+      census.add(result.census());
+      budgets.charge(result.violations()).stream()
           .filter(it -> !it.invariant().isPromise())
-          .forEach(it -> problems.add(played.name() + " exceeds the budget: " + it));
+          .forEach(it -> problems.add(result.name() + " exceeds the budget: " + it));
     }
     problems.addAll(FixedSeeds.problems(census));
 
@@ -87,8 +93,9 @@ class SimulationTest {
     return new World(Story.parse(Files.readString(file))).play();
   }
 
-  private static Played play(long seed) {
-    return PLAYED.computeIfAbsent(seed, _ -> Played.play("seed " + seed, Generator.story(seed, 0)));
+  private static StoryResult play(long seed) {
+    return RESULTS.computeIfAbsent(
+        seed, _ -> StoryResult.play("seed " + seed, Generator.story(seed, 0)));
   }
 
   private static void assertNone(List<Violation> violations, String arguments) {

@@ -123,7 +123,7 @@ final class VoluntaryRemovals {
   }
 
   void recorded(Decision decision) {
-    if (decision.reason().startsWith("it comes back")) {
+    if (Removal.Step.ROLLBACK.word().equals(decision.inputs().get("step"))) {
       underWay.keySet().stream()
           .filter(it -> it.node.filter(node -> isAbout(decision, node.id.value())).isPresent())
           .findFirst()

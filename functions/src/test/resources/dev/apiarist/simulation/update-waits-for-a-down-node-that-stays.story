@@ -1,4 +1,4 @@
-# An update waits for a task on a Down node, which stays for its local volume. The service's stuck tasks wait too.
+# An update waits for its new task on a Down node, which stays for its local volume. The service's stuck tasks wait too.
 cluster seed=1 managers=1
 group name=web min=2
 service name=data replicas=2 local
