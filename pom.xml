@@ -27,7 +27,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <test.jvm.options>-Xshare:auto</test.jvm.options>
+    <!-- Most tests are short or wait for other programs, so the optimising JIT compiler costs more CPU time than it saves. -->
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.options>
 
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <aws-lambda-core.version>1.4.0</aws-lambda-core.version>
@@ -648,7 +649,7 @@
       </build>
     </profile>
     <profile>
-      <!-- -Dquick: how ./apiarist builds. It checks nothing, and compiles no tests. -->
+      <!-- -Dquick: how ./apiarist builds. It runs no linters, and by default compiles no tests. -->
       <id>quick</id>
       <activation>
         <property>

@@ -68,38 +68,51 @@ run_test() {
     exec "$ROOT/.ci/run" "$@"
   elif [[ "${1:-}" =~ ^([^-].*[./])?[A-Z] ]]; then
     test_classes "$@"
-  elif [[ "${1:-}" == --share ]]; then
-    test_with_maven "${2:-}" "${@:3}"
   else
-    test_with_maven none "$@"
+    test_with_maven "$@"
   fi
 }
 
-# test_with_maven SHARE [ARGUMENTS FOR MAVEN]: runs the tests that dev/shares.txt does not list, and those of the share.
+# test_with_maven [--lint] [--share N] [ARGUMENTS FOR MAVEN]: runs the tests that dev/shares.txt does not list, and those of the share.
 test_with_maven() {
+  local share=none lint=false arguments=()
+  while [[ $# -gt 0 ]]; do
+    case "$1" in
+      --lint) lint=true ;;
+      --share) share="${2:-}" && shift ;;
+      --share=*) share="${1#*=}" ;;
+      *) arguments+=("$1") ;;
+    esac
+    shift || true
+  done
   cd "$ROOT" || exit
-  [[ "$1" == none || "$1" == all ]] || { [[ "$1" =~ ^[0-9]+$ ]] && grep -q "^$1 " dev/shares.txt; } ||
-    fail "There is no share '$1'." "Name a number from dev/shares.txt, or all."
+  [[ "$share" == none || "$share" == all ]] || { [[ "$share" =~ ^[0-9]+$ ]] && grep -q "^$share " dev/shares.txt; } ||
+    fail "There is no share '$share'." "Name a number from dev/shares.txt, or all."
   find_maven
   find_test_tools
-  shopt -s globstar nullglob
-  say "shellcheck"
-  shellcheck -x -P SCRIPTDIR ./apiarist .ci/* ./*/*.sh ./*/src/**/*.sh ./stacks/**/*.sh
   mkdir -p target
   echo "$ROOT" >target/started
   # The first pattern is Surefire's default, which this file replaces.
-  awk -v share="$1" 'BEGIN { print "**/*$*" } /^[0-9]/ && share != "all" && share != $1 { print "dev/apiarist/" $2 ".java" }' \
+  awk -v share="$share" 'BEGIN { print "**/*$*" } /^[0-9]/ && share != "all" && share != $1 { print "dev/apiarist/" $2 ".java" }' \
     dev/shares.txt >target/left-out
   # Meanwhile, Maven runs the unit tests. The first test with an image loads what is missing, and reports problems.
-  if [[ $# -eq 1 ]]; then load_node_packages >/dev/null 2>&1 & fi
-  "$MAVEN" -B verify -Dsurefire.excludesFile="$ROOT/target/left-out" "${@:2}"
-  if [[ $# -eq 1 ]]; then cp -p target/started "$BUILT" && cp -p target/started "$BENCHMARKS_BUILT"; fi
+  if [[ ${#arguments[@]} -eq 0 ]]; then load_node_packages "$share" >/dev/null 2>&1 & fi
+  local verify=(verify -Dsurefire.excludesFile="$ROOT/target/left-out" "${arguments[@]:---threads=2}")
+  if "$lint"; then
+    say "shellcheck"
+    (shopt -s globstar nullglob && shellcheck -x -P SCRIPTDIR ./apiarist .ci/* ./*/*.sh ./*/src/**/*.sh ./stacks/**/*.sh)
+    "$MAVEN" -B "${verify[@]}"
+  else
+    maven_without_linters -Dmaven.test.skip=false "${verify[@]}"
+  fi
+  if [[ ${#arguments[@]} -eq 0 ]]; then cp -p target/started "$BUILT" && cp -p target/started "$BENCHMARKS_BUILT"; fi
 }
 
-# Loads the packages of the node images, so that the tests with Docker engines need not wait for them.
+# load_node_packages SHARE: loads the packages of the node images, so that the tests with Docker engines need not wait for them.
 load_node_packages() {
-  local suite
-  for suite in trixie bookworm forky; do
+  local suite suites=(trixie)
+  [[ "$1" == none ]] || suites+=(bookworm forky)
+  for suite in "${suites[@]}"; do
     bash "$ROOT/local/src/main/resources/dev/apiarist/local/engine/node-image.sh" "$suite"
   done
 }

@@ -16,14 +16,15 @@ final class DevelopmentCommands {
             "Install the tools that the other commands need, and build.",
             "Installs Debian packages and a Docker engine, and builds the project."),
         command(
-                "test [CLASS... | --all | [--share N] [arguments for Maven]]",
+                "test [CLASS... | --all | [--lint] [--share N] [arguments for Maven]]",
                 "Run the tests.",
-                "Runs the linters and `mvn verify`, but only one of the tests with Docker engines. With"
+                "Runs `mvn verify`, but only one of the tests with Docker engines. With"
                     + " `-pl functions`, only one module is tested. With `-Plocalstack`, the tests run"
                     + " against an AWS emulator.",
                 "With the names of test classes, or `CLASS#METHOD`, it compiles only what has changed,"
-                    + " without the linters, and runs these tests. `-DNAME=VALUE` may follow.")
+                    + " and runs these tests. `-DNAME=VALUE` may follow.")
             .addOption(flag("--all", "Run every test and check, the demos and the trial."))
+            .addOption(flag("--lint", "Also run shellcheck, Error Prone and the format check."))
             .addOption(number("--share", "Add this share of the tests with engines, or `all`.")),
         command(
                 "simulate [--first-seed N] [--seeds N] [--hours N] [--shrink N] [--trace] [STORY...]",

@@ -89,14 +89,14 @@ class LauncherBuildTest extends LauncherCheckout {
 
     launch("up");
 
-    assertThat(checkout.resolve("mvn.log")).content().contains("mvnw -q -B").contains(" package");
+    assertThat(checkout.resolve("mvn.log")).content().contains("mvnw -B").contains(" package");
   }
 
   @Test
-  void testRunsShellcheckAndPassesItsArgumentsToMaven() throws IOException {
+  void testRunsTheLintersAndPassesItsArgumentsToMaven() throws IOException {
     fakeProgram("bin/shellcheck", "echo \"shellcheck $*\" >>\"$CHECKOUT/shellcheck.log\"");
 
-    Command.Result tests = launch("test", "-pl", "local");
+    Command.Result tests = launch("test", "--lint", "-pl", "local");
 
     assertThat(tests.succeeded()).as(tests.error()).isTrue();
     assertThat(checkout.resolve("mvn.log")).content().containsPattern("-B verify \\S+ -pl local");
@@ -106,13 +106,11 @@ class LauncherBuildTest extends LauncherCheckout {
   @ParameterizedTest
   @CsvSource({"test, OneTest TwoTest", "test --share 2, OneTest", "test --share all, ''"})
   void testLeavesOutTheOtherShares(String command, String leftOut) throws IOException {
-    fakeProgram("bin/shellcheck", "exit 0");
-
     Command.Result tests = launch(command.split(" ", -1));
 
     assertThat(tests.succeeded()).as(tests.error()).isTrue();
     Path list = checkout.resolve("target/left-out");
-    assertThat(checkout.resolve("mvn.log")).content().endsWith("excludesFile=" + list + "\n");
+    assertThat(checkout.resolve("mvn.log")).content().contains("-Dquick", "excludesFile=" + list);
     assertThat(Files.readAllLines(list).stream().skip(1).collect(joining(" ")))
         .isEqualTo(leftOut.replaceAll("\\w+", "dev/apiarist/a/$0.java"));
   }
@@ -141,29 +139,32 @@ class LauncherBuildTest extends LauncherCheckout {
   }
 
   @Test
-  void buildsOnlyTheCliAndLeavesItsChecksToTheNextBuild() throws IOException {
+  void buildsOnlyTheCliAndHidesItsClassesFromBuildsWithLinters() throws IOException {
     String compiled = "cli/target/maven-status/maven-compiler-plugin/compile/it/inputFiles.lst";
     write(compiled, "Main.java");
 
     launch("demo");
 
-    assertThat(checkout.resolve("mvn.log")).content().contains("-Dquick --projects cli");
+    assertThat(checkout.resolve("mvn.log")).content().contains("-Dquick", "--projects cli");
     assertThat(checkout.resolve(compiled)).doesNotExist();
+
+    fakeProgram("bin/mvn", "echo 'Apache Maven 3.9.9'; cat " + compiled);
+
+    assertThat(launch("test", "-pl", "cli").output()).endsWith("Main.java");
   }
 
   @Test
   void testFailsWhenShellcheckFindsAProblem() throws IOException {
     fakeProgram("bin/shellcheck", "exit 1");
 
-    assertThat(launch("test").succeeded()).isFalse();
+    assertThat(launch("test", "--lint").succeeded()).isFalse();
   }
 
   @Test
   void testUsesTheEmulatorOfTheUserButNeverTheLocalCloud() throws IOException {
-    fakeProgram("bin/shellcheck", "exit 0");
     fakeProgram(
         "bin/mvn",
-        "echo 'Apache Maven 3.9.9'; echo \"mvn $2 at ${AWS_ENDPOINT_URL:-}.\""
+        "echo 'Apache Maven 3.9.9'; echo \"mvn $4 at ${AWS_ENDPOINT_URL:-}.\""
             + " >>\"$CHECKOUT/mvn.log\"");
     String certificates = checkout.resolve(".apiarist/certificates").toString();
     Map<String, String> sourced =
