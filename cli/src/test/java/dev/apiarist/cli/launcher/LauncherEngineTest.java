@@ -109,6 +109,7 @@ class LauncherEngineTest extends LauncherCheckout {
             "setsid",
             "sleep",
             "sort",
+            "mv",
             "tail",
             "touch");
     private static final String RUNS_FOR_A_MINUTE =
@@ -144,10 +145,9 @@ class LauncherEngineTest extends LauncherCheckout {
 
     @Test
     void downStopsTheEngineOnlyWhenNoOtherCheckoutUsesIt() throws IOException {
-      fakeProgram("bin/shellcheck", "exit 0");
       fakeProgram(
           "bin/mvn",
-          "echo 'Apache Maven 3.9.9'; [ \"$2\" != verify ] || \"$CHECKOUT/apiarist\" down --purge"
+          "echo 'Apache Maven 3.9.9'; [ \"$4\" != verify ] || \"$CHECKOUT/apiarist\" down --purge"
               + " >\"$CHECKOUT/down.log\" 2>&1");
 
       Command.Result test = launch("test");
@@ -168,9 +168,8 @@ class LauncherEngineTest extends LauncherCheckout {
 
     @Test
     void downStopsTheEngineAfterAnotherCommandWasKilled() throws IOException {
-      fakeProgram("bin/shellcheck", "exit 0");
       fakeProgram(
-          "bin/mvn", "echo 'Apache Maven 3.9.9'; [ \"$2\" != verify ] || kill -KILL \"$PPID\"");
+          "bin/mvn", "echo 'Apache Maven 3.9.9'; [ \"$4\" != verify ] || kill -KILL \"$PPID\"");
       assertThat(launch("test").succeeded()).isFalse();
       long engine = enginePid();
 
