@@ -14,20 +14,16 @@ from xml.etree import ElementTree
 SLOWEST = 10
 
 
-def top_level(name: str) -> str:
-    return name.split("$")[0]
-
-
 def read_reports(checkout: Path) -> tuple[dict[str, float], dict[str, str]]:
     """Returns the seconds of each class, and the reason of each skipped CLASS or CLASS#METHOD."""
     seconds: dict[str, float] = {}
     skipped = {}
     for file in sorted(checkout.glob("*/target/surefire-reports/TEST-*.xml")):
         suite = ElementTree.parse(file).getroot()
+        # A report includes the nested classes. Its cases may name a superclass, or have a display name.
+        owner = suite.attrib["name"].split("$")[0]
         # A class that aborts in @BeforeAll has a report without any case.
         for case in suite.iter("testcase"):
-            owner = top_level(case.attrib["classname"])
-            # The time of a class includes its nested classes.
             seconds[owner] = max(seconds.get(owner, 0), float(suite.attrib["time"]))
             for skip in case.iter("skipped"):
                 method = re.sub(r"\W.*", "", case.attrib["name"])

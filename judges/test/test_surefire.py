@@ -16,7 +16,7 @@ class SurefireTest(unittest.TestCase):
         file.write_text(text)
 
     def ran(self, name, seconds=1, method="works", result=""):
-        case = f'<testcase classname="{name}" name="{method}">{result}</testcase>'
+        case = f'<testcase classname="a display name" name="{method}">{result}</testcase>'
         suite = f'<testsuite name="{name}" time="{seconds}">{case}</testsuite>'
         self.write(f"cli/target/surefire-reports/TEST-{name}.xml", suite)
 
