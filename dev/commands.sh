@@ -66,7 +66,7 @@ run_simulate() {
 run_test() {
   if [[ "${1:-}" == --all ]]; then
     exec "$ROOT/.ci/run" "$@"
-  elif [[ "${1:-}" =~ ^([^-].*[./])?[A-Z] ]]; then
+  elif [[ "${1:-}" =~ ^[^-][^:]*$ ]]; then # neither an option nor a goal of Maven
     test_classes "$@"
   else
     test_with_maven "$@"
@@ -117,40 +117,42 @@ load_node_packages() {
   done
 }
 
-# test_classes CLASS[#METHOD]... [-DNAME=VALUE]...: a class is a simple name, a qualified name or a file.
+# test_classes CLASS[$NESTED][#METHOD]... [-DNAME=VALUE]...: a class is a simple name, a qualified name or a file.
 test_classes() {
-  local argument name matches file files=() methods=() properties=() module status=0
+  local argument name matches file tests=() properties=() status=0
   cd "$ROOT" || exit
   for argument in "$@"; do
     case "$argument" in
       -D*) properties+=("$argument") && continue ;;
       -*) fail "$argument does not go with the name of a class." "For Maven: ./apiarist test -pl MODULE -am -Dtest=CLASS …" ;;
     esac
-    name="${argument%%#*}" && name="${name%.java}" && name="${name##*src/test/java/}"
-    mapfile -t matches < <(find -- */src/test/java -path "*/${name//.//}.java")
-    [[ ${#matches[@]} -gt 0 ]] || fail "There is no test class $name."
-    files+=("${matches[@]}")
-    [[ "$argument" == *'#'* ]] || argument+='#.*'
-    methods+=(--include-methodname "(.*\\.)?${name##*[./]}(\\$.*)?#${argument#*#}")
+    name="${argument%%[#$]*}" && file="${name%.java}" && file="${file##*src/test/java/}"
+    mapfile -t matches < <(find -- */src/test/java -ipath "*/${file//.//}.java")
+    [[ ${#matches[@]} -gt 0 ]] || fail "There is no test class $file." "Name a class, such as ConsolidationTest, or its file."
+    for file in "${matches[@]}"; do tests+=("${file%.java}${argument#"$name"}"); done
   done
-  [[ "$*" == *'#'* ]] || methods=()
-  for module in $(printf '%s\n' "${files[@]%%/*}" | sort -u); do
-    mapfile -t matches < <(printf '%s\n' "${files[@]}" | grep "^$module/")
-    compile "$module"
-    local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC) selected=()
-    for file in "${matches[@]}"; do
-      name="${file#*/java/}" && name="${name%.java}"
-      selected+=(--select-class "${name//\//.}")
-      [[ "$file" != */simulation/* ]] || options=("${SIMULATION_JVM[@]}")
-    done
-    if [[ "$module" == e2e ]] || grep -q '@Tag("integration")' "${matches[@]}"; then
-      find_test_tools
-      build
-      class_path+=":$ROOT/functions/target" # the CDK app looks for apiarist-lambda.zip on the class path
-    fi
-    (cd "$module" && start_junit "${options[@]}" "${properties[@]}" org.junit.platform.console.ConsoleLauncher execute \
-      --disable-banner --details=summary --fail-if-no-tests --exclude-tag emulator "${selected[@]}" "${methods[@]}") || status=1
-  done
+  for name in "${tests[@]}"; do test_class "$name" "${properties[@]}" || status=1; done
+  return "$status"
+}
+
+# test_class FILE[$NESTED][#METHOD] [PROPERTIES]: the file has no ending. A JVM for each, so that no name passes without a test.
+test_class() {
+  local module="${1%%/*}" file="${1%%[#$]*}.java" name="${1#*/java/}" status=0
+  local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC) selected
+  name="${name//\//.}"
+  selected=(--select-class "${name%%#*}")
+  [[ "$name" != *'#'* ]] || selected+=(--include-methodname ".*#${name#*#}")
+  [[ "$file" != */simulation/* ]] || options=("${SIMULATION_JVM[@]}")
+  compile "$module"
+  if [[ "$module" == e2e ]] || grep -q '@Tag("integration")' "$file"; then
+    find_test_tools
+    build
+    class_path+=":$ROOT/functions/target" # the CDK app looks for apiarist-lambda.zip on the class path
+  fi
+  say "$name"
+  (cd "$module" && start_junit "${options[@]}" "${@:2}" org.junit.platform.console.ConsoleLauncher execute \
+    --disable-banner --details=summary --fail-if-no-tests --exclude-tag emulator "${selected[@]}") || status=$?
+  [[ "$status" -ne 2 ]] || say "$name has no test that can run here."
   return "$status"
 }
 

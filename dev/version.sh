@@ -8,7 +8,7 @@ version="$(sed -n 's#^  <version>\(.*\)</version>$#\1#p' pom.xml)"
 # An archive of the sources has no commit.
 if [[ -e .git ]] && commit="$(git rev-parse --short=8 HEAD)"; then
   tag="$(git -c versionsort.suffix=- tag --points-at HEAD --sort=version:refname --list 'v[0-9]*' | tail -n 1)"
-  if [[ -n "$(git --no-optional-locks status --porcelain --untracked-files=no)" ]]; then
+  if [[ -n "$(git --no-optional-locks status --porcelain --untracked-files=no && git ls-files --others --exclude-standard -- '*/src/*')" ]]; then
     version+="+$commit.dirty"
   elif [[ -n "$tag" ]]; then
     version="${tag#v}"

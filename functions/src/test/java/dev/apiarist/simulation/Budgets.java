@@ -44,7 +44,10 @@ final class Budgets {
         .filter(it -> !it.isPromise())
         .map(this::rate)
         .collect(
-            Collectors.joining(", ", "Budgets, each " + allowed + " of " + stories + ": ", ""));
+            Collectors.joining(
+                ", ",
+                "Budgets (each may fail in %d of %d stories): ".formatted(allowed, stories),
+                ""));
   }
 
   private String rate(Invariant invariant) {

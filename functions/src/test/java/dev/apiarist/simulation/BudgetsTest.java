@@ -42,7 +42,7 @@ class BudgetsTest {
 
     assertThat(budgets.rates())
         .isEqualTo(
-            "Budgets, each 1 of 100: bought-back 1 (1.00%), bought-too-many 0 (0.00%), cost 1"
+            "Budgets (each may fail in 1 of 100 stories): bought-back 1 (1.00%), bought-too-many 0 (0.00%), cost 1"
                 + " (1.00%)");
   }
 }

@@ -60,6 +60,9 @@ final class Events {
         waiting.remove(i--);
         play(event);
       } else if (event.has("when") && (holds(event.text("when")) || isOverdue)) {
+        if (!holds(event.text("when"))) {
+          world.log("its situation did not come: " + event);
+        }
         waiting.set(
             i,
             new Due(world.now + event.number("after", 0), event.without("when").without("after")));

@@ -6,7 +6,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The kinds of lines in a story, with their keys. Times are seconds, shares are percent.
+ * The kinds of lines in a story, with their keys. Times are seconds, shares are percent, and a
+ * switch is a key without a value.
  *
  * <p>An event happens {@code at} a second of the history. With {@code when=surge}, {@code paused},
  * {@code drained}, {@code leaving} or {@code launching} it then waits up to half an hour for that
@@ -28,7 +29,8 @@ enum Kind {
           + " balanceZones hookAfterAbandon targetGroups measured relieve autoUpgrade closedAt closedFor"),
   /**
    * A group of workers. The {@code type} 2x4 has 2 CPUs and 4 GiB. It may have its own window, and
-   * a {@code ceiling} in dollars a month.
+   * a {@code ceiling} in dollars a month. Its {@code headroom} counts tasks, and its instances need
+   * time to {@code boot}.
    */
   GROUP("name min max type sizes zonal spot advise headroom boot ceiling closedAt closedFor"),
   /** Nodes that Apiarist did not launch. */
@@ -40,6 +42,11 @@ enum Kind {
    * {@code job} do that only once. With {@code rollback}, a failed update is rolled back. It may
    * write to a {@code bind} mount. A constraint may keep it {@code onManagers}, or {@code pin} it
    * to a {@code node} by its {@code host} name or a {@code label}.
+   *
+   * <p>{@code crashes}, {@code completes} and {@code job} give that time. Swarm restarts a task
+   * after five seconds. {@code delay}, {@code monitor} and {@code startFirst} are its {@code
+   * update_config}. It may have a {@code port} in host mode, at most so many replicas {@code
+   * perNode}, and the labels {@code reschedule} and {@code evacuate}.
    *
    * <p>Its labels may let it {@code scaleBy} its {@code cpu}, a {@code queue}, a {@code metric} or
    * a {@code schedule}, between {@code min} and {@code max}. Its {@code load} is the number of

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -11,10 +12,21 @@ import java.util.regex.Pattern;
 record Line(Kind kind, Map<String, String> values) {
   private static final Pattern PAIR = Pattern.compile("([^\\s=]+)(?:=(?:\"([^\"]*)\"|(\\S*)))?");
 
+  /** The keys whose values are words. All others take a whole number, or are switches. */
+  private static final Set<String> WORDS =
+      Set.of(
+          "are group ingress journal name noJournal once pin scaleBy service takeover to type types upgrade when"
+              .split(" ", -1));
+
   Line {
     for (String key : values.keySet()) {
       if (!kind.allows(key)) {
         throw new IllegalArgumentException(kind.word() + " has no key " + key);
+      }
+      if (!WORDS.contains(key) && !values.getOrDefault(key, "").matches("(-?\\d+)?")) {
+        throw new IllegalArgumentException(
+            "%s=%s: write a whole number, or a switch without a value"
+                .formatted(key, values.get(key)));
       }
     }
     if (!values.keySet().containsAll(kind.required())) {

@@ -44,7 +44,7 @@ class SimulateTest {
         .containsPattern("starts for each moved task, without a surge +1.00")
         .contains("ONE_REPLICA 1/1", " work-lost 1 ", " takeover 0")
         .contains("upgrade 1/1", "spot 0/1")
-        .contains("Budgets, each 0 of 2: bought-back 0 (0.00%)");
+        .contains("Budgets (each may fail in 0 of 2 stories): bought-back 0 (0.00%)");
   }
 
   @Test
@@ -88,6 +88,8 @@ class SimulateTest {
   @CsvSource({
     "explode at=0, unknown kind of line: explode",
     "crash at=0 nodes=2, crash has no key nodes",
+    "service name=app stop=30m, 'stop=30m: write a whole number, or a switch without a value'",
+    "service name=app local=false, 'local=false: write a whole number, or a switch without a value'",
     "scale at=0 to=2, scale needs [service]",
     "scale at=0 service=app, there is no service app"
   })

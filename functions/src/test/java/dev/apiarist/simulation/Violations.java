@@ -34,8 +34,10 @@ final class Violations {
     Optional<Excuse.Claim> excuse =
         Arrays.stream(excuses).filter(Excuse.Claim::applies).findFirst();
     if (excuse.isPresent()) {
-      world.census.excuses.count(excuse.get().excuse());
-      world.log("excused by %s: %s: %s".formatted(excuse.get().excuse(), violation.kind(), what));
+      Excuse used = excuse.get().excuse();
+      world.census.excuses.count(used);
+      world.log(
+          "excused by %s (docs/%s): %s: %s".formatted(used, used.section, violation.kind(), what));
     } else if (first.putIfAbsent(violation.kind(), violation) == null) {
       world.log("VIOLATION " + violation.kind() + ": " + what);
     }

@@ -133,9 +133,19 @@ class QuickTestTest extends LauncherCheckout {
   void takesAFileAMethodAndProperties() throws IOException {
     testPrints("1");
 
-    assertThat(launch("test", file("local/src/test", "AppTest") + "#works", "-Da=b").error())
-        .contains(
-            "-Da=b org.junit", "--select-class dev.apiarist.AppTest", "AppTest(\\$.*)?#works");
+    assertThat(launch("test", file("local/src/test", "AppTest") + "$Inner#works", "-Da=b").error())
+        .contains("-Da=b org.junit", "--select-class dev.apiarist.AppTest$Inner", ".*#works");
+  }
+
+  @Test
+  void failsIfOneOfSeveralNamesSelectsNoTest() throws IOException {
+    testPrints("1");
+    fakeProgram("jdk/bin/java", "case \"$*\" in *#typo) exit 2;; esac");
+
+    Command.Result result = launch("test", "AppTest#typo", "apptest");
+
+    assertThat(result.succeeded()).isFalse();
+    assertThat(result.error()).containsOnlyOnce("has no test").contains("AppTest#typo has no test");
   }
 
   @Test

@@ -48,7 +48,9 @@ class ReleaseStepsTest extends LauncherCheckout {
         .isEqualTo("0.4.0-SNAPSHOT+" + shell("git rev-parse --short=8 HEAD").output());
     assertThat(versionAfter("git tag v0.4.0-rc1;")).isEqualTo("0.4.0-rc1");
     assertThat(versionAfter("git tag v0.4.0;")).isEqualTo("0.4.0");
-    assertThat(versionAfter("echo >>pom.xml;")).matches("0.4.0-SNAPSHOT\\+\\w{8}\\.dirty");
+    assertThat(versionAfter("touch local/src/New.java;")).endsWith(".dirty");
+    assertThat(versionAfter("rm local/src/New.java; echo >>pom.xml;"))
+        .matches("0.4.0-SNAPSHOT\\+\\w{8}\\.dirty");
   }
 
   @Test
