@@ -67,7 +67,7 @@ class ArchitectureTest {
     "autoscaling, cluster json settings scheduler",
     "docker, cluster json snapshot",
     "notification, cluster json store settings",
-    "pass, cluster json settings store",
+    "pass, cluster json scheduler settings store",
     "node, cluster json settings store autoscaling pass",
     "service, cluster json scheduler store pass node",
     "request, cluster json store autoscaling pass node service settings",

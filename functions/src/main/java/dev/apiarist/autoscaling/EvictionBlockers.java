@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Rollback;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the reasons why a node must not be removed, even if its tasks fit elsewhere. */
 final class EvictionBlockers {
@@ -82,7 +84,7 @@ final class EvictionBlockers {
       service.flatMap(it -> protection(task, it)).ifPresent(found::add);
       if (!isDown(node)) {
         service.map(this::notRestarted).orElseGet(() -> unknownService(task)).ifPresent(found::add);
-        service.flatMap(it -> earlierRevision(task, it)).ifPresent(found::add);
+        service.flatMap(it -> failedRelease(task, it, node)).ifPresent(found::add);
       }
     }
     List<Blocker> files = data.find(node);
@@ -259,24 +261,41 @@ final class EvictionBlockers {
    * Swarm replaces a task with one of the service's present specification (moby/swarmkit {@code
    * manager/orchestrator/restart/restart.go}), so the old tasks may be the only ones that work.
    */
-  private Optional<Blocker> earlierRevision(Task task, Service service) {
-    if (service.mode() != Service.Mode.REPLICATED
-        || !task.isRunning()
-        || task.revision().equals(service.currentRevision())) {
+  private Optional<Blocker> failedRelease(Task task, Service service, Node node) {
+    if (service.mode() != Service.Mode.REPLICATED || !task.isRunning()) {
       return Optional.empty();
     }
+    return Optional.ofNullable(whyIrreplaceable(task, service, node))
+        .map(why -> context.name(service.id()) + why)
+        .map(
+            why ->
+                new Blocker(
+                    Kind.FAILED_RELEASE,
+                    service,
+                    why,
+                    "deploy a corrected version, or roll it back"));
+  }
+
+  private @Nullable String whyIrreplaceable(Task task, Service service, Node node) {
+    List<Task> all = tasksByService.getOrDefault(service.id(), List.of());
     boolean isPaused = service.updateStatus() == Service.UpdateStatus.PAUSED;
-    if (!isPaused && !newTasksFail(service)) {
-      return Optional.empty();
+    if (task.revision().equals(service.currentRevision())) {
+      return isPaused && all.stream().filter(Task::isRunning).count() < service.replicas().orElse(0)
+          ? " runs on it and lacks replicas, and its update is paused"
+          : null;
     }
-    return Optional.of(
-        new Blocker(
-            Kind.FAILED_RELEASE,
-            service,
-            context.name(service.id())
-                + " runs an earlier revision on it, and "
-                + (isPaused ? "its update is paused" : "its new tasks fail"),
-            "deploy a corrected version, or roll it back"));
+    String earlier = " runs an earlier revision on it, and ";
+    if (isPaused) {
+      return earlier + "its update is paused";
+    }
+    if (newTasksFail(service)) {
+      return earlier + "its new tasks fail";
+    }
+    // If the node came back from its pause, Swarm would reject the task.
+    return all.stream().anyMatch(Task::hasNoSuitableNode)
+            && !Constraint.areMet(node, service.constraints())
+        ? earlier + "its new tasks find no node"
+        : null;
   }
 
   /** Outside of an update, a task that Swarm holds back waits for the restart of a failed one. */

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.scheduler.Constraint;
+import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.settings.UsePolicy;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,7 @@ public final class FullNodes {
   public static boolean mayPause(SwarmState swarm, Node node) {
     List<Task> tasks = tasksOn(swarm, node);
     Set<ServiceId> here = tasks.stream().map(Task::service).collect(Collectors.toSet());
-    return !swarm.isOverbooked(node)
+    return NodeRecheck.risk(swarm, node).isEmpty()
         && tasks.stream().noneMatch(Task::isPendingOnItsNode)
         && swarm.services().stream()
             .noneMatch(

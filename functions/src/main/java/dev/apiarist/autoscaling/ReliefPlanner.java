@@ -349,7 +349,8 @@ final class ReliefPlanner {
 
   private Obstacle cause(Hot hot) {
     if (!trial.canChange(hot.node().id())) {
-      return new Obstacle("Apiarist cannot pause it", "move some of its tasks yourself");
+      String why = trial.risk(hot.node().id()).map(it -> " without stopping " + it).orElse("");
+      return new Obstacle("Apiarist cannot pause it" + why, "move some of its tasks yourself");
     }
     if (loads.servicesOn(hot.node().id()).stream().allMatch(it -> blockers.gate(it).isEmpty())) {
       return cause(hot, search);

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.scheduler.Constraint;
+import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult.Placement;
 import java.util.ArrayList;
@@ -245,7 +246,11 @@ final class RestartTrial {
   }
 
   boolean canChange(NodeId id) {
-    return own.contains(id) && !context.swarm.isOverbooked(context.node(id).orElseThrow());
+    return own.contains(id) && risk(id).isEmpty();
+  }
+
+  Optional<String> risk(NodeId id) {
+    return NodeRecheck.risk(context.swarm, context.node(id).orElseThrow());
   }
 
   static int replicas(Service service) {

@@ -39,21 +39,6 @@ public record SwarmState(
     this(nodes, services, tasks, volumes, unreadable, List.of());
   }
 
-  /**
-   * Whether any change of a node might make Swarm stop a task on it. Before Docker 29.6, Swarm then
-   * also counts the reservations of completed jobs (https://github.com/moby/moby/issues/52652).
-   */
-  public boolean isOverbooked(Node node) {
-    Resources reserved =
-        tasks.stream()
-            .filter(task -> task.isActive() && task.node().filter(node.id()::equals).isPresent())
-            .filter(task -> task.holdsResources() || task.desiredState() == Task.State.COMPLETE)
-            .map(Task::reservation)
-            .reduce(Resources.NONE, Resources::plus);
-    return reserved.nanoCpus() > node.resources().nanoCpus()
-        || reserved.memoryBytes() > node.resources().memoryBytes();
-  }
-
   /** Returns the swarm as it would be if these nodes had this availability. */
   public SwarmState with(Node.Availability availability, Predicate<Node> which) {
     List<Node> changed =

@@ -57,7 +57,8 @@ public final class LocalDataRecorder {
   }
 
   /**
-   * The label waits while its change could make Swarm stop a task with data.
+   * The label waits while its change could make Swarm stop a task. Once no task with data runs on
+   * the node, only the label keeps the node, and so it waits no longer.
    *
    * @param running for each service that runs on the node, its running slots on all nodes
    */
@@ -88,11 +89,13 @@ public final class LocalDataRecorder {
     }
     Optional<String> value = LocalData.labelValue(notes);
     if (!value.equals(Optional.ofNullable(node.nodeLabels().get(LabelKeys.DATA)))) {
-      if (!running.isEmpty() && state.swarmState().isOverbooked(node)) {
+      if (!running.isEmpty() && state.mayStopTasks(node)) {
         state.memory().put(DELAYED_DATA, id, value.orElseThrow());
         return;
       }
-      state.change(node, change(value));
+      if (value.isPresent() || !state.mayStopTasks(node)) {
+        state.change(node, change(value));
+      }
     }
     state.memory().forget(DELAYED_DATA, id);
   }

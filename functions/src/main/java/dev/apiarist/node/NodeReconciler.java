@@ -79,16 +79,18 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
             node,
             NodeLabels.desired(group, instance, policy.tagLabels()),
             bound ? Optional.empty() : Optional.of(policy.availabilityAfterJoin(group.role())));
-    change.ifPresent(
-        it -> {
-          record(
-              instance,
-              node,
-              bound
-                  ? "its labels are updated"
-                  : "its node lacked the label apiarist.instance, which is now set");
-          state.change(node, it);
-        });
+    change
+        .filter(_ -> !bound || !state.mayStopTasks(node))
+        .ifPresent(
+            it -> {
+              record(
+                  instance,
+                  node,
+                  bound
+                      ? "its labels are updated"
+                      : "its node lacked the label apiarist.instance, which is now set");
+              state.change(node, it);
+            });
     if (isCordonOverdue(node)) {
       record(instance, node, "its node is uncordoned: no scale-down followed");
       state.change(node, GroupScaleDown.uncordon());

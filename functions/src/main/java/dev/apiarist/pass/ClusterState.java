@@ -20,6 +20,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
+import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory;
@@ -249,6 +250,15 @@ public final class ClusterState {
     Node changed = swarm().changeNode(node.id(), change);
     put(changed);
     return changed;
+  }
+
+  /**
+   * Whether a write to an active node could stop one of its tasks. Writes that can wait must ask
+   * first. A pass that may not read the tasks does not know, so they wait for the next one.
+   */
+  public boolean mayStopTasks(Node node) {
+    return node.availability() == Node.Availability.ACTIVE
+        && (!readsTasks || NodeRecheck.risk(swarmState(), node).isPresent());
   }
 
   public void readNodesAgain() {

@@ -81,8 +81,8 @@ enum Excuse {
   WOULD_OVERLOAD("moving.md#take-over"),
   /** A node keeps the availability that an operator has chosen. */
   OPERATOR("rescheduling.md#when-a-node-comes-back"),
-  /** A node stays if it runs a service's old version, and the update is paused or failing. */
-  EARLIER_REVISION("planning.md#nodes-that-stay"),
+  /** A node stays with a task that a paused or failing release might not replace. */
+  FAILED_RELEASE("planning.md#nodes-that-stay"),
   /** A group may exceed its maximum by one node while its nodes are replaced. */
   ONE_MORE("upgrade.md#what-happens"),
   MUST_STAY("planning.md#nodes-that-stay"),

@@ -80,7 +80,7 @@ final class Machine {
   /** When it last ran a task that could not have been replaced, or one of a failed release. */
   long ranFaultyAt = -1;
 
-  long ranEarlierRevisionAt = -1;
+  long ranFailedReleaseAt = -1;
 
   Machine(int number, Pool pool, Size size, Instance instance) {
     this.number = number;

@@ -228,7 +228,7 @@ record RestChecks(World world) {
       Excuse.MUST_STAY.when(machine.pinnedAt >= since || world.workloads.pins(machine)),
       isDownForLong(machine),
       Excuse.CAME_BACK.when(hasStopped && anyCameBack && machine.ranFaultyAt >= since),
-      Excuse.EARLIER_REVISION.when(hasStopped && machine.ranEarlierRevisionAt >= since),
+      Excuse.FAILED_RELEASE.when(hasStopped && machine.ranFailedReleaseAt >= since),
       Excuse.OPERATOR.when(machine.chosenByOperator.isPresent()),
       Excuse.WOULD_OVERLOAD.when(
           hasStopped

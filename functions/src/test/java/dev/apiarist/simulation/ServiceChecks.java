@@ -129,7 +129,7 @@ final class ServiceChecks {
                     it.cause() == Machine.Cause.SPOT
                         || it.terminatedAt <= world.now - UPDATE_TIMEOUT)
             .isPresent();
-    boolean isCurrent = machine.filter(it -> it.ranEarlierRevisionAt < world.now).isPresent();
+    boolean mayLeave = machine.filter(it -> it.ranFailedReleaseAt < world.now).isPresent();
     long exitedUnseen =
         workload.failures.stream()
             .filter(it -> workload.exitsAfter > 0 && world.isUnseen(it.at()))
@@ -144,7 +144,7 @@ final class ServiceChecks {
         Excuse.AS_BEFORE.when(running >= needed),
         Excuse.UPDATING.when(update == Service.UpdateStatus.IN_PROGRESS && hasWaited),
         Excuse.PAUSED_UPDATE.when(
-            update == Service.UpdateStatus.PAUSED && (isCurrent || mustGo.isPresent())),
+            update == Service.UpdateStatus.PAUSED && (mayLeave || mustGo.isPresent())),
         Excuse.LEFT_TO_THE_DRAIN.when(
             mustGo.filter(it -> leftToTheDrain.contains(it.id().value())).isPresent()),
         workload.failsRepeatedly(

@@ -159,10 +159,16 @@ final class Workloads implements Agent {
     if (workload.isFaulty() || world.now < workload.keepsNodesUntil) {
       machine.ranFaultyAt = world.now;
     }
-    if (task.isActive()
-        && !task.revision().equals(service.currentRevision())
-        && (service.updateStatus() == Service.UpdateStatus.PAUSED || workload.newTasksFail())) {
-      machine.ranEarlierRevisionAt = world.now;
+    boolean isPaused = service.updateStatus() == Service.UpdateStatus.PAUSED;
+    boolean isIrreplaceable =
+        task.revision().equals(service.currentRevision())
+            ? isPaused
+                && task.isRunning()
+                && workload.isReplicated()
+                && workload.running().size() < workload.wanted
+            : isPaused || workload.newTasksFail();
+    if (task.isActive() && isIrreplaceable) {
+      machine.ranFailedReleaseAt = world.now;
     }
   }
 

@@ -148,7 +148,7 @@ record NodePauses(ClusterClients clients, ClusterState state) {
   private void pause(Node node, Optional<Service> returning) {
     if (!isOwn(node)
         || !node.isSchedulable()
-        || state.swarmState().isOverbooked(node)
+        || state.mayStopTasks(node)
         || node.nodeLabels().containsKey(LabelKeys.CORDONED)) {
       return;
     }

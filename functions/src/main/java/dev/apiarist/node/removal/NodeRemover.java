@@ -127,7 +127,8 @@ public record NodeRemover(
             Subject.of(node), () -> state.change(node, NodeChange.withoutLabel(LabelKeys.REMOVAL)));
       }
       if (node.nodeLabels().containsKey(LabelKeys.ROLLBACK)
-          && Rollback.inForce(node, state.services(), clients.now()).isEmpty()) {
+          && Rollback.inForce(node, state.services(), clients.now()).isEmpty()
+          && !state.mayStopTasks(node)) {
         guard.run(
             Subject.of(node),
             () -> state.change(node, NodeChange.withoutLabel(LabelKeys.ROLLBACK)));
