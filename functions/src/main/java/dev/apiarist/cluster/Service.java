@@ -134,6 +134,13 @@ public record Service(
     return node.instance().isPresent() ? hasLocalVolumes : keepsFiles();
   }
 
+  /** Returns when the engine kills one of its tasks; empty unless that task is stopping. */
+  public Optional<Instant> graceEndsAt(Task task) {
+    return task.updatedAt()
+        .filter(_ -> task.state() == Task.State.RUNNING && !task.isActive())
+        .map(it -> it.plus(stopGracePeriod));
+  }
+
   public boolean restartsTasks() {
     return restartPolicy != RestartPolicy.NEVER;
   }

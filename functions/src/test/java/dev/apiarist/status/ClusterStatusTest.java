@@ -424,6 +424,22 @@ class ClusterStatusTest {
   }
 
   @Test
+  void aTaskWithinItsGracePeriodIsNoProblem() {
+    cluster.swarm.change(service(), it -> it.stopGracePeriod(Duration.ofMinutes(10)));
+    NodeId node = cluster.node(workers.getFirst()).id();
+    cluster.swarm.ignoreStopSignals(node);
+    cluster.swarm.changeNode(node, SwarmClient.NodeChange.availability(Node.Availability.DRAIN));
+    cluster.swarm.settle();
+    cluster.run(Duration.ofMinutes(6));
+
+    assertThat(problems()).noneMatch(it -> it.subject().equals("shop"));
+
+    cluster.run(Duration.ofMinutes(5));
+
+    assertProblem("shop", "neither start nor stop on ip-", "#tasks-neither-start-nor-stop");
+  }
+
+  @Test
   void tasksDoNotStopOnADrainedNode() {
     service();
     NodeId node = cluster.node(workers.getFirst()).id();

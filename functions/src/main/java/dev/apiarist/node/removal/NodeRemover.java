@@ -149,7 +149,7 @@ public record NodeRemover(
     RemovalFacts facts =
         new RemovalFacts(
             state,
-            policy.watch(),
+            policy,
             clients.now(),
             node -> takeover.apply(state, node),
             node -> growing.apply(state, node));

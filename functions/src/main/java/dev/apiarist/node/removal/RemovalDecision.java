@@ -80,6 +80,8 @@ sealed interface RemovalDecision {
    * @param isLaunching whether a new worker is on its way, or the plan has yet to add one
    * @param followsAnother whether another node of its services is about to be terminated
    * @param isEmpty whether all of its tasks have ended
+   * @param graceEndsAt when the last of its stopping tasks has had its {@code stop_grace_period}
+   * @param longestStart the setting {@code timeouts.drain}
    * @param need why the next plan would buy a node in its place
    */
   record Facts(
@@ -98,6 +100,8 @@ sealed interface RemovalDecision {
       boolean isLaunching,
       boolean followsAnother,
       boolean isEmpty,
+      Instant graceEndsAt,
+      Duration longestStart,
       Optional<Need> need) {}
 
   static RemovalDecision decide(Facts facts, Instant now) {
@@ -275,6 +279,10 @@ sealed interface RemovalDecision {
               List.of(),
               now);
     }
+    if (now.isBefore(facts.graceEndsAt) && facts.removal.deadline().isBefore(facts.graceEndsAt)) {
+      Removal longer = facts.removal.withDeadline(facts.graceEndsAt.plus(Duration.ofMinutes(1)));
+      return new Wait(longer, "its tasks are stopping", List.of());
+    }
     // A task that does not stop is no reason to come back: the termination hook limits its time.
     return facts.isEmpty || !now.isBefore(facts.removal.deadline())
         ? new Advance(facts.removal.next(Step.TERMINATE, now, LONGEST_EXTENSION))
@@ -295,6 +303,20 @@ sealed interface RemovalDecision {
     ServiceWatch slowest = Collections.max(moving, Comparator.comparing(ServiceWatch::isShort));
     List<Service> services =
         moving.stream().filter(it -> surges && it.isShort()).map(ServiceWatch::service).toList();
+    Optional<Instant> started =
+        moving.stream()
+            .filter(it -> isDue(facts, now) && it.isShort())
+            .flatMap(
+                it ->
+                    latestStart(facts, it)
+                        .filter(now::isBefore)
+                        .map(at -> at.plus(it.length()))
+                        .stream())
+            .max(Comparator.naturalOrder());
+    if (started.isPresent()) {
+      String why = slowest.service().name() + ": " + slowest.progress();
+      return new Wait(facts.removal.withDeadline(started.get()), why, services);
+    }
     // A surge starts late if it could not begin, or if a user has ended it by setting the replicas.
     boolean startsLate =
         moving.stream().anyMatch(ServiceWatch::startsLate)
@@ -306,6 +328,14 @@ sealed interface RemovalDecision {
         isExcused || allRun || (isDue(facts, now) && startsLate),
         services,
         now);
+  }
+
+  /** Returns until when a slow task may start. Tasks that keep coming must not keep the node. */
+  private static Optional<Instant> latestStart(Facts facts, ServiceWatch watch) {
+    return watch
+        .startingSince()
+        .filter(facts.removal.stepSince().plus(LONGEST_EXTENSION)::isAfter)
+        .map(since -> since.plus(facts.longestStart));
   }
 
   private static boolean isDue(Facts facts, Instant now) {

@@ -18,12 +18,13 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Usage;
+import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.node.ServiceEvacuator;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Quorum;
 import dev.apiarist.store.Upgrade;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ import java.util.stream.Stream;
 /** Collects the facts about leaving nodes in one pass of the controller. */
 final class RemovalFacts {
   private final ClusterState state;
-  private final Duration watch;
+  private final NodeLifecyclePolicy policy;
   private final Instant now;
   private final Function<Node, Optional<String>> takeover;
   private final Function<Node, Optional<Service>> growing;
@@ -49,13 +50,13 @@ final class RemovalFacts {
 
   RemovalFacts(
       ClusterState state,
-      Duration watch,
+      NodeLifecyclePolicy policy,
       Instant now,
       Function<Node, Optional<String>> takeover,
       Function<Node, Optional<Service>> growing) {
     this.growing = growing;
     this.state = state;
-    this.watch = watch;
+    this.policy = policy;
     this.now = now;
     this.takeover = takeover;
     this.check = new RemovalCheck(state.swarmState(), now);
@@ -163,7 +164,7 @@ final class RemovalFacts {
                                     history(service),
                                     removal,
                                     excluded,
-                                    watch,
+                                    policy.watch(),
                                     now)))
             .toList(),
         state.nodes().stream()
@@ -191,7 +192,20 @@ final class RemovalFacts {
         removal.step() == Step.DEREGISTER
             && state.nodes().stream().anyMatch(other -> isAboutToEnd(other, moves.keySet())),
         tasksOn(node).allMatch(Task::hasEnded),
+        graceEndsAt(node),
+        policy.drainTimeout(),
         need(node, removal));
+  }
+
+  private Instant graceEndsAt(Node node) {
+    return servicesOf(tasksOn(node))
+        .flatMap(
+            service ->
+                state.tasksOf(service).stream()
+                    .filter(task -> task.node().equals(Optional.of(node.id())))
+                    .flatMap(task -> service.graceEndsAt(task).stream()))
+        .max(Comparator.naturalOrder())
+        .orElse(Instant.MIN);
   }
 
   private Optional<Need> need(Node node, Removal removal) {

@@ -15,6 +15,7 @@ import dev.apiarist.node.ServiceEvacuator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -198,6 +199,16 @@ record ServiceWatch(
             .filter(task -> task.isDesired() && !task.isRunning())
             .filter(task -> task.node().isEmpty() ? !task.hasNoSuitableNode() : counts(task))
             .anyMatch(task -> changedAt(task).plus(Surge.TIMEOUT).isAfter(now));
+  }
+
+  /** Returns since when a new task has been preparing or starting, unless another has ended. */
+  Optional<Instant> startingSince() {
+    return replacements().anyMatch(Task::hasEnded)
+        ? Optional.empty()
+        : replacements()
+            .filter(task -> task.isDesired() && task.holdsResources() && !task.isRunning())
+            .map(ServiceWatch::changedAt)
+            .min(Comparator.naturalOrder());
   }
 
   boolean waitsForVolume() {

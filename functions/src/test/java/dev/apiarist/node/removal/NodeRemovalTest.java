@@ -300,7 +300,7 @@ class NodeRemovalTest {
   }
 
   @Test
-  void aPassedDeadlineMeansARollback() {
+  void aTaskThatHasNotStartedWithinTheDrainTimeoutMeansARollback() {
     Surplus group = new Surplus(1);
     group.cluster.swarm.simulate(
         (task, ticks) ->
@@ -309,7 +309,9 @@ class NodeRemovalTest {
                 : Agent.INSTANT.advance(task, ticks),
         1);
 
-    group.cluster.run(Duration.ofMinutes(8));
+    group.cluster.run(group.cluster.policy.drainTimeout());
+    assertThat(group.step()).contains(Step.DRAIN);
+    group.cluster.run(Duration.ofMinutes(3));
 
     group.assertBack();
     group.assertFailures().singleElement().matches(it -> it.reason().contains("the time ran out"));
