@@ -19,6 +19,6 @@ status=0
 node iam/main.js "$@" target/decoded target/stacks/*/*.template.json || status=1
 
 "$PYTHON" -m unittest discover --start-directory test || status=1
-node --test test/*.test.js || status=1
+JUDGED="$*" node --test test/*.test.js || status=1
 echo "the judges took $SECONDS s"
 exit "$status"
