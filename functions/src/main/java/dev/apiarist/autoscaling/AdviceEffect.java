@@ -88,10 +88,7 @@ public record AdviceEffect(int savedNodes, Optional<Long> savedDollars, List<Str
     Map<ServiceId, TaskSpecRevision> revisions = new HashMap<>();
     for (Fit fit : advice) {
       TaskSpecRevision old = fit.service().currentRevision();
-      revisions.put(
-          old.service(),
-          new TaskSpecRevision(
-              old.service(), old.number(), old.template().withReservation(fit.advised())));
+      revisions.put(old.service(), old.withReservation(fit.advised()));
     }
     Set<ServiceId> movable =
         advice.stream()

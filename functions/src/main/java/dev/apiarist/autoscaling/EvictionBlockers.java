@@ -242,7 +242,7 @@ final class EvictionBlockers {
       return Optional.empty();
     }
     return switch (service.restartPolicy()) {
-      case ALWAYS -> Optional.empty();
+      case ALWAYS, LIMITED_IN_WINDOW -> Optional.empty();
       // If another task takes over before the drain, it does not matter whether Swarm restarts it.
       case LIMITED ->
           service.allowsAdditionalTasks()

@@ -126,19 +126,7 @@ final class TakeoverDemand {
   }
 
   private Task reserving(Task task) {
-    return new Task(
-        task.id(),
-        task.slot(),
-        reserving(task.revision(), task, 0),
-        task.node(),
-        task.container(),
-        task.state(),
-        task.desiredState(),
-        task.error(),
-        task.volumes(),
-        task.createdAt(),
-        task.statusUpdatedAt(),
-        task.updatedAt());
+    return task.with(reserving(task.revision(), task, 0));
   }
 
   private TaskSpecRevision reserving(TaskSpecRevision revision, Task task, int halvings) {
@@ -148,8 +136,7 @@ final class TakeoverDemand {
             standIn(own, task, Resource.CPU, halvings),
             standIn(own, task, Resource.MEMORY, halvings),
             own.generic());
-    return new TaskSpecRevision(
-        revision.service(), revision.number(), revision.template().withReservation(all));
+    return revision.withReservation(all);
   }
 
   /** The stand-ins fill a node when the needs fill it to {@code maxUse}. */

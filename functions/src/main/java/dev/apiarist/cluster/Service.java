@@ -22,7 +22,6 @@ import java.util.Set;
  * @param image the image of its next task, as written; empty for a plugin
  * @param previousImage the image before the last release; empty when it is unknown
  * @param startsFirst whether an update starts a new task before it stops the old one
- * @param stopGracePeriod how long a task may take to stop before it is killed
  * @param hasMemoryLimit whether its tasks may use only so much memory
  * @param hasHealthCheck whether it defines a health check itself; its image may have another
  * @param hasLocalVolumes whether its tasks use named volumes that are stored on their nodes
@@ -50,7 +49,6 @@ public record Service(
     UpdateStatus updateStatus,
     Optional<Instant> updateStartedAt,
     boolean startsFirst,
-    Duration stopGracePeriod,
     RestartPolicy restartPolicy,
     boolean hasMemoryLimit,
     boolean hasHealthCheck,
@@ -76,9 +74,6 @@ public record Service(
   /** The label that keeps the previous image. A value looks like {@code web:1 before web:2}. */
   public static final String PREVIOUS_IMAGE = LabelKeys.PREFIX + "previousImage";
 
-  /** Swarm's default (moby/swarmkit {@code api/defaults/service.go}). */
-  public static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(10);
-
   public Service with(TaskSpecRevision next) {
     return new Service(
         id,
@@ -96,7 +91,6 @@ public record Service(
         updateStatus,
         updateStartedAt,
         startsFirst,
-        stopGracePeriod,
         restartPolicy,
         hasMemoryLimit,
         hasHealthCheck,
@@ -134,11 +128,21 @@ public record Service(
     return node.instance().isPresent() ? hasLocalVolumes : keepsFiles();
   }
 
-  /** Returns when the engine kills one of its tasks; empty unless that task is stopping. */
-  public Optional<Instant> graceEndsAt(Task task) {
-    return task.updatedAt()
-        .filter(_ -> task.state() == Task.State.RUNNING && !task.isActive())
-        .map(it -> it.plus(stopGracePeriod));
+  public Duration stopGracePeriod() {
+    return currentRevision.stopGracePeriod();
+  }
+
+  /** Whether it can be a job that ends by itself: it publishes no port and has no route. */
+  public boolean mayFinish() {
+    return publishedPorts.isEmpty()
+        && label("port").isEmpty()
+        && labels.keySet().stream().noneMatch(label -> label.startsWith("traefik."));
+  }
+
+  /** Whether Swarm may give up restarting a task after some attempts. */
+  public boolean limitsRestarts() {
+    return restartPolicy == RestartPolicy.LIMITED
+        || restartPolicy == RestartPolicy.LIMITED_IN_WINDOW;
   }
 
   public boolean restartsTasks() {
@@ -238,6 +242,11 @@ public record Service(
     ALWAYS,
     /** A limited number of times. Restarts after a drain count towards the limit. */
     LIMITED,
+    /**
+     * The limit counts only recent restarts. But a slot that has reached it stays empty, also after
+     * the window (moby/swarmkit {@code manager/orchestrator/restart/restart.go}).
+     */
+    LIMITED_IN_WINDOW,
     NEVER
   }
 

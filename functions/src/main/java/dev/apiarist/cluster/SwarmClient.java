@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,8 @@ public interface SwarmClient {
    * Returns the state of the whole swarm.
    *
    * <p>It includes the tasks that should run or complete. For nodes that are down, and for cordoned
-   * or drained workers, it also includes tasks that are shutting down.
+   * or drained workers, it includes all tasks. So it does for services whose tasks {@linkplain
+   * TaskSpecRevision#stopsSlowly stop slowly}.
    */
   SwarmState state();
 
@@ -71,8 +73,14 @@ public interface SwarmClient {
     return history(() -> (list, tree) -> {});
   }
 
-  /** Returns all tasks of a service in Swarm's task history, including failed ones. */
+  /**
+   * Returns all tasks of a service in Swarm's task history, including failed ones. Their revisions
+   * can be compared with the service's current one.
+   */
   List<Task> tasksOf(ServiceId service);
+
+  /** Reads {@link #tasksOf} until Swarm has reacted to a change, but for a second at most. */
+  List<Task> awaitTasks(ServiceId service, Predicate<List<Task>> hasReacted);
 
   /** Returns all tasks on a node in Swarm's task history, also those of removed services. */
   List<Task> tasksOn(NodeId node);
@@ -143,6 +151,12 @@ public interface SwarmClient {
    *     unfinished. Ending the surge would then prevent a rollback of that update
    */
   boolean endSurge(Service seen);
+
+  /**
+   * Writes a service again as it is, unless it has changed since. Only a write makes Swarm remove
+   * the tasks beyond its replicas.
+   */
+  void removeSurplusTasks(Service seen);
 
   /** Undoes what earlier versions added to a service, unless it has changed since. */
   void removeConstraints(Service seen, Set<String> constraints);

@@ -110,6 +110,27 @@ public record Task(
     return state == State.RUNNING && desiredState == State.RUNNING;
   }
 
+  /**
+   * Returns when its grace period ends; empty unless it is stopping. A later change of the task
+   * makes this time too late, but never too early.
+   */
+  public Optional<Instant> graceEndsAt() {
+    return updatedAt
+        .filter(_ -> state == State.RUNNING && !isActive())
+        .map(it -> it.plus(revision.stopGracePeriod()));
+  }
+
+  /** Returns when a task starts that waits on its node for the end of a long restart delay. */
+  public Optional<Instant> wakesAt() {
+    return createdAt
+        .filter(_ -> desiredState == State.READY && revision.sleeps() && holdsResources())
+        .map(it -> it.plus(revision.sleep()));
+  }
+
+  public boolean isAsleep() {
+    return wakesAt().isPresent();
+  }
+
   public boolean isDesired() {
     return desiredState.compareTo(State.RUNNING) <= 0 && !hasEnded();
   }

@@ -1,12 +1,48 @@
 package dev.apiarist.cluster;
 
+import java.time.Duration;
+
 /**
  * A version of a service's task specification. Tasks of one revision are interchangeable: the
  * scheduler places them as a group and counts their failures together.
  *
  * @param number distinguishes the revisions of a service; the numbers have no particular order
+ * @param stopGracePeriod how long a task may take to stop before it is killed
+ * @param sleep the restart delay after a task has exited with status 0; zero if Swarm does not
+ *     restart such a task
  */
-public record TaskSpecRevision(ServiceId service, long number, TaskTemplate template) {
+public record TaskSpecRevision(
+    ServiceId service,
+    long number,
+    TaskTemplate template,
+    Duration stopGracePeriod,
+    Duration sleep) {
+  /** Swarm's default (moby/swarmkit {@code api/defaults/service.go}). */
+  public static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(10);
+
+  /** Ordinary tasks stop or restart within this time. */
+  public static final Duration BRIEFLY = Duration.ofMinutes(1);
+
+  /** Creates a revision whose tasks stop and restart quickly. */
+  public TaskSpecRevision(ServiceId service, long number, TaskTemplate template) {
+    this(service, number, template, STOP_GRACE_PERIOD, Duration.ZERO);
+  }
+
+  public TaskSpecRevision withReservation(Resources other) {
+    return new TaskSpecRevision(
+        service, number, template.withReservation(other), stopGracePeriod, sleep);
+  }
+
+  /** Whether its tasks may finish a long job after they were asked to stop. */
+  public boolean stopsSlowly() {
+    return stopGracePeriod.compareTo(BRIEFLY) > 0;
+  }
+
+  /** Whether its restart delay is long enough to be a schedule. */
+  public boolean sleeps() {
+    return sleep.compareTo(BRIEFLY) >= 0;
+  }
+
   @Override
   public int hashCode() {
     return service.hashCode() * 31 + Long.hashCode(number);

@@ -16,6 +16,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -24,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * engine also accepts prefixes.
  */
 public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implements SwarmClient {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final int POLLS = 10;
+
   @Override
   public String swarmId() {
     return Json.textAt(swarm(), "", "ID");
@@ -83,8 +89,17 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
 
   @Override
   public List<Task> tasksOf(ServiceId service) {
-    Map<String, Object> filter = Map.of("service", List.of(service.value()));
-    return managers.call(engine -> SwarmStateReader.tasks(engine, filter));
+    return managers.call(engine -> SwarmStateReader.tasksOf(engine, service));
+  }
+
+  @Override
+  public List<Task> awaitTasks(ServiceId service, Predicate<List<Task>> hasReacted) {
+    List<Task> tasks = tasksOf(service);
+    for (int poll = 0; poll < POLLS && !hasReacted.test(tasks); poll++) {
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+      tasks = tasksOf(service);
+    }
+    return tasks;
   }
 
   @Override
@@ -131,6 +146,10 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
         engine -> {
           Map<String, @Nullable Object> now =
               SpecEdit.withPreviousImage(ServicePath.exact(engine.whole(ServicePath.of(id)), id));
+          // After an update that changes nothing, the additional tasks would count as the user's.
+          seen.surge()
+              .map(it -> new Surge(it.replicas(), it.extra(), it.until().plusSeconds(1)))
+              .ifPresent(it -> SurgeEdit.write(now, it));
           OlderManagerException.check(engine);
           try {
             engine.post(
@@ -165,6 +184,13 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
   private boolean surge(Service seen, Optional<Surge> goal) {
     SurgeEdit edit = new SurgeEdit(seen, goal);
     return edit.isDone(SwarmReader.readService(change(SpecEdit.service(seen.id().value(), edit))));
+  }
+
+  @Override
+  public void removeSurplusTasks(Service seen) {
+    change(
+        SpecEdit.service(
+            seen.id().value(), now -> Json.longAt(now, 0, "Version", "Index") == seen.version()));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.apiarist.docker;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.json.Json;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class SwarmStateReader {
   private static final Map<String, Object> CURRENT =
       Map.of("desired-state", List.of("ready", "running", "complete"));
+  private static final List<String> STOPPED = List.of("shutdown", "remove");
 
   private final EngineClient engine;
   private final SwarmReader reader = new SwarmReader();
@@ -43,8 +45,8 @@ final class SwarmStateReader {
   }
 
   static List<Node> managers(EngineClient engine) {
-    String filter = EngineClient.segment(Json.write(Map.of("role", List.of("manager"))));
-    return new SwarmStateReader(engine).read("/nodes?filters=" + filter, "nodes").nodes();
+    String path = "/nodes" + filters(Map.of("role", List.of("manager")));
+    return new SwarmStateReader(engine).read(path, "nodes").nodes();
   }
 
   static List<Service> services(EngineClient engine) {
@@ -53,6 +55,13 @@ final class SwarmStateReader {
 
   static List<Task> tasks(EngineClient engine, Map<String, Object> filters) {
     return new SwarmStateReader(engine).read(tasks(filters), "tasks").tasks();
+  }
+
+  /** Reads the service first, so that its revision has the same number as in every other read. */
+  static List<Task> tasksOf(EngineClient engine, ServiceId service) {
+    SwarmStateReader lists = new SwarmStateReader(engine);
+    lists.each("/services" + filters(Map.of("id", List.of(service.value()))), "services");
+    return lists.read(tasks(Map.of("service", List.of(service.value()))), "tasks").tasks();
   }
 
   static SwarmState current(EngineClient engine) {
@@ -65,7 +74,17 @@ final class SwarmStateReader {
     if (!leaving.isEmpty()) {
       lists.each(tasks(Map.of("node", leaving)), "tasks");
     }
-    return lists.withServices(tasks(CURRENT));
+    List<String> slow =
+        lists.read("/services", "services").services().stream()
+            .filter(service -> service.currentRevision().stopsSlowly())
+            .map(service -> service.id().value())
+            .toList();
+    lists.each(tasks(CURRENT), "tasks");
+    // Last, so that a task which begins to stop between the two lists is in one of them.
+    if (!slow.isEmpty()) {
+      lists.each(tasks(Map.of("service", slow, "desired-state", STOPPED)), "tasks");
+    }
+    return lists.withVolumes();
   }
 
   /**
@@ -81,12 +100,13 @@ final class SwarmStateReader {
   static SwarmState whole(EngineClient engine, BiConsumer<String, @Nullable Object> copy) {
     SwarmStateReader lists = new SwarmStateReader(engine, copy);
     lists.each("/nodes", "nodes");
-    return lists.withServices("/tasks");
+    lists.each("/services", "services");
+    lists.each("/tasks", "tasks");
+    return lists.withVolumes();
   }
 
-  private SwarmState withServices(String tasks) {
-    each("/services", "services");
-    SwarmState state = read(tasks, "tasks");
+  private SwarmState withVolumes() {
+    SwarmState state = reader.state();
     boolean clusterVolumes =
         state.services().stream()
             .anyMatch(service -> !service.currentRevision().template().clusterMounts().isEmpty());
@@ -115,6 +135,10 @@ final class SwarmStateReader {
   }
 
   private static String tasks(Map<String, Object> filters) {
-    return "/tasks?filters=" + EngineClient.segment(Json.write(filters));
+    return "/tasks" + filters(filters);
+  }
+
+  private static String filters(Map<String, Object> filters) {
+    return "?filters=" + EngineClient.segment(Json.write(filters));
   }
 }

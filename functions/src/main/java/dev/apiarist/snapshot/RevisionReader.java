@@ -4,6 +4,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.json.Json;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +61,19 @@ final class RevisionReader {
             new TaskSpecRevision(
                 service,
                 nextNumbers.merge(service, 1L, Long::sum),
-                TaskTemplateReader.read(specs.get(spec), ports, networkDrivers)));
+                TaskTemplateReader.read(specs.get(spec), ports, networkDrivers),
+                stopGracePeriod(specs.get(spec)),
+                sleep(Json.objectAt(specs.get(spec), "RestartPolicy"))));
+  }
+
+  private static Duration stopGracePeriod(Object spec) {
+    long byDefault = TaskSpecRevision.STOP_GRACE_PERIOD.toNanos();
+    return Duration.ofNanos(Json.longAt(spec, byDefault, "ContainerSpec", "StopGracePeriod"));
+  }
+
+  private static Duration sleep(Object restartPolicy) {
+    return Set.of("none", "on-failure").contains(Json.textAt(restartPolicy, "", "Condition"))
+        ? Duration.ZERO
+        : Duration.ofNanos(Json.longAt(restartPolicy, 0, "Delay"));
   }
 }

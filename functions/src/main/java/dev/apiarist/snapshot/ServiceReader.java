@@ -55,8 +55,10 @@ record ServiceReader(
     Optional<Instant> changedAt = NodeReader.readInstant(tree, "UpdatedAt");
     Map<String, String> labels = Json.texts(Json.objectAt(spec, "Labels"));
     Set<String> containerLabels = Json.objectAt(template, "ContainerSpec", "Labels").keySet();
+    // Scaling to the number of tasks of a surge changes nothing, but the user now wants them all.
+    boolean wasSetAgain = spec.equals(Json.at(tree, "PreviousSpec"));
     Optional<Surge> surge =
-        tasks.isPresent() ? Surge.of(labels, tasks.getAsInt()) : Optional.empty();
+        tasks.isPresent() && !wasSetAgain ? Surge.of(labels, tasks.getAsInt()) : Optional.empty();
     String image = Json.textAt(template, "", "ContainerSpec", "Image");
     Optional<String> previousImage = readPreviousImage(tree, image, labels);
     Service.UpdateStatus update = readUpdateStatus(Json.textAt(tree, "", "UpdateStatus", "State"));
@@ -64,10 +66,6 @@ record ServiceReader(
     RestartPolicy restarts = readRestartPolicy(Json.objectAt(template, "RestartPolicy"));
     List<String> healthCheck = Json.textsAt(template, "ContainerSpec", "Healthcheck", "Test");
     boolean startsFirst = Json.textAt(spec, "", "UpdateConfig", "Order").equals("start-first");
-    Duration stopGracePeriod =
-        Duration.ofNanos(
-            Json.longAt(
-                template, Service.STOP_GRACE_PERIOD.toNanos(), "ContainerSpec", "StopGracePeriod"));
     boolean hasLocalVolumes = !MountReader.localVolumes(template).isEmpty();
     Set<String> previousLocalVolumes =
         MountReader.localVolumes(Json.at(tree, "PreviousSpec", "TaskTemplate"));
@@ -100,7 +98,6 @@ record ServiceReader(
                 update,
                 updateStartedAt,
                 startsFirst,
-                stopGracePeriod,
                 restarts,
                 Json.longAt(template, 0, "Resources", "Limits", "MemoryBytes") > 0,
                 !healthCheck.isEmpty() && !healthCheck.getFirst().equals("NONE"),
@@ -180,10 +177,11 @@ record ServiceReader(
     if (Json.textAt(policy, "any", "Condition").equals("none")) {
       return RestartPolicy.NEVER;
     }
-    // With a window, Swarm forgets earlier restarts (moby/swarmkit
-    // manager/orchestrator/restart/restart.go: shouldRestart).
-    return Json.longAt(policy, 0, "MaxAttempts") > 0 && Json.longAt(policy, 0, "Window") == 0
+    if (Json.longAt(policy, 0, "MaxAttempts") <= 0) {
+      return RestartPolicy.ALWAYS;
+    }
+    return Json.longAt(policy, 0, "Window") == 0
         ? RestartPolicy.LIMITED
-        : RestartPolicy.ALWAYS;
+        : RestartPolicy.LIMITED_IN_WINDOW;
   }
 }

@@ -26,7 +26,7 @@ final class SnapshotFormat {
          "Type": "", "Source": "", "Target": "", "ReadOnly": true,
          "VolumeOptions": {"DriverConfig": {"Name": "", "Options": {"*": ""}}}}]},
        "Resources": {"Limits": {%s}, "Reservations": {%s}},
-       "RestartPolicy": {"Condition": "", "MaxAttempts": 0, "Window": 0},
+       "RestartPolicy": {"Condition": "", "Delay": 0, "MaxAttempts": 0, "Window": 0},
        "Placement": {"Constraints": [""], "MaxReplicas": 0, "Platforms": [%s],
          "Preferences": [{"Spread": {"SpreadDescriptor": ""}}]}}
       """

@@ -123,7 +123,7 @@ public record ClusterStatus(
    */
   public boolean hasFinished(Service service) {
     return (service.isJob() || service.replicas().orElse(0) > 0)
-        && IncompleteServices.mayFinish(service)
+        && service.mayFinish()
         && swarm.tasks().stream()
             .filter(task -> task.service().equals(service.id()))
             .noneMatch(task -> task.isActive() && !task.hasEnded())

@@ -347,7 +347,7 @@ record ServiceProblemDetector(
     String slow =
         tasks.getOrDefault(service.id(), List.of()).stream()
             .filter(this::isSlow)
-            .filter(task -> service.graceEndsAt(task).filter(swarm.now()::isBefore).isEmpty())
+            .filter(task -> task.graceEndsAt().filter(swarm.now()::isBefore).isEmpty())
             .flatMap(task -> task.node().flatMap(swarm::node).stream())
             .filter(Node::isReady)
             .map(Node::hostname)

@@ -5,6 +5,7 @@ import static dev.apiarist.docker.FakeSwarmApi.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.json.Json;
 import java.util.List;
@@ -78,6 +79,23 @@ class SwarmStateReaderTest {
             nodes -> assertThat(nodes).isEqualTo("GET /v1.44/nodes"),
             services -> assertThat(services).isEqualTo("GET /v1.44/services"),
             tasks -> assertThat(tasks).startsWith("GET /v1.44/tasks?filters="));
+  }
+
+  @Test
+  void tellsTheCurrentRevisionInTheHistoryOfAService() {
+    swarm.objects.keySet().removeIf(path -> path.startsWith("/tasks/"));
+    task("earlier", WORKER, "shutdown", "failed");
+    task("present", WORKER, "running", "running");
+    Object spec =
+        Json.at(swarm.object("/services/" + FakeSwarmApi.SERVICE), "Spec", "TaskTemplate");
+    swarm.object("/tasks/present").put("Spec", spec);
+    swarm.object("/tasks/earlier").put("Spec", Json.object("ForceUpdate", 1));
+    Service service = swarm.manager().service(FakeSwarmApi.SERVICE);
+
+    assertThat(swarm.manager().tasksOf(service.id()))
+        .filteredOn(task -> task.revision().equals(service.currentRevision()))
+        .extracting(Task::id)
+        .containsExactly("present");
   }
 
   @Test

@@ -36,6 +36,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -155,9 +156,18 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
                             && node.availability() != Node.Availability.ACTIVE))
             .map(Node::id)
             .collect(Collectors.toSet());
+    Set<ServiceId> slow =
+        all.services().stream()
+            .filter(service -> service.currentRevision().stopsSlowly())
+            .map(Service::id)
+            .collect(Collectors.toSet());
     List<Task> tasks =
         all.tasks().stream()
-            .filter(task -> task.isActive() || task.node().filter(leaving::contains).isPresent())
+            .filter(
+                task ->
+                    task.isActive()
+                        || slow.contains(task.service())
+                        || task.node().filter(leaving::contains).isPresent())
             .toList();
     return new SwarmState(
         all.nodes(), all.services(), tasks, all.volumes(), all.unreadable(), all.networks());
@@ -178,6 +188,15 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   public List<Task> tasksOf(ServiceId service) {
     failIfRequested();
     return tasks().stream().filter(task -> task.service().equals(service)).toList();
+  }
+
+  @Override
+  public List<Task> awaitTasks(ServiceId service, Predicate<List<Task>> hasReacted) {
+    if (!hasReacted.test(tasksOf(service))) {
+      orchestrate();
+      placement.run();
+    }
+    return tasksOf(service);
   }
 
   @Override
@@ -353,6 +372,13 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
       endSurge(service, service.replicas());
     }
     return true;
+  }
+
+  @Override
+  public void removeSurplusTasks(Service seen) {
+    if (service(seen.id().value()).version() == seen.version()) {
+      edit(seen.id(), it -> it);
+    }
   }
 
   @Override
@@ -713,7 +739,9 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
    * Changes the replicas of a service like {@code docker service scale}, which keeps its labels.
    */
   public void scale(ServiceId id, int replicas) {
-    Optional<Surge> surge = Surge.of(existing(id).view.labels(), replicas);
+    Service old = existing(id).view;
+    Optional<Surge> surge =
+        Surge.of(old.labels(), replicas).filter(_ -> old.tasks().orElse(0) != replicas);
     edit(id, it -> it.replicas(surge.map(Surge::replicas).orElse(replicas)).surge(surge));
   }
 

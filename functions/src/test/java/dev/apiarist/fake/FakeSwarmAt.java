@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,16 @@ record FakeSwarmAt(FakeSwarm swarm, List<String> addresses) implements SwarmClie
   @Override
   public List<Task> tasksOf(ServiceId service) {
     return connected().tasksOf(service);
+  }
+
+  @Override
+  public List<Task> awaitTasks(ServiceId service, Predicate<List<Task>> hasReacted) {
+    return connected().awaitTasks(service, hasReacted);
+  }
+
+  @Override
+  public void removeSurplusTasks(Service seen) {
+    connected().removeSurplusTasks(seen);
   }
 
   @Override

@@ -32,7 +32,8 @@ public final class ServiceDraft {
   private Optional<Instant> updateStartedAt = Optional.empty();
   private Service.RestartPolicy restarts = Service.RestartPolicy.ALWAYS;
   private boolean startsFirst;
-  private Duration stopGracePeriod = Service.STOP_GRACE_PERIOD;
+  private Duration stopGracePeriod = TaskSpecRevision.STOP_GRACE_PERIOD;
+  private Duration sleep = Duration.ZERO;
   private Set<String> previousLocalVolumes = Set.of();
   private boolean memoryLimit;
   private boolean healthCheck;
@@ -71,6 +72,7 @@ public final class ServiceDraft {
     restarts = old.restartPolicy();
     startsFirst = old.startsFirst();
     stopGracePeriod = old.stopGracePeriod();
+    sleep = old.currentRevision().sleep();
     updateConfig = old.updateConfig();
     previousLocalVolumes = old.previousLocalVolumes();
     memoryLimit = old.hasMemoryLimit();
@@ -150,6 +152,12 @@ public final class ServiceDraft {
 
   public ServiceDraft stopGracePeriod(Duration value) {
     stopGracePeriod = value;
+    return this;
+  }
+
+  /** Sets the restart delay after an exit with status 0, as Apiarist reads it. */
+  public ServiceDraft sleep(Duration value) {
+    sleep = value;
     return this;
   }
 
@@ -248,7 +256,6 @@ public final class ServiceDraft {
         update,
         updateStartedAt,
         startsFirst,
-        stopGracePeriod,
         restarts,
         memoryLimit,
         healthCheck,
@@ -257,7 +264,7 @@ public final class ServiceDraft {
         writableBinds,
         slotUse,
         published,
-        new TaskSpecRevision(id, template.hashCode() + releases, template),
+        new TaskSpecRevision(id, template.hashCode() + releases, template, stopGracePeriod, sleep),
         Long.toHexString(template.hashCode() + releases),
         updateConfig);
   }

@@ -19,8 +19,6 @@ enum Excuse {
   LEFT_TO_THE_DRAIN("rescheduling.md#nodes-that-cannot-come-back"),
   /** A service needs only as many running tasks as before the move. */
   AS_BEFORE("rescheduling.md#the-watch"),
-  /** Apiarist does not notice a user who scales to exactly the replicas of a surge. */
-  SCALED_TO_SURGE("rescheduling.md#what-you-will-notice"),
   /** An update waits if the group cannot grow for the additional tasks of a surge. */
   UPDATE_WAITS("rescheduling.md#what-you-will-notice"),
   /** The additional tasks keep running while an update is paused. */

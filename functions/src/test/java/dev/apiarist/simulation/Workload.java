@@ -4,7 +4,6 @@ import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
@@ -188,20 +187,9 @@ final class Workload {
 
   void scale(int replicas) {
     if (isReplicated()) {
-      boolean moves = isMoving();
       noteIfLowered(replicas);
       scaledAt = world.now;
-      Optional<Surge> surge = Surge.of(service().labels(), replicas);
-      if (replicas != wanted && moves && surge.isPresent()) {
-        want(surge.get().replicas());
-        world.violations.report(
-            Invariant.REPLICAS,
-            "",
-            this + " will not keep " + replicas,
-            Excuse.SCALED_TO_SURGE.when(true));
-      } else {
-        want(replicas);
-      }
+      want(replicas);
       world.swarm.scale(id, replicas);
     }
   }

@@ -282,7 +282,7 @@ class SnapshotReaderTest {
       assertThat(
               service("{\"RestartPolicy\": {\"MaxAttempts\": 3, \"Window\": 120000000000}}", "")
                   .restartPolicy())
-          .isEqualTo(Service.RestartPolicy.ALWAYS);
+          .isEqualTo(Service.RestartPolicy.LIMITED_IN_WINDOW);
     }
 
     @ParameterizedTest

@@ -95,16 +95,9 @@ public final class IncompleteServices {
    * @param all also the tasks that have ended
    */
   public static boolean hasFinished(Service service, List<Task> all, long running) {
-    return mayFinish(service)
+    return service.mayFinish()
         && all.stream().filter(Task::isDesired).count() <= running
         && lastEnded(all).filter(task -> task.state() == Task.State.COMPLETE).isPresent();
-  }
-
-  /** Whether the service can be a job: it publishes no port and has no route. */
-  public static boolean mayFinish(Service service) {
-    return service.publishedPorts().isEmpty()
-        && service.label("port").isEmpty()
-        && service.labels().keySet().stream().noneMatch(label -> label.startsWith("traefik."));
   }
 
   public static Optional<Task> lastEnded(List<Task> all) {

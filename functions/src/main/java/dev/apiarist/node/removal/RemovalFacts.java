@@ -198,12 +198,8 @@ final class RemovalFacts {
   }
 
   private Instant graceEndsAt(Node node) {
-    return servicesOf(tasksOn(node))
-        .flatMap(
-            service ->
-                state.tasksOf(service).stream()
-                    .filter(task -> task.node().equals(Optional.of(node.id())))
-                    .flatMap(task -> service.graceEndsAt(task).stream()))
+    return tasksOn(node)
+        .flatMap(task -> task.graceEndsAt().stream())
         .max(Comparator.naturalOrder())
         .orElse(Instant.MIN);
   }

@@ -158,6 +158,8 @@ record ServiceWatch(
         ? Stream.of()
         : history.stream()
             .filter(task -> isReplacement(task) && counts(task))
+            // Any change of a service clears the time of its update, so the revision counts too.
+            .filter(task -> task.revision().number() == service.currentRevision().number())
             .filter(task -> service.updateStartedAt().filter(createdAt(task)::isBefore).isEmpty());
   }
 

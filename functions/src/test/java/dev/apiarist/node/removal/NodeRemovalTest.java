@@ -18,6 +18,7 @@ import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.takeover.Takeover;
 import dev.apiarist.fake.Agent;
+import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.fake.Interruptions;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
@@ -356,6 +357,25 @@ class NodeRemovalTest {
     assertThat(Removal.of(group.cluster.swarm.node(group.node)).orElseThrow().moves())
         .extracting(Removal.Move::watch)
         .containsExactly(Removal.Watch.DUE);
+  }
+
+  @Test
+  void failuresOfAReleaseThatIsAlreadyFixedBringNoNodeBack() {
+    Surplus group = new Surplus(1).runUntil(Step.DRAIN);
+    FakeSwarm swarm = group.cluster.swarm;
+    swarm.settle();
+    swarm.edit(group.service, ServiceDraft::newRevision);
+    swarm.settle();
+    swarm.reject(group.service, ERROR, group.cluster.clock.instant());
+    group.cluster.clock.advance(Duration.ofSeconds(1));
+    swarm.edit(group.service, ServiceDraft::newRevision);
+    swarm.settle();
+    swarm.scale(group.service, 2);
+
+    group.cluster.runUntilIdle();
+
+    group.assertFailures().isEmpty();
+    group.assertGone();
   }
 
   @Test
