@@ -90,6 +90,11 @@ public final class FakeNode {
     return constraints.isEmpty() || Constraint.areMet(view(), constraints);
   }
 
+  boolean holds(Resources reserved) {
+    return reserved.nanoCpus() <= resources.nanoCpus()
+        && reserved.memoryBytes() <= resources.memoryBytes();
+  }
+
   boolean hasVolumeDriver(String name) {
     return plugins.map(it -> Node.Plugin.has(it, Node.Plugin.VOLUME, name)).orElse(true);
   }

@@ -1,7 +1,10 @@
 package dev.apiarist.fake;
 
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** The mutable state of a fake service. */
@@ -16,12 +19,37 @@ final class FakeService {
   int login;
   int rollbacks;
 
+  /** Whether Swarm has yet to react to a write. Only then does it count the slots. */
+  boolean isWritten = true;
+
+  boolean losesScaleDown;
+  final Map<Slot, Restarts.Attempts> attempts = new HashMap<>();
+
   /** Empty when its updater has finished. Only a change of the specification starts another. */
   Optional<RollingUpdate> update = Optional.empty();
+
+  /** The number of a replica, or the node of a global task. */
+  record Slot(long number, Optional<NodeId> node) {}
 
   FakeService(Service view) {
     this.view = view;
     this.previous = view;
+  }
+
+  Slot slotOf(FakeTask task) {
+    return view.isGlobal()
+        ? new Slot(0, task.view().node())
+        : new Slot(task.slot, Optional.empty());
+  }
+
+  /** Whether a node is to get a task of this global service. */
+  boolean belongsOn(FakeNode node) {
+    return node.schedulable() && node.meets(view.constraints());
+  }
+
+  /** Whether a task of it may end without a replacement. */
+  boolean mayGiveUp() {
+    return !view.restartsTasks() || settings.onlyOnFailure() || settings.maxAttempts() > 0;
   }
 
   /** The state that its tasks are to reach. */

@@ -40,6 +40,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A demotion that would lose the quorum is refused.
  *   <li>Demotions take effect at the next {@link #tick()}. It also runs the {@link Agent}, the
- *       {@link Orchestrator} and the {@link Placement}.
+ *       {@link Restarts}, the {@link Orchestrator} and the {@link Placement}.
  *   <li>Managers cannot be removed, and Ready nodes only with force.
  *   <li>Every change increases the version.
  *   <li>Only the address of a live manager answers.
@@ -60,6 +61,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   private final InstantSource clock;
   private final SwarmStore store;
   private final Map<NodeId, FakeNode> nodes;
+  private final Restarts restarts;
   private final Orchestrator orchestrator;
   private final Placement placement;
   private final List<ClusterVolume> volumes = new ArrayList<>();
@@ -90,7 +92,8 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     this.clock = clock;
     this.store = new SwarmStore(clock);
     this.nodes = store.nodes;
-    this.orchestrator = new Orchestrator(store);
+    this.restarts = new Restarts(store);
+    this.orchestrator = new Orchestrator(store, restarts);
     this.placement = new Placement(store);
   }
 
@@ -279,7 +282,10 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     }
     renewedLogins.add(seen.id());
     existing(seen.id()).login++;
-    edit(seen.id(), it -> it);
+    // Like the real client, it changes the label, so that the surge does not count as the user's.
+    seen.surge()
+        .map(it -> new Surge(it.replicas(), it.extra(), it.until().plusSeconds(1)))
+        .ifPresentOrElse(it -> surge(seen, it), () -> edit(seen.id(), it -> it));
     return true;
   }
 
@@ -390,7 +396,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
       labels.remove(EvacuationConstraints.LABEL);
       List<String> rest = new ArrayList<>(service.constraints());
       constraints.forEach(rest::remove);
-      change(service.id(), it -> it.labels(labels).constraints(rest));
+      put(new ServiceDraft(service).labels(labels).constraints(rest).writtenOver(service));
     }
   }
 
@@ -492,6 +498,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     store.tasks.stream()
         .filter(task -> task.view().node().equals(Optional.of(id)) && !task.hasEnded())
         .forEach(task -> store.report(task, Task.State.ORPHANED, ""));
+    store.unlisted.removeIf(task -> task.isOn(id));
     orchestrate();
   }
 
@@ -551,6 +558,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
         .filter(node -> node.state != Node.State.DOWN)
         .forEach(node -> state(node.id, Node.State.UNKNOWN));
     store.tasks.forEach(task -> task.isQueued = true);
+    orchestrator.startAgain();
     setLeaderless = false;
   }
 
@@ -617,7 +625,24 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
 
   /** Changes a service as Swarm's API does, which also forgets the status of its last update. */
   public void edit(ServiceId id, UnaryOperator<ServiceDraft> change) {
-    change(id, it -> change.apply(it.update(Service.UpdateStatus.COMPLETED)));
+    FakeService service = existing(id);
+    // Swarm reacts to a scale-down before the next write, which then finds its slots dead.
+    if (service.isWritten && service.view.tasks().orElse(0) < service.previous.tasks().orElse(0)) {
+      orchestrate();
+    }
+    Service old = service.view;
+    put(
+        change
+            .apply(new ServiceDraft(old).update(Service.UpdateStatus.COMPLETED))
+            .writtenOver(old));
+  }
+
+  /**
+   * Makes the next scale-down of a service remove no task, until the service is written again.
+   * Swarm loses one if a task changes its state at the same moment.
+   */
+  public void loseNextScaleDown(ServiceId id) {
+    existing(id).losesScaleDown = true;
   }
 
   /** Does what {@code docker service rollback} does. */
@@ -659,6 +684,14 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   /** Returns all tasks, including those that have ended. */
   public List<Task> tasks() {
     return store.tasks.stream().map(FakeTask::view).toList();
+  }
+
+  /** Returns the tasks whose containers run, including those that Swarm has deleted. */
+  public List<Task> containers() {
+    return Stream.concat(store.tasks.stream(), store.unlisted.stream())
+        .map(FakeTask::view)
+        .filter(task -> task.state() == Task.State.RUNNING)
+        .toList();
   }
 
   /** Adds a service or replaces the one with the same ID. */
@@ -739,10 +772,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
    * Changes the replicas of a service like {@code docker service scale}, which keeps its labels.
    */
   public void scale(ServiceId id, int replicas) {
-    Service old = existing(id).view;
-    Optional<Surge> surge =
-        Surge.of(old.labels(), replicas).filter(_ -> old.tasks().orElse(0) != replicas);
-    edit(id, it -> it.replicas(surge.map(Surge::replicas).orElse(replicas)).surge(surge));
+    edit(id, it -> it.replicas(replicas).surge(Optional.empty()));
   }
 
   /** Advances demotions, tasks and rolling updates by one step. */
@@ -750,7 +780,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     store.tick++;
     nodes.values().forEach(this::applyRole);
     runAgents();
-    if (orchestrator.startReplacements()) {
+    if (restarts.startReplacements()) {
       runAgents();
     }
     orchestrate();
@@ -775,7 +805,13 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   }
 
   private void runAgents() {
-    for (FakeTask task : store.tasks) {
+    runAgents(store.tasks);
+    runAgents(store.unlisted);
+    store.unlisted.removeIf(FakeTask::hasEnded);
+  }
+
+  private void runAgents(List<FakeTask> tasks) {
+    for (FakeTask task : tasks) {
       while (task.view().holdsResources() && isHandled(task)) {
         Optional<Agent.Report> report = agent.advance(task.view(), store.tick - task.changedAt);
         if (report.isEmpty()) {
@@ -925,6 +961,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     node.version++;
     node.updatedAt = clock.instant();
     store.nodesChanged();
+    orchestrator.recheck(node);
   }
 
   private List<Service> allServices() {
@@ -936,6 +973,9 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
         .filter(node -> node != old && node.member && node.reachable)
         .findFirst()
         .ifPresentOrElse(node -> node.leader = true, () -> setLeaderless = true);
+    if (!setLeaderless) {
+      orchestrator.startAgain();
+    }
   }
 
   private void failIfRequested() {

@@ -24,6 +24,11 @@ final class FakeTask {
   /** When its state changed, or when it was asked to stop. */
   long changedAt;
 
+  long reportedAt;
+
+  /** Whether a test has added it as an earlier task, without saying of which slot. */
+  boolean isHistory;
+
   long runningSince = Long.MAX_VALUE;
 
   /** While it is only to be ready: its earliest start, and the task that must stop before. */
@@ -60,6 +65,10 @@ final class FakeTask {
 
   boolean hasEnded() {
     return view.hasEnded();
+  }
+
+  boolean isOn(NodeId node) {
+    return view.node().filter(node::equals).isPresent();
   }
 
   void assign(NodeId node) {

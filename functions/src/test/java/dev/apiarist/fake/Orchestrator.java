@@ -2,6 +2,8 @@ package dev.apiarist.fake;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import java.util.ArrayList;
@@ -14,47 +16,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/**
- * Keeps the tasks that services ask for, and restarts those that end or whose node is drained or
- * Down. It follows moby/swarmkit {@code manager/orchestrator}.
- */
+/** Keeps the tasks that services ask for. It follows moby/swarmkit {@code manager/orchestrator}. */
 final class Orchestrator {
-  /** A replacement waits this many ticks for the old task to stop ({@code restart/restart.go}). */
-  private static final int STOP_TIMEOUT = 60;
-
   /** How many tasks of a slot Swarm keeps by default. */
   private static final int HISTORY = 5;
 
   private final SwarmStore store;
+  private final Restarts restarts;
 
-  Orchestrator(SwarmStore store) {
+  Orchestrator(SwarmStore store, Restarts restarts) {
     this.store = store;
-  }
-
-  /** Lets the replacements start that have waited long enough. Returns whether there were any. */
-  boolean startReplacements() {
-    boolean any = false;
-    for (FakeTask task : store.tasks) {
-      if (task.desired() == Task.State.READY && mayStart(task)) {
-        FakeService service = store.services.get(task.view().service());
-        store.desire(task, service == null ? Task.State.REMOVE : service.goal());
-        task.predecessor = null;
-        any = true;
-      }
-    }
-    return any;
-  }
-
-  private boolean mayStart(FakeTask task) {
-    FakeTask old = task.predecessor;
-    return store.tick >= task.startsAt
-        && (old == null
-            || old.hasEnded()
-            || store.nodeOf(old).filter(node -> node.state != Node.State.DOWN).isEmpty()
-            || store.tick >= task.startsAt + STOP_TIMEOUT);
+    this.restarts = restarts;
   }
 
   void run() {
@@ -62,71 +35,124 @@ final class Orchestrator {
       return;
     }
     store.needsOrchestrator = false;
-    List.copyOf(store.tasks).forEach(this::restartIfNeeded);
+    List.copyOf(store.tasks).forEach(restarts::restartIfNeeded);
     for (FakeService service : store.services.values()) {
+      boolean isWritten = service.isWritten;
+      service.isWritten = false;
       if (!service.view.isJob()) {
-        List<List<FakeTask>> slots =
-            service.view.isGlobal() ? fillNodes(service) : fillSlots(service);
-        service.update.ifPresent(update -> update.step(slots));
+        if (service.view.isGlobal()) {
+          fillNodes(service, isWritten);
+        } else if (isWritten) {
+          fillSlots(service);
+        }
+        service.update.ifPresent(update -> update.step(slotsToUpdate(service)));
       }
     }
     forgetOldTasks();
   }
 
-  private void restartIfNeeded(FakeTask task) {
-    if (!task.isActive()) {
-      return;
-    }
-    FakeService service = store.services.get(task.view().service());
-    if (service == null) {
-      store.desire(task, Task.State.REMOVE);
-      return;
-    }
-    Optional<FakeNode> node = store.nodeOf(task);
-    boolean isDrained = node.filter(it -> it.availability == Node.Availability.DRAIN).isPresent();
-    boolean isEvicted =
-        task.view().node().isPresent()
-            && (isDrained || node.filter(it -> it.state != Node.State.DOWN).isEmpty());
-    boolean isDone = service.view.isJob() && task.state() == Task.State.COMPLETE;
-    // A task that fails while it is prepared keeps its slot until its own delay has passed.
-    boolean hasEnded = task.hasEnded() && task.desired() != Task.State.READY;
-    if (!isDone && (hasEnded || isEvicted)) {
-      store.desire(task, Task.State.SHUTDOWN);
-      if (!service.view.isGlobal() || node.filter(FakeNode::schedulable).isPresent()) {
-        FakeTask _ =
-            store.createSuccessor(service, task, isDrained ? 0 : service.settings.restartDelay());
+  /** A new leader checks all services and nodes, as if each had been written. */
+  void startAgain() {
+    store.services.values().forEach(service -> service.isWritten = true);
+    store.needsOrchestrator = true;
+    store.nodes.values().forEach(this::recheck);
+  }
+
+  /** Checks the tasks of a node after a write that has left it active, also in a paused update. */
+  void recheck(FakeNode node) {
+    if (node.availability == Node.Availability.ACTIVE && node.state != Node.State.DOWN) {
+      enforceConstraints(node);
+      for (FakeService service : store.services.values()) {
+        if (service.view.mode() == Service.Mode.GLOBAL && node.meets(service.view.constraints())) {
+          replaceOutdated(service, node);
+        }
       }
     }
   }
 
-  private List<List<FakeTask>> fillNodes(FakeService service) {
-    Map<Optional<NodeId>, List<FakeTask>> slots = slots(service, task -> task.view().node());
+  /**
+   * The constraints are those that the service has now. Swarm chooses the tasks that exceed the
+   * node by their IDs; here they are the newest ({@code constraintenforcer}).
+   */
+  private void enforceConstraints(FakeNode node) {
+    Resources reserved = Resources.NONE;
+    for (FakeTask task : store.tasks) {
+      FakeService service = store.services.get(task.view().service());
+      if (service != null && task.isActive() && !task.hasEnded() && task.isOn(node.id)) {
+        Resources with = reserved.plus(task.view().reservation());
+        if (node.meets(service.view.constraints()) && node.holds(with)) {
+          reserved = with;
+        } else {
+          store.keepContainer(task);
+          store.report(task, Task.State.REJECTED, "assigned node no longer meets constraints");
+        }
+      }
+    }
+  }
+
+  /** It ignores the order of updates ({@code global/global.go}: {@code reconcileOneNode}). */
+  private void replaceOutdated(FakeService service, FakeNode node) {
+    List<FakeTask> slot =
+        slots(service).getOrDefault(new FakeService.Slot(0, Optional.of(node.id)), List.of());
+    List<FakeTask> outdated = slot.stream().filter(it -> store.isOutdated(service, it)).toList();
+    store.stop(outdated);
+    if (!slot.isEmpty() && outdated.size() == slot.size()) {
+      FakeTask _ = store.create(service, 0, Optional.of(node.id), Task.State.RUNNING);
+    }
+  }
+
+  private void fillNodes(FakeService service, boolean isWritten) {
+    Map<FakeService.Slot, List<FakeTask>> slots = slots(service);
     for (FakeNode node : store.nodes.values()) {
-      if (node.schedulable() && node.meets(service.view.constraints())) {
-        slots.computeIfAbsent(
-            Optional.of(node.id), it -> List.of(store.create(service, 0, it, Task.State.RUNNING)));
+      List<FakeTask> slot = slots.get(new FakeService.Slot(0, Optional.of(node.id)));
+      if (slot == null && service.belongsOn(node)) {
+        FakeTask _ = store.create(service, 0, Optional.of(node.id), Task.State.RUNNING);
+      } else if (slot != null && isWritten && !node.meets(service.view.constraints())) {
+        store.stop(slot);
       }
     }
-    return List.copyOf(slots.values());
   }
 
-  /** Adds or removes slots, and returns those that stay ({@code replicated/services.go}). */
-  private List<List<FakeTask>> fillSlots(FakeService service) {
+  /**
+   * Adds or removes slots, and deletes the tasks of dead slots, even if they are still stopping
+   * ({@code replicated/services.go}).
+   */
+  private void fillSlots(FakeService service) {
     int wanted = service.view.tasks().orElse(1);
-    Map<Long, List<FakeTask>> byNumber = new TreeMap<>(slots(service, task -> task.slot));
+    Map<Long, List<FakeTask>> byNumber = new TreeMap<>();
+    slots(service).forEach((slot, tasks) -> byNumber.put(slot.number(), tasks));
     for (long slot = 1; byNumber.size() < wanted; slot++) {
       byNumber.computeIfAbsent(
           slot, it -> List.of(store.create(service, it, Optional.empty(), Task.State.RUNNING)));
     }
+    store.tasksOf(service).stream()
+        .filter(task -> !byNumber.containsKey(task.slot))
+        .forEach(store::delete);
     List<List<FakeTask>> slots = new ArrayList<>(byNumber.values());
-    if (slots.size() > wanted) {
+    if (slots.size() > wanted && service.losesScaleDown) {
+      service.losesScaleDown = false;
+    } else if (slots.size() > wanted) {
       sortForRemoval(slots);
-      while (slots.size() > wanted) {
-        long slot = slots.removeLast().getFirst().slot;
-        store.tasks.stream()
-            .filter(task -> task.slot == slot && task.view().service().equals(service.view.id()))
-            .forEach(task -> store.desire(task, Task.State.REMOVE));
-      }
+      slots
+          .subList(wanted, slots.size())
+          .forEach(slot -> slot.forEach(task -> store.desire(task, Task.State.REMOVE)));
+    }
+  }
+
+  /** An update leaves out the global tasks of nodes that are not active. */
+  private List<List<FakeTask>> slotsToUpdate(FakeService service) {
+    List<List<FakeTask>> slots = new ArrayList<>(slots(service).values());
+    if (service.view.isGlobal()) {
+      slots.removeIf(
+          slot ->
+              store
+                  .nodeOf(slot.getFirst())
+                  .filter(it -> it.availability == Node.Availability.ACTIVE)
+                  .filter(it -> it.state != Node.State.DOWN && it.meets(service.view.constraints()))
+                  .isEmpty());
+    } else {
+      slots.removeIf(slot -> slot.getFirst().desired() == Task.State.REMOVE);
+      slots.sort(Comparator.comparingLong(slot -> slot.getFirst().slot));
     }
     return slots;
   }
@@ -150,10 +176,25 @@ final class Orchestrator {
     slots.sort(Comparator.comparing(slot -> rank.getOrDefault(slot.getFirst().slot, 0)));
   }
 
-  /** A slot has two tasks while an update starts the new one first. */
-  private <K> Map<K, List<FakeTask>> slots(FakeService service, Function<FakeTask, K> key) {
-    return store.activeTasks(service.view.id()).stream()
-        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+  /**
+   * Returns the slots that are not dead. A slot has two tasks while an update starts the new one
+   * first. One that is not restarted keeps its last task, except in a rollback ({@code
+   * restart/restart.go}: {@code UpdatableTasksInSlot}).
+   */
+  private Map<FakeService.Slot, List<FakeTask>> slots(FakeService service) {
+    Map<FakeService.Slot, List<FakeTask>> slots = new LinkedHashMap<>();
+    for (FakeTask task : store.activeTasks(service.view.id())) {
+      slots.computeIfAbsent(service.slotOf(task), _ -> new ArrayList<>()).add(task);
+    }
+    if (service.mayGiveUp() && service.update.filter(it -> it.isRollback).isEmpty()) {
+      Set<FakeService.Slot> seen = new HashSet<>(slots.keySet());
+      for (FakeTask task : store.tasksOf(service).reversed()) {
+        if (seen.add(service.slotOf(task)) && !Restarts.shouldRestart(service, task)) {
+          slots.put(service.slotOf(task), List.of(task));
+        }
+      }
+    }
+    return slots;
   }
 
   /**
@@ -168,7 +209,10 @@ final class Orchestrator {
       Slot slot =
           new Slot(
               task.view().service(), task.slot, task.view().node().filter(_ -> task.slot == 0));
-      boolean isBeyondHistory = newer.merge(slot, 1, Integer::sum) > HISTORY;
+      FakeService service = store.services.get(slot.service);
+      int attempts = service == null ? 0 : service.settings.maxAttempts();
+      boolean isBeyondHistory =
+          newer.merge(slot, 1, Integer::sum) > (attempts > 0 ? attempts + 1 : HISTORY);
       boolean hasLostNode = slot.node.isPresent() && store.nodeOf(task).isEmpty();
       if (task.hasEnded()
           && !task.isActive()

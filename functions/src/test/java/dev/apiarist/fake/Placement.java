@@ -123,8 +123,7 @@ final class Placement {
     long replicas =
         others.stream().filter(it -> it.isActive() && it.service().equals(task.service())).count();
     return node.schedulable()
-        && needed.nanoCpus() <= node.resources.nanoCpus()
-        && needed.memoryBytes() <= node.resources.memoryBytes()
+        && node.holds(needed)
         && (template.maxReplicas() == 0 || replicas < template.maxReplicas())
         && others.stream()
             .allMatch(

@@ -2,7 +2,6 @@ package dev.apiarist.fake;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.TaskSpecRevision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +13,7 @@ import java.util.Optional;
 final class RollingUpdate {
   private final SwarmStore store;
   private final FakeService service;
-  private final boolean isRollback;
+  final boolean isRollback;
   private final List<FakeTask> created = new ArrayList<>();
 
   RollingUpdate(SwarmStore store, FakeService service, boolean isRollback) {
@@ -32,7 +31,7 @@ final class RollingUpdate {
             .version(service.view.version() + 1)
             .update(Service.UpdateStatus.IN_PROGRESS)
             .updateStartedAt(store.now())
-            .service());
+            .writtenOver(service.view));
     service.update = Optional.of(new RollingUpdate(store, service, true));
   }
 
@@ -69,7 +68,7 @@ final class RollingUpdate {
           }
           return;
         }
-        stop(slot.stream().filter(it -> !it.equals(current.get())).toList());
+        store.stop(slot.stream().filter(it -> !it.equals(current.get())).toList());
       }
     }
     if (hasWaited(delay + Math.max(service.settings.monitor(), delay))) {
@@ -89,12 +88,8 @@ final class RollingUpdate {
     if (service.view.startsFirst()) {
       store.desire(task, Task.State.RUNNING);
     } else {
-      stop(slot);
+      store.stop(slot);
     }
-  }
-
-  private void stop(List<FakeTask> tasks) {
-    tasks.forEach(task -> store.desire(task, Task.State.SHUTDOWN));
   }
 
   private void finish(Service.UpdateStatus status) {
@@ -102,16 +97,7 @@ final class RollingUpdate {
     service.update = Optional.empty();
   }
 
-  /**
-   * Other constraints alone do not outdate a task whose node meets them, unless the registry login
-   * has changed too ({@code manager/orchestrator/task.go}: {@code IsTaskDirty}).
-   */
   private boolean isOutdated(FakeTask task) {
-    TaskSpecRevision own = task.view().revision();
-    List<String> constraints = service.view.constraints();
-    return !own.equals(service.view.currentRevision())
-        && (own.template().requirements().constraints().equals(constraints)
-            || task.login != service.login
-            || store.nodeOf(task).filter(node -> node.meets(constraints)).isEmpty());
+    return store.isOutdated(service, task);
   }
 }

@@ -239,6 +239,41 @@ public final class ServiceDraft {
             TaskTemplate.NodeRequirements.constraints(value.toArray(String[]::new))));
   }
 
+  /**
+   * Returns the service as Apiarist reads it after it has replaced another. The surge follows from
+   * the label, unless the write has changed nothing: see {@code ServiceReader}.
+   */
+  Service writtenOver(Service old) {
+    boolean isScaled = surge.isEmpty() || replicas.orElse(0) != surge.get().replicas();
+    OptionalInt tasks = isScaled ? replicas : OptionalInt.of(surge.orElseThrow().tasks());
+    Service plain = replicas(tasks).surge(Optional.empty()).service();
+    Optional<Surge> read =
+        tasks.isEmpty() || specification(plain).equals(specification(old))
+            ? Optional.empty()
+            : Surge.of(labels, tasks.getAsInt());
+    return read.map(it -> replicas(it.replicas()).surge(read).service()).orElse(plain);
+  }
+
+  private static Service specification(Service service) {
+    return new ServiceDraft(service)
+        .version(0)
+        .image(service.image())
+        .deployedAt(Instant.EPOCH)
+        .update(Service.UpdateStatus.COMPLETED)
+        .updateStartedAt(Instant.EPOCH)
+        .replicas(service.tasks())
+        .surge(Optional.empty())
+        .service();
+  }
+
+  /** Whether two revisions differ in nothing but the nodes that they allow. */
+  static boolean differOnlyInPlacement(TaskSpecRevision one, TaskSpecRevision other) {
+    TaskTemplate template = one.template();
+    return one.number() - template.hashCode() == other.number() - other.template().hashCode()
+        && !template.equals(other.template())
+        && template.withRequirements(other.template().requirements()).equals(other.template());
+  }
+
   public Service service() {
     return new Service(
         id,

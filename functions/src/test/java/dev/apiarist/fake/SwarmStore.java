@@ -4,6 +4,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskSpecRevision;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,6 +20,9 @@ final class SwarmStore {
 
   /** All tasks, oldest first. */
   final List<FakeTask> tasks = new ArrayList<>();
+
+  /** The tasks that the managers have deleted or rejected, and that their engines still stop. */
+  final List<FakeTask> unlisted = new ArrayList<>();
 
   long tick;
 
@@ -49,6 +53,26 @@ final class SwarmStore {
         .toList();
   }
 
+  /** Returns the tasks in the slots of a service, oldest first. */
+  List<FakeTask> tasksOf(FakeService service) {
+    return tasks.stream()
+        .filter(it -> !it.isHistory && it.view().service().equals(service.view.id()))
+        .toList();
+  }
+
+  /**
+   * Other constraints alone do not outdate a task whose node meets them, unless the registry login
+   * has changed too ({@code manager/orchestrator/task.go}: {@code IsTaskDirty}).
+   */
+  boolean isOutdated(FakeService service, FakeTask task) {
+    TaskSpecRevision own = task.view().revision();
+    TaskSpecRevision current = service.view.currentRevision();
+    return !own.equals(current)
+        && (!ServiceDraft.differOnlyInPlacement(own, current)
+            || task.login != service.login
+            || nodeOf(task).filter(node -> node.meets(service.view.constraints())).isEmpty());
+  }
+
   /** Notes that a node has joined, changed or left. */
   void nodesChanged() {
     servicesChanged();
@@ -65,6 +89,7 @@ final class SwarmStore {
     service.previous = service.view;
     service.view = next;
     service.specVersion++;
+    service.isWritten = true;
     service.update = Optional.of(new RollingUpdate(this, service, false));
     servicesChanged();
   }
@@ -75,6 +100,7 @@ final class SwarmStore {
       service.view =
           (status == Service.UpdateStatus.IN_PROGRESS ? draft.updateStartedAt(now()) : draft)
               .service();
+      service.isWritten = true;
       servicesChanged();
     }
   }
@@ -110,7 +136,9 @@ final class SwarmStore {
 
   /** Adds a task that a test has described. */
   void add(Task task) {
-    FakeTask _ = add(task.slot() > 0 ? task.slot() : -created - 1, task);
+    FakeTask added = add(task.slot() > 0 ? task.slot() : -created - 1, task);
+    added.isHistory = added.slot < 0 && !task.isActive();
+    Optional.ofNullable(services.get(task.service())).ifPresent(it -> it.isWritten = true);
   }
 
   private FakeTask add(long slot, Task view) {
@@ -123,6 +151,7 @@ final class SwarmStore {
             service.map(it -> it.login).orElse(0),
             view);
     task.changedAt = tick;
+    task.reportedAt = tick;
     tasks.add(task);
     needsOrchestrator = true;
     needsScheduler = true;
@@ -132,6 +161,7 @@ final class SwarmStore {
   void report(FakeTask task, Task.State state, String error) {
     task.report(state, error, now());
     task.changedAt = tick;
+    task.reportedAt = tick;
     if (state == Task.State.RUNNING) {
       task.runningSince = tick;
     }
@@ -140,6 +170,28 @@ final class SwarmStore {
     }
     needsOrchestrator = true;
     needsScheduler |= task.hasEnded();
+  }
+
+  /** Deletes a task, which frees its room at once. */
+  void delete(FakeTask task) {
+    keepContainer(task);
+    tasks.remove(task);
+    needsScheduler = true;
+  }
+
+  /** Lets the engine stop the container of a task that is over for the managers. */
+  void keepContainer(FakeTask task) {
+    if (task.view().holdsResources()) {
+      FakeTask copy =
+          new FakeTask(task.number, task.slot, task.specVersion, task.login, task.view());
+      copy.changedAt = task.changedAt;
+      unlisted.add(copy);
+      stop(List.of(copy));
+    }
+  }
+
+  void stop(List<FakeTask> slot) {
+    slot.stream().filter(FakeTask::isActive).forEach(task -> desire(task, Task.State.SHUTDOWN));
   }
 
   void desire(FakeTask task, Task.State desired) {
