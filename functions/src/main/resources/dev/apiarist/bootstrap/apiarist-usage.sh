@@ -16,13 +16,14 @@ kills=()             # "<container> <uptime>", the newest last
 last_kill=-1         # its time in the kernel's log
 offset=0             # the seconds that AWS's clock is ahead of the node's
 
-# read_container <folder>: sets $cpu to the microseconds that it has used, $memory to the bytes that the kernel cannot reclaim,
-# and $cache to those of recently used files. Fails if the container has ended.
+# read_container <folder>: sets $cpu to the microseconds that it has used, $memory to the bytes that the kernel cannot reclaim
+# or has swapped out, and $cache to those of recently used files. Fails if the container has ended.
 # https://docs.kernel.org/admin-guide/cgroup-v2.html#memory-interface-files
 read_container() {
-  local lines
+  local lines swap=0
   if [[ -e $1/memory.current ]]; then
     read -r _ cpu <"$1/cpu.stat" && read -r memory <"$1/memory.current" || return
+    [[ ! -e $1/memory.swap.current ]] || read -r swap <"$1/memory.swap.current"
   else
     read -r cpu <"$cgroups/cpuacct/${1#"$cgroups/memory/"}/cpuacct.usage" && read -r memory <"$1/memory.usage_in_bytes" || return
     cpu=$((cpu / 1000))
@@ -33,7 +34,8 @@ read_container() {
   cache=${BASH_REMATCH[2]} memory=$((memory - BASH_REMATCH[1]))
   # Cached file names and inodes. Only cgroup v2 tells them from the kernel's other memory.
   [[ ! $lines =~ slab_reclaimable\ ([0-9]+) ]] || cache=$((cache + BASH_REMATCH[1]))
-  memory=$((memory - cache))
+  [[ ! $lines =~ total_swap\ ([0-9]+) ]] || swap=${BASH_REMATCH[1]}
+  memory=$((memory - cache + swap))
   ((memory > 0)) || memory=0
 } 2>/dev/null
 
@@ -65,7 +67,7 @@ list_kills() {
 # measure: sets $report to the use since the last call. Times are hundredths of a second.
 measure() {
   local now elapsed folder id cpu memory cache top=$cgroups all_cpu=0 all_memory=0
-  local total available limit user nice system irq softirq steal
+  local lines total available limit user nice system irq softirq steal
   local -A counters=()
   read -r now _ <"$root/proc/uptime"
   now=$((10#${now/./})) report=''
@@ -86,6 +88,9 @@ measure() {
   counters[time]=$now counters[node]=$((user + nice + system + irq + softirq + steal))
   if [[ -z $percent ]]; then
     { read -r _ total _ && read -r _ && read -r _ available _; } <"$root/proc/meminfo"
+    read -r -d '' lines <"$root/proc/meminfo"
+    [[ ! $lines =~ SwapTotal:\ +([0-9]+).*SwapFree:\ +([0-9]+) ]] || available=$((available - BASH_REMATCH[1] + BASH_REMATCH[2]))
+    ((available > 0)) || available=0
     # A manager's containers are killed at the limit of their slice (node.sh), whatever else is free.
     if [[ -e $cgroups/apps.slice/memory.max ]] && read -r limit <"$cgroups/apps.slice/memory.max" && [[ $limit != max ]]; then
       limit=$((limit > all_memory ? (limit - all_memory) >> 10 : 0))

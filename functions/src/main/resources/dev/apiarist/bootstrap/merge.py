@@ -6,6 +6,7 @@ image_file, has_gpu_runtime, *gpus = sys.argv[1:]
 image, node = json.load(open(image_file)) if image_file else {}, json.load(sys.stdin)
 settings = {**image, **node}
 settings.pop("data-root", None)  # backups and restores expect /var/lib/docker
+settings.pop("firewall-backend", None)  # an engine with nftables cannot join a swarm
 labels = image.get("labels", []) + node["labels"]
 settings["labels"] = list({label.partition("=")[0]: label for label in labels}.values())
 for key in "registry-mirrors", "insecure-registries":

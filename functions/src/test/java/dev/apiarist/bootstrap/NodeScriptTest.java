@@ -275,6 +275,7 @@ class NodeScriptTest {
         """
         {
           "data-root": "/data",
+          "firewall-backend": "nftables",
           "hosts": ["tcp://0.0.0.0:2375"],
           "labels": ["disk=ssd", "apiarist.group=other"],
           "log-opts": {"max-size": "50m", "labels": "app"},
@@ -314,7 +315,7 @@ class NodeScriptTest {
             .doesNotContain("apiarist.group=other");
         assertThat(Json.textsAt(settings, "hosts")).doesNotContain("tcp://0.0.0.0:2375");
         // Backups would not find the swarm's state.
-        assertThat(settings).doesNotContainKey("data-root");
+        assertThat(settings).doesNotContainKeys("data-root", "firewall-backend");
       }
       assertThat(machine.lines("starts.log")).hasSize(1);
     }

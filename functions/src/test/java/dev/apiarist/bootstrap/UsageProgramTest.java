@@ -18,6 +18,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code apiarist-usage} on made-up files of the kernel. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -81,6 +82,28 @@ class UsageProgramTest {
     }
 
     assertThat(reports()).containsExactly("0 1024;" + WEB + " 0 50 150");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void countsSwappedMemoryAsUsed(int version) throws IOException {
+    for (int uptime : List.of(100, 130)) {
+      nextReading(uptime, 0);
+      write(
+          "proc/meminfo",
+          "MemTotal: 4194304 kB\nMemFree: 1 kB\nMemAvailable: 3145728 kB\nSwapCached: 1 kB\nSwapTotal:   204800 kB\nSwapFree:    102400 kB");
+      container(version, "docker/" + WEB + REST, 0);
+      if (version == 2) {
+        write("sys/fs/cgroup/docker/" + WEB + REST + "/memory.swap.current", "" + 80 * MIB);
+      } else {
+        write(
+            "sys/fs/cgroup/memory/docker/" + WEB + REST + "/memory.stat",
+            "total_swap %d\ntotal_inactive_file %d\ntotal_active_file %d"
+                .formatted(80 * MIB, 40 * MIB, 60 * MIB));
+      }
+    }
+
+    assertThat(reports()).containsExactly("0 1124;" + WEB + " 0 180 60");
   }
 
   /** The node has 4096 MiB, of which it uses 1024. Its container needs 100. */
