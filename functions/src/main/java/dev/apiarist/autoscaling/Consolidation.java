@@ -8,6 +8,7 @@ import dev.apiarist.autoscaling.GroupCompatibility.Obstacle;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -183,11 +184,26 @@ final class Consolidation {
             (Candidate it) -> closed.contains(it.group().pool()) && it.tasks() > 0)
         .thenComparing(it -> !isReplaced.test(it.node()))
         .thenComparing(this::wasUnneededBefore, Comparator.reverseOrder())
+        .thenComparing(this::wouldWaitForJob)
         .thenComparingDouble(it -> isReplacing ? -it.group().price().orElse(0.0) : 0)
         .thenComparing(it -> isReplacing && it.tasks() > 0)
         .thenComparingInt(it -> -nodesInZone("pool", it.group().pool(), it))
         .thenComparingInt(it -> -nodesInZone("size", it.group().name(), it))
         .thenComparing(FEWEST_TASKS);
+  }
+
+  private boolean wouldWaitForJob(Candidate candidate) {
+    return candidate.moves().keySet().stream()
+        .anyMatch(id -> context.service(id).filter(Service::maySleep).isPresent());
+  }
+
+  private int lingering(PoolForecast pool) {
+    return (int)
+        context.leaving().stream()
+            .flatMap(id -> context.node(id).stream())
+            .filter(
+                node -> Removal.isLingering(node, context.now) && pool.facts().hasInService(node))
+            .count();
   }
 
   private List<Candidate> candidates(GroupForecast group) {
@@ -206,7 +222,7 @@ final class Consolidation {
       allowed.put(
           pool.name(),
           Math.min(
-              group.policy().maxUnavailable() - pool.sum(GroupForecast::leaving),
+              group.policy().maxUnavailable() - pool.sum(GroupForecast::leaving) + lingering(pool),
               nodesAboveFewest(pool)));
     }
     List<Candidate> candidates = new ArrayList<>();

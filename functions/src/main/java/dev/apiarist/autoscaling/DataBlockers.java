@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the data that would be lost with a node: local volumes, and on nodes that Apiarist did not
@@ -127,9 +128,7 @@ final class DataBlockers {
               name + " mounts " + paths(service) + " writable, and may keep files there",
               remedy(service));
     }
-    if (isOwn
-        ? LocalData.of(node).stream().anyMatch(it -> it.isNeededBy(service))
-        : here.stream().anyMatch(DataBlockers::hasRun)) {
+    if (isOwn ? isNoted(service, node) : here.stream().anyMatch(DataBlockers::hasRun)) {
       return blocker(
           service,
           name
@@ -161,6 +160,13 @@ final class DataBlockers {
         : Optional.empty();
   }
 
+  /** Only the swarm's copy of the node has a label that is postponed. */
+  private boolean isNoted(Service service, Node node) {
+    return Stream.concat(Stream.of(node), context.node(node.id()).stream())
+        .flatMap(it -> LocalData.of(it).stream())
+        .anyMatch(it -> it.isNeededBy(service));
+  }
+
   /** Only a cluster can take over a node. */
   private String nextStep(Node node) {
     return NodeObstacles.isForeignSwarm(context)
@@ -171,7 +177,7 @@ final class DataBlockers {
   /** One label has the notes of all services. */
   private String owners(Node node) {
     return services.stream()
-        .filter(service -> LocalData.of(node).stream().anyMatch(it -> it.isNeededBy(service)))
+        .filter(service -> isNoted(service, node))
         .map(it -> context.name(it.id()))
         .sorted()
         .collect(Collectors.joining(" and "));

@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Rollback;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UnfinishedWork;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
@@ -40,6 +41,8 @@ final class EvictionBlockers {
   private final Map<NodeId, List<Task>> tasks = new HashMap<>();
   private final Map<ServiceId, List<Task>> tasksByService;
 
+  private final Map<NodeId, List<UnfinishedWork>> work;
+
   /** The rollbacks in force, by the node that came back. */
   private final Map<NodeId, Rollback> rollbacks = new HashMap<>();
 
@@ -47,6 +50,7 @@ final class EvictionBlockers {
     this.context = context;
     this.tasksByService =
         context.observed.tasks().stream().collect(Collectors.groupingBy(Task::service));
+    this.work = UnfinishedWork.byNode(context.observed, context.now);
     this.pinned = new PinnedServices(context, tasksByService);
     this.data = new DataBlockers(context, tasksByService);
     for (Node node : context.swarm.nodes()) {
@@ -62,7 +66,25 @@ final class EvictionBlockers {
 
   /** Returns the first reason why a plan keeps the node. */
   Optional<Blocker> find(Node node) {
-    return all(node).stream().findFirst().or(() -> rejected(node)).or(() -> lackedRoom(node));
+    return all(node).stream()
+        .findFirst()
+        .or(() -> longJob(node))
+        .or(() -> rejected(node))
+        .or(() -> lackedRoom(node));
+  }
+
+  /** Until its job is done, the node may as well take tasks. An upgrade drains it, and waits. */
+  Optional<Blocker> longJob(Node node) {
+    return work.getOrDefault(node.id(), List.of()).stream()
+        .filter(it -> it.isLongJob() && !isDown(node))
+        .findFirst()
+        .map(
+            it ->
+                new Blocker(
+                    Kind.NOT_RESTARTED,
+                    Optional.of(it.task().service()),
+                    it.describe(),
+                    "wait until the task has stopped"));
   }
 
   /** Holds only against removals that add no nodes. */
@@ -278,14 +300,13 @@ final class EvictionBlockers {
 
   private @Nullable String whyIrreplaceable(Task task, Service service, Node node) {
     List<Task> all = tasksByService.getOrDefault(service.id(), List.of());
-    boolean isPaused = service.updateStatus() == Service.UpdateStatus.PAUSED;
     if (task.revision().equals(service.currentRevision())) {
-      return isPaused && all.stream().filter(Task::isRunning).count() < service.replicas().orElse(0)
-          ? " runs on it and lacks replicas, and its update is paused"
+      return service.needsAllTasks(all.stream().filter(Task::isRunning).count())
+          ? " runs on it, and its update is paused"
           : null;
     }
     String earlier = " runs an earlier revision on it, and ";
-    if (isPaused) {
+    if (service.updateStatus() == Service.UpdateStatus.PAUSED) {
       return earlier + "its update is paused";
     }
     if (newTasksFail(service)) {

@@ -60,7 +60,10 @@ public final class GlobalServices {
   Progress progress(List<Task> tasks) {
     List<Task> here =
         tasks.stream().filter(it -> it.node().filter(own::contains).isPresent()).toList();
-    if (here.stream().anyMatch(Task::isRunning)) {
+    if (here.stream()
+        .anyMatch(
+            it ->
+                it.isRunning() || (it.state() == Task.State.COMPLETE && it.revision().sleeps()))) {
       return Progress.RUNNING;
     }
     // Swarm's history may lack the failure. The task that it holds back for the restart shows it.

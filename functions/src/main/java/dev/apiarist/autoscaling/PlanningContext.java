@@ -305,7 +305,7 @@ final class PlanningContext {
     List<Task> tasks = new ArrayList<>();
     for (Task task : swarm.tasks()) {
       boolean waits =
-          task.isRunning()
+          (task.isRunning() || task.isAsleep())
               && task.node()
                   .filter(node -> !returning.contains(node))
                   .flatMap(this::node)

@@ -205,8 +205,10 @@ final class ReliefPlanner {
     if (context.isStatePartlyUnknown()) {
       return Optional.of("waits until the state of all nodes is known");
     }
-    if (nodes.stream().anyMatch(it -> Removal.of(it).isPresent())
-        || context.leaving().stream().anyMatch(it -> !loads.isEmpty(it))) {
+    Predicate<Node> lingers = it -> Removal.isLingering(it, context.now);
+    if (nodes.stream().anyMatch(it -> Removal.of(it).isPresent() && !lingers.test(it))
+        || context.leaving().stream()
+            .anyMatch(it -> !loads.isEmpty(it) && context.node(it).filter(lingers).isEmpty())) {
       return Optional.of("waits for the removal of a node");
     }
     return context.swarm.services().stream()

@@ -9,6 +9,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.scheduler.Constraint;
+import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.scheduler.SimulationResult;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -131,7 +132,12 @@ public final class RemovalCheck {
 
   /** Returns why a node must stay unless nodes are added for its tasks. */
   public Optional<Blocker> blockerWithoutNewNodes(Node node) {
-    return blocker(node).or(() -> blockers.lackedRoom(node));
+    return blocker(node).or(() -> longJob(node)).or(() -> blockers.lackedRoom(node));
+  }
+
+  /** Returns a reason to choose another node: a task on this one is finishing a long job. */
+  public Optional<Blocker> longJob(Node node) {
+    return blockers.longJob(node);
   }
 
   /** Returns the first of {@link #blockers}. */
@@ -170,7 +176,21 @@ public final class RemovalCheck {
                         service,
                         service.name() + " on it needs a manager, and a demotion would stop it",
                         "name the node in ./apiarist takeover, which moves its tasks first"));
-    return Stream.concat(reasons, stopped).findFirst();
+    return Stream.concat(reasons, stopped).findFirst().or(() -> rechecked(manager));
+  }
+
+  /** A demotion is a write to the node too. */
+  private Optional<Blocker> rechecked(Node manager) {
+    return Optional.of(manager)
+        .filter(Node::isSchedulable)
+        .flatMap(it -> NodeRecheck.risk(context.observed, it))
+        .map(
+            it ->
+                new Blocker(
+                    Blocker.Kind.FAILED_RELEASE,
+                    Optional.empty(),
+                    "a demotion could stop " + it,
+                    "fix that, or name the node in ./apiarist takeover"));
   }
 
   /**

@@ -44,6 +44,9 @@ public final class LabelKeys {
   /** Node label: why a node that stays is paused: {@code removal}, or the service of a rollback. */
   public static final String PAUSED_FOR = "apiarist.paused-for";
 
+  /** Node label: since when the node stays paused, because Swarm could otherwise stop its tasks. */
+  public static final String HELD = "apiarist.held";
+
   /** Node label: the services that have {@link LocalData} on the node. */
   public static final String DATA = "apiarist.data";
 

@@ -3,6 +3,7 @@ package dev.apiarist.cluster;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -94,14 +95,24 @@ public record Node(
 
   /** Returns the node as it would be after a demotion. */
   public Node asWorker() {
-    return with(Role.WORKER, Optional.empty(), availability);
+    return with(Role.WORKER, Optional.empty(), availability, nodeLabels);
   }
 
   Node with(Availability other) {
-    return with(role, manager, other);
+    return with(role, manager, other, nodeLabels);
   }
 
-  private Node with(Role role, Optional<ManagerStatus> manager, Availability availability) {
+  public Node withLabel(String key, String value) {
+    Map<String, String> labels = new HashMap<>(nodeLabels);
+    labels.put(key, value);
+    return with(role, manager, availability, labels);
+  }
+
+  private Node with(
+      Role role,
+      Optional<ManagerStatus> manager,
+      Availability availability,
+      Map<String, String> nodeLabels) {
     return new Node(
         id,
         version,
@@ -153,11 +164,21 @@ public record Node(
 
   /** Empty if Apiarist has not cordoned it, or if the label is malformed. */
   public Optional<Instant> cordonedAt() {
+    return time(LabelKeys.CORDONED);
+  }
+
+  /** Returns the time in a label; empty if the label is missing or malformed. */
+  public Optional<Instant> time(String label) {
     try {
-      return Optional.ofNullable(nodeLabels.get(LabelKeys.CORDONED)).map(Instant::parse);
+      return Optional.ofNullable(nodeLabels.get(label)).map(Instant::parse);
     } catch (DateTimeException malformed) {
       return Optional.empty();
     }
+  }
+
+  /** Whether it is paused only because Swarm could otherwise stop its tasks. */
+  public boolean isHeld() {
+    return availability == Availability.PAUSE && nodeLabels.containsKey(LabelKeys.HELD);
   }
 
   /** Such a node is cordoned too, but it keeps its tasks, and soon takes new ones again. */

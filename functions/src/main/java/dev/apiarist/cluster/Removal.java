@@ -32,6 +32,8 @@ public record Removal(
     Instant stepSince,
     Instant deadline,
     List<Move> moves) {
+  private static final Duration TIME_TO_MOVE = Duration.ofMinutes(15);
+
   /** The steps in their order. {@code ROLLBACK} can follow each of them. */
   public enum Step {
     PAUSE,
@@ -119,7 +121,9 @@ public record Removal(
         node.availability() == Availability.PAUSE
             && node.nodeLabels().containsKey(LabelKeys.CORDONED);
     Availability before =
-        wasActive || Relief.hasPaused(node) ? Availability.ACTIVE : node.availability();
+        wasActive || node.isHeld() || Relief.hasPaused(node)
+            ? Availability.ACTIVE
+            : node.availability();
     return new Removal(Step.PAUSE, cause, before, now, now, now.plus(Surge.TIMEOUT), List.of());
   }
 
@@ -154,6 +158,15 @@ public record Removal(
   public static boolean isDrainedSurplus(Node node) {
     return active(node)
         .filter(it -> it.cause() == Cause.SURPLUS && it.step() == Step.DRAIN)
+        .isPresent();
+  }
+
+  /**
+   * Whether a node was drained long ago. It may wait for a job for days, so nothing waits for it.
+   */
+  public static boolean isLingering(Node node, Instant now) {
+    return of(node)
+        .filter(it -> it.step == Step.DRAIN && it.stepSince.plus(TIME_TO_MOVE).isBefore(now))
         .isPresent();
   }
 

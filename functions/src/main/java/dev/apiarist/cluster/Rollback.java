@@ -90,6 +90,11 @@ public record Rollback(
         .findFirst();
   }
 
+  /** Returns the same failure for a template that differs only by a forced update. */
+  public Rollback forTemplate(String hash) {
+    return new Rollback(service, hash, watch, buyingSince, at, until, error);
+  }
+
   /** Whether tasks of the service were rejected or failed on other nodes. */
   public boolean isFailure() {
     return !failedTemplate.isEmpty();

@@ -3,6 +3,7 @@ package dev.apiarist.cluster;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,6 +138,35 @@ public record Service(
     return publishedPorts.isEmpty()
         && label("port").isEmpty()
         && labels.keySet().stream().noneMatch(label -> label.startsWith("traefik."));
+  }
+
+  /** Whether it can run on a schedule: it ends by itself, and then sleeps in its restart delay. */
+  public boolean maySleep() {
+    return currentRevision.sleeps() && mayFinish();
+  }
+
+  /**
+   * Whether it runs on a schedule, and all is well: its last run completed, and the next has room.
+   *
+   * @param history also its tasks that have ended
+   */
+  public boolean isSleepingJob(List<Task> history) {
+    return maySleep()
+        && history.stream().noneMatch(task -> task.isActive() && task.hasNoSuitableNode())
+        && history.stream()
+            .filter(task -> task.hasFailed() || task.state() == Task.State.COMPLETE)
+            .max(Comparator.comparing(task -> task.statusUpdatedAt().orElse(Instant.EPOCH)))
+            .filter(task -> task.state() == Task.State.COMPLETE)
+            .isPresent();
+  }
+
+  /**
+   * Whether its update is paused, and so none of its tasks can be spared: it lacks replicas, or
+   * would need a surge. A surge would resume the update.
+   */
+  public boolean needsAllTasks(long running) {
+    return updateStatus == UpdateStatus.PAUSED
+        && (running < replicas.orElse(0) || allowsAdditionalTasks());
   }
 
   /** Whether Swarm may give up restarting a task after some attempts. */

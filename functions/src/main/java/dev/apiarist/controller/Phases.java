@@ -42,12 +42,15 @@ import dev.apiarist.node.removal.NodeRemover;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
+import dev.apiarist.pass.LongJobs;
 import dev.apiarist.pass.ManagerDirectory;
+import dev.apiarist.pass.NodeHold;
 import dev.apiarist.pass.Phase;
 import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.request.ServiceScaler;
 import dev.apiarist.service.ConstraintCleanup;
+import dev.apiarist.service.LostScaleDown;
 import dev.apiarist.service.RegistryLoginRenewer;
 import dev.apiarist.service.RolloutMonitor;
 import dev.apiarist.service.ServiceRebalancer;
@@ -136,9 +139,12 @@ public record Phases(ClusterClients clients) {
             this::attachVolumes),
         // Before all that moves tasks or scales services.
         phase("read use", PASS, TASKS, new UsageRecorder(clients)::run),
+        // After the use, which shows whether their containers have ended.
+        phase("note long jobs", PASS, TASKS, state -> LongJobs.record(state, clients.now())),
         // Before nodes become active, because Swarm then stops tasks that violate constraints.
         phase("clean up constraints", PASS, TASKS, ConstraintCleanup::run),
         phase("reconcile nodes", PASS, NODES, new NodeReconciler(clients, policy)::reconcile),
+        phase("release held nodes", PASS, TASKS, new NodeHold(clients)::release),
         // After the nodes are bound to their instances, because others are reported.
         phase("report foreign nodes", PASS, NODES, garbage::collect),
         // Before all that chooses nodes, because data keeps a node.
@@ -223,6 +229,7 @@ public record Phases(ClusterClients clients) {
                 ? state -> {}
                 : new JoinTokenRotator(clients)::rotateWhenDue),
         phase("report the end of a pause", MINUTE, NODES, this::reportEndOfPause),
+        phase("repeat lost scale-downs", MINUTE, TASKS, new LostScaleDown(clients)::repeat),
         phase("check rollouts", MINUTE, TASKS, new RolloutMonitor(clients)::check),
         phase(
             "check incomplete services",

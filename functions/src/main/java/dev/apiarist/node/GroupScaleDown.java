@@ -15,6 +15,7 @@ import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
+import dev.apiarist.pass.SwarmMemory;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.Subject;
@@ -52,7 +53,7 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
           pool, count, obstacle.orElse("the group is at its minimum of " + pool.min()), List.of());
     }
     SwarmView view = new ManagerDirectory(clients).open();
-    SwarmState swarm = view.api().state();
+    SwarmState swarm = SwarmMemory.complete(view.api().state(), clients.memory(), clients.now());
     Map<InstanceId, Size> sizes = new HashMap<>();
     for (Group each : pool.hasSizes() ? pool.sizes() : List.<Group>of()) {
       Size size = new Size(each.min(), new AtomicInteger(aboveMinimum(each, swarm.nodes())));
@@ -84,6 +85,7 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
                 it.node()
                     .flatMap(check::blocker)
                     .filter(Blocker::holdsAgainstRequests)
+                    .or(() -> it.node().flatMap(check::longJob))
                     .map(Blocker::why)
                     .or(() -> minimumOfSize.apply(it.instance())),
             (it, _) -> {

@@ -1,5 +1,7 @@
 package dev.apiarist.node;
 
+import static dev.apiarist.pass.SwarmMemory.DELAYED_DATA;
+
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.LocalData;
 import dev.apiarist.cluster.Node;
@@ -10,23 +12,18 @@ import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
-import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Subject;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Notes on the cluster's nodes which services have {@link LocalData} there. */
 public final class LocalDataRecorder {
-  /** The label about local data that a node gets as soon as it is safe to change the node. */
-  private static final Kind<String> DELAYED_DATA =
-      Kind.text("DELAYED_DATA", Duration.ofDays(3650), "label");
-
   private LocalDataRecorder() {}
 
   /** Labels only Ready nodes, because a change would hide since when a node has been Down. */
@@ -47,23 +44,31 @@ public final class LocalDataRecorder {
       }
     }
     state.memory().retain(DELAYED_DATA, id -> state.node(new NodeId(id)).isPresent());
+    Map<ServiceId, List<Task>> histories = new HashMap<>();
+    Function<Service, List<Task>> history =
+        it -> histories.computeIfAbsent(it.id(), state.swarm()::tasksOf);
     for (Node node : state.nodes()) {
       if (node.isReady() && node.instance().isPresent()) {
         guard.run(
             Subject.of(node),
-            () -> record(state, node, services, running.getOrDefault(node.id(), Map.of())));
+            () ->
+                record(state, node, services, running.getOrDefault(node.id(), Map.of()), history));
       }
     }
   }
 
   /**
-   * The label waits while its change could make Swarm stop a task. Once no task with data runs on
-   * the node, only the label keeps the node, and so it waits no longer.
+   * The label waits while its change could make Swarm stop a task, and keeps the node from the
+   * controller's memory meanwhile. Should that be lost, Swarm's history tells where tasks have run.
    *
    * @param running for each service that runs on the node, its running slots on all nodes
    */
   private static void record(
-      ClusterState state, Node node, List<Service> services, Map<ServiceId, Integer> running) {
+      ClusterState state,
+      Node node,
+      List<Service> services,
+      Map<ServiceId, Integer> running,
+      Function<Service, List<Task>> history) {
     String id = node.id().value();
     List<LocalData> before =
         state
@@ -71,6 +76,10 @@ public final class LocalDataRecorder {
             .get(DELAYED_DATA, id)
             .map(LocalData::parse)
             .orElseGet(() -> LocalData.of(node));
+    boolean mayBeLost =
+        !services.isEmpty()
+            && state.services().stream().anyMatch(Service::isUpdating)
+            && state.mayStopTasks(node);
     List<LocalData> notes = new ArrayList<>();
     for (Service service : services) {
       Optional<LocalData> old =
@@ -79,22 +88,27 @@ public final class LocalDataRecorder {
       if (slots != null) {
         notes.add(note(service, slots, old));
       } else {
-        old.flatMap(
+        LocalData none = new LocalData(service.id(), 0);
+        old.or(
+                () ->
+                    mayBeLost
+                        ? ofRemainingReplica(history.apply(service), node, service, none)
+                        : Optional.empty())
+            .flatMap(
                 it ->
                     it.isNeededBy(service)
                         ? Optional.of(it.after(service))
-                        : ofRemainingReplica(state, node, service, it))
+                        : ofRemainingReplica(history.apply(service), node, service, it))
             .ifPresent(notes::add);
       }
     }
     Optional<String> value = LocalData.labelValue(notes);
     if (!value.equals(Optional.ofNullable(node.nodeLabels().get(LabelKeys.DATA)))) {
-      if (!running.isEmpty() && state.mayStopTasks(node)) {
-        state.memory().put(DELAYED_DATA, id, value.orElseThrow());
-        return;
-      }
-      if (value.isPresent() || !state.mayStopTasks(node)) {
+      if (!state.mayStopTasks(node)) {
         state.change(node, change(value));
+      } else if (value.isPresent()) {
+        state.memory().put(DELAYED_DATA, id, value.get());
+        return;
       }
     }
     state.memory().forget(DELAYED_DATA, id);
@@ -111,12 +125,12 @@ public final class LocalDataRecorder {
 
   /** A scale-down gives up no data of a replica that goes on, also if it has left this node. */
   private static Optional<LocalData> ofRemainingReplica(
-      ClusterState state, Node node, Service service, LocalData old) {
-    List<Task> history = state.swarm().tasksOf(service.id());
+      List<Task> history, Node node, Service service, LocalData old) {
     Set<Long> slots =
         history.stream().filter(Task::isDesired).map(Task::slot).collect(Collectors.toSet());
     return history.stream()
         .filter(it -> it.node().equals(Optional.of(node.id())) && slots.contains(it.slot()))
+        .filter(it -> it.container().isPresent())
         .findAny()
         .map(_ -> note(service, slots.size(), Optional.of(old)));
   }

@@ -8,6 +8,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UnfinishedWork;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Quorum;
@@ -16,6 +17,7 @@ import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,7 +141,17 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
   }
 
   private Stage removeWhenEmpty(ClusterState state, Node node) {
-    long remaining = state.tasks().stream().filter(task -> isUnfinishedOn(task, node)).count();
+    List<UnfinishedWork> work =
+        UnfinishedWork.byNode(state.swarmState(), clients.now()).getOrDefault(node.id(), List.of());
+    Optional<UnfinishedWork> job = work.stream().filter(UnfinishedWork::isLongJob).findFirst();
+    if (job.isPresent()) {
+      return new InProgress(job.get().describe() + ". It is cut short if the instance ends first");
+    }
+    Instant soon = clients.now().plus(Surge.TIMEOUT);
+    List<UnfinishedWork> late =
+        work.stream().filter(it -> it.task().isAsleep() && it.until().isAfter(soon)).toList();
+    long remaining =
+        state.tasks().stream().filter(task -> isUnfinishedOn(task, node)).count() - late.size();
     if (remaining > 0) {
       return new InProgress(
           remaining + (remaining == 1 ? " task is" : " tasks are") + " still on the node");
@@ -150,7 +162,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
       List<Task> own = state.tasksOf(service);
       if (service.mode() == Service.Mode.REPLICATED
           && own.stream().anyMatch(task -> isAssignedTo(task, node))) {
-        long running = own.stream().filter(Task::isRunning).count();
+        long running = own.stream().filter(it -> it.isRunning() || it.isAsleep()).count();
         if (running < service.replicas().orElse(0)) {
           missing.put(service.name(), service.replicas().orElse(0) - running);
           if (own.stream().anyMatch(task -> isStartingElsewhere(task, node))) {
@@ -163,13 +175,13 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
       return new InProgress("replacements are starting for " + String.join(", ", starting));
     }
     remove(state, node);
-    return new Removed(
-        missing.isEmpty()
-            ? Optional.empty()
-            : Optional.of(
-                "replicas are missing"
-                    + (starting.isEmpty() ? ", with no place for them: " : ": ")
-                    + missing));
+    List<String> remarks = new ArrayList<>();
+    if (!missing.isEmpty()) {
+      String cause = starting.isEmpty() ? ", with no place for them: " : ": ";
+      remarks.add("replicas are missing" + cause + missing);
+    }
+    late.forEach(it -> remarks.add("Swarm skips the next run of " + it.service()));
+    return new Removed(remarks.stream().distinct().reduce((some, next) -> some + "; " + next));
   }
 
   /** Limits the wait for replacements, because a crash loop may always have a starting task. */
@@ -184,6 +196,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
   private static boolean isStartingElsewhere(Task task, Node node) {
     return !isAssignedTo(task, node)
         && task.isDesired()
+        && !task.isAsleep()
         && task.state().compareTo(Task.State.RUNNING) < 0
         && !task.hasNoSuitableNode();
   }

@@ -91,7 +91,7 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
                       : "its node lacked the label apiarist.instance, which is now set");
               state.change(node, it);
             });
-    if (isCordonOverdue(node)) {
+    if (isCordonOverdue(node) && state.readsTasks()) {
       record(instance, node, "its node is uncordoned: no scale-down followed");
       state.change(node, GroupScaleDown.uncordon());
     }

@@ -171,7 +171,8 @@ public record ServiceEvacuator(ClusterClients clients, NodeLifecyclePolicy polic
   private static boolean runsElsewhere(Service service, Set<NodeId> leaving, List<Task> tasks) {
     long elsewhere =
         tasks.stream()
-            .filter(task -> task.isRunning() && task.node().filter(leaving::contains).isEmpty())
+            .filter(task -> task.isRunning() || task.isAsleep())
+            .filter(task -> task.node().filter(leaving::contains).isEmpty())
             .count();
     return elsewhere >= service.replicas().orElse(0);
   }
@@ -233,6 +234,13 @@ public record ServiceEvacuator(ClusterClients clients, NodeLifecyclePolicy polic
     return countOn(leaving(state), state.tasksOf(service)) > 0;
   }
 
+  /** Whether only drained nodes are left among them. The state shows their tasks as before. */
+  public static boolean isJustDrained(ClusterState state, Service service) {
+    Set<NodeId> waiting = leaving(state);
+    waiting.removeIf(id -> state.node(id).orElseThrow().availability() == Node.Availability.DRAIN);
+    return isMoving(state, service) && countOn(waiting, state.tasksOf(service)) == 0;
+  }
+
   /** Counts the tasks of a service on nodes that leave, if a surge moves them. */
   public static int movingTasks(ClusterState state, Service service) {
     return isMovable(service) ? countOn(leaving(state), state.tasksOf(service)) : 0;
@@ -284,10 +292,12 @@ public record ServiceEvacuator(ClusterClients clients, NodeLifecyclePolicy polic
         : Optional.empty();
   }
 
+  /** An additional task in place of a sleeping one would be an additional run. */
   private static int countOn(Set<NodeId> nodes, List<Task> tasks) {
     return (int)
         tasks.stream()
-            .filter(task -> task.isDesired() && task.node().filter(nodes::contains).isPresent())
+            .filter(task -> task.isDesired() && !task.isAsleep())
+            .filter(task -> task.node().filter(nodes::contains).isPresent())
             .count();
   }
 

@@ -246,8 +246,11 @@ public final class ClusterState {
     nodeList = null;
   }
 
+  /** A change that could stop a task pauses the node for a time: see {@link NodeHold}. */
   public Node change(Node node, SwarmClient.NodeChange change) {
-    Node changed = swarm().changeNode(node.id(), change);
+    SwarmClient.NodeChange safe =
+        new NodeHold(clients).guard(this, node(node.id()).orElse(node), change);
+    Node changed = swarm().changeNode(node.id(), safe);
     put(changed);
     return changed;
   }
@@ -313,12 +316,17 @@ public final class ClusterState {
     if (swarmState == null) {
       Instant began = clients.now();
       try {
-        swarmState = swarm().state();
+        swarmState = complete(swarm().state());
       } finally {
         readDuration = Duration.between(began, clients.now());
       }
     }
     return swarmState;
+  }
+
+  /** Adds what the controller remembers to a state that was just read: see {@link SwarmMemory}. */
+  public SwarmState complete(SwarmState read) {
+    return SwarmMemory.complete(read, memory, clients.now());
   }
 
   /**
@@ -395,9 +403,10 @@ public final class ClusterState {
     return services;
   }
 
-  public void refresh(Service changed) {
+  public Service refresh(Service changed) {
     Service now = swarm().service(changed.id().value());
     services().replaceAll(service -> service.id().equals(now.id()) ? now : service);
+    return now;
   }
 
   public List<Task> tasks() {

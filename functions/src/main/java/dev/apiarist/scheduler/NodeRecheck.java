@@ -32,8 +32,8 @@ public final class NodeRecheck {
         .filter(Service::isUpdating)
         .filter(it -> here.stream().anyMatch(task -> isReplaced(task, it, node)))
         .filter(it -> isStalled(it, swarm))
-        .findFirst()
-        .map(it -> "a task of %s, whose release has stalled".formatted(it.name()));
+        .map(it -> "its tasks of %s, whose release has stalled".formatted(it.name()))
+        .reduce((some, others) -> some + ", and " + others);
   }
 
   /**

@@ -54,6 +54,9 @@ public record SurgeCleanup(ClusterClients clients) {
   /** So long after its timeout, a surge still spares tasks that may be the next to fail. */
   private static final Duration SPARE_YOUNG_TASKS = Duration.ofMinutes(30);
 
+  /** Go sorts up to so many slots stably. */
+  private static final int SORTED_STABLY = 12;
+
   private static final int MAX_REASON_LENGTH = 200;
 
   public void end(ClusterState state, Guard guard) {
@@ -61,7 +64,9 @@ public record SurgeCleanup(ClusterClients clients) {
       if (service.hasSurge()
           && !service.isUpdating()
           // A label that no longer matches the replicas must go before they match it again.
-          && (service.surge().isEmpty() || !ServiceEvacuator.isMoving(state, service))
+          && (service.surge().isEmpty()
+              || !ServiceEvacuator.isMoving(state, service)
+              || ServiceEvacuator.isJustDrained(state, service))
           && !waitsForDeployment(state, service)) {
         guard.run(Subject.of(service), () -> end(state, service));
       }
@@ -81,8 +86,13 @@ public record SurgeCleanup(ClusterClients clients) {
       return;
     }
     // The list of this pass may be seconds old, and it lacks the tasks that have failed.
-    List<Task> tasks = state.swarm().tasksOf(service.id());
-    if (mayBePlaced(state, tasks)) {
+    List<Task> tasks =
+        ServiceEvacuator.isMoving(state, service)
+            ? state
+                .swarm()
+                .awaitTasks(service.id(), it -> areReplaced(state, it) && !mayBePlaced(state, it))
+            : state.swarm().tasksOf(service.id());
+    if (!areReplaced(state, tasks) || mayBePlaced(state, tasks)) {
       return;
     }
     boolean isOverdue = !isWithin(SPARE_YOUNG_TASKS, surge.map(Surge::until));
@@ -99,6 +109,10 @@ public record SurgeCleanup(ClusterClients clients) {
     boolean enough = running >= surge.get().replicas();
     boolean late = !clients.now().isBefore(surge.get().until());
     Optional<String> noRoom = findPlacementError(tasks);
+    if (enough && noRoom.isEmpty() && losesOnlyReplacements(state, tasks, surge.get())) {
+      finish(state, service, Outcome.DONE, progress + ", so the drained tasks need no replacement");
+      return;
+    }
     if (!late && (!enough || noRoom.isEmpty())) {
       return;
     }
@@ -120,11 +134,39 @@ public record SurgeCleanup(ClusterClients clients) {
     }
   }
 
+  private static boolean areReplaced(ClusterState state, List<Task> tasks) {
+    return tasks.stream().noneMatch(it -> it.isDesired() && !it.isAsleep() && isDrained(state, it));
+  }
+
+  private static boolean isDrained(ClusterState state, Task task) {
+    return task.node()
+        .flatMap(state::node)
+        .filter(node -> node.availability() == Node.Availability.DRAIN)
+        .isPresent();
+  }
+
+  /**
+   * Whether the end of the surge would remove just the replacements of drained tasks. Swarm starts
+   * them only when those have stopped, so they never run, and the tasks that were watched stay.
+   */
+  private static boolean losesOnlyReplacements(ClusterState state, List<Task> tasks, Surge surge) {
+    Set<Long> drained =
+        tasks.stream()
+            .filter(it -> isDrained(state, it))
+            .map(Task::slot)
+            .collect(toCollection(HashSet::new));
+    List<Task> waiting = tasks.stream().filter(it -> it.isActive() && !it.isRunning()).toList();
+    return !waiting.isEmpty()
+        && waiting.stream().allMatch(it -> drained.contains(it.slot()))
+        && keeps(
+            tasks, surge, Task::isRunning, it -> it.isRunning() && surge.tasks() > SORTED_STABLY);
+  }
+
   /**
    * Whether Swarm keeps as many valuable tasks as the replicas allow when the surge ends.
    *
    * @param unlucky the tasks that are assumed to lose a tie. Otherwise running tasks win it, as
-   *     they do with up to 12 slots, which Go sorts stably
+   *     they do with up to {@link #SORTED_STABLY} slots
    */
   private static boolean keeps(
       List<Task> tasks, Surge surge, Predicate<Task> valuable, Predicate<Task> unlucky) {

@@ -182,6 +182,7 @@ public record ClusterStatus(
         Takeover.running(facts.memory()).ifPresent(it -> operations.put("takeover", it.progress()));
         ClusterObserver.Observation observation =
             observer.observe(groups, state, facts.memory(), pause);
+        state = observation.snapshot().swarm();
         usage = observation.snapshot().usage();
         memoryUsed = observation.memoryUsed();
         Gate gate = Gate.of(observation.snapshot());

@@ -10,6 +10,7 @@ import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.scheduler.Constraint;
+import dev.apiarist.scheduler.NodeRecheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ final class NodeProblemDetector {
 
   void detect() {
     swarm.state().nodes().forEach(this::checkDrained);
+    swarm.state().nodes().stream().filter(Node::isHeld).forEach(this::reportHeld);
     swarm.state().services().stream().filter(Service::isGlobal).forEach(this::checkGlobal);
     checkReports();
   }
@@ -100,6 +102,18 @@ final class NodeProblemDetector {
         .filter(it -> it.kind() == RemovalCheck.Blocker.Kind.DATA && it.service().isPresent())
         .map(RemovalCheck.Blocker::why)
         .reduce((one, other) -> one + "; " + other);
+  }
+
+  private void reportHeld(Node node) {
+    NodeRecheck.risk(swarm.state(), node)
+        .ifPresent(
+            risk ->
+                swarm.see(
+                    node.id().value(),
+                    "it is paused for up to an hour. When it becomes active, Swarm may stop "
+                        + risk,
+                    "fix that first; ",
+                    "docs/rules.md#stalled-releases"));
   }
 
   private void checkDrained(Node node) {

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toCollection;
 
 import dev.apiarist.autoscaling.CapacityPlan;
 import dev.apiarist.autoscaling.CapacityPlan.Rejection.About;
+import dev.apiarist.autoscaling.ResourceText;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Rollback;
@@ -16,6 +17,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.service.RolloutMonitor;
+import dev.apiarist.settings.UsePolicy.Relieve;
 import dev.apiarist.status.ClusterStatus.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +39,8 @@ record ServiceProblemDetector(
   /** How long a task with a block volume may take to stop, so that the next one gets it in time. */
   private static final Duration LONGEST_STOP = Duration.ofSeconds(90);
 
+  private static final int MAX_NAMES = 5;
+
   private static final String CAPACITY = "docs/runbook.md#capacity-does-not-change-capacity";
 
   /** How long a service may run fewer tasks than it should, whatever the cause. */
@@ -56,6 +60,28 @@ record ServiceProblemDetector(
     swarm.state().services().forEach(this::checkWaitingUpdate);
     swarm.state().services().forEach(this::checkBlockVolumes);
     swarm.state().nodes().forEach(this::checkRollback);
+    checkDigests();
+  }
+
+  /**
+   * Without a digest, each new task pulls its tag again (moby/moby {@code
+   * daemon/cluster/executor/container/adapter.go}: {@code pullImage}).
+   */
+  private void checkDigests() {
+    List<String> unpinned =
+        swarm.state().services().stream()
+            .filter(it -> it.mode() == Service.Mode.REPLICATED && !it.image().isEmpty())
+            .filter(it -> !it.image().contains("sha256:"))
+            .map(Service::name)
+            .sorted()
+            .toList();
+    if (!unpinned.isEmpty() && swarm.snapshot().capacity().use().relieve() == Relieve.ON) {
+      swarm.add(
+          "images",
+          "a relief may deploy a newer image of %s, because Swarm knows only the tag"
+              .formatted(ResourceText.some(unpinned, MAX_NAMES)),
+          "deploy with --with-registry-auth while the registry answers, or write IMAGE@sha256:DIGEST");
+    }
   }
 
   private void checkRollback(Node node) {
@@ -160,6 +186,9 @@ record ServiceProblemDetector(
       return;
     }
     List<Task> all = swarm.managers().tasksOf(service.id());
+    if (service.isSleepingJob(all)) {
+      return;
+    }
     Optional<Duration> incomplete =
         Optional.ofNullable(incompleteSince.get(service.id().value()))
             .map(Instant::parse)
@@ -226,7 +255,7 @@ record ServiceProblemDetector(
     if (service.isGlobal()) {
       return hasEarlier ? ". The nodes with its earlier tasks are not relabelled or relieved" : "";
     }
-    if (!running.isEmpty() && running.size() < service.replicas().orElse(0)) {
+    if (!running.isEmpty() && service.needsAllTasks(running.size())) {
       return ". The nodes with its remaining tasks are not removed";
     }
     return hasEarlier ? ". The nodes with its earlier tasks are not removed" : "";

@@ -17,6 +17,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate.HostPort;
+import dev.apiarist.cluster.UnfinishedWork;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
@@ -232,19 +233,31 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
           .blockerWithoutNewNodes(node)
           .ifPresent(it -> shown.put("stays", Json.object("why", it.why(), "action", it.remedy())));
     }
-    Removal.of(node).ifPresent(it -> shown.put("removal", removal(it)));
+    Removal.of(node)
+        .ifPresent(it -> shown.put("removal", removal(it, waitsFor(node, cluster, now))));
     List<Service> services = cluster.swarm().services();
     Rollback.inForce(node, services, now)
         .ifPresent(it -> shown.put("rollback", rollback(it, services)));
     return shown;
   }
 
-  private static Map<String, @Nullable Object> removal(Removal removal) {
-    return Json.object(
-        "step", removal.step().word(),
-        "cause", removal.cause().word(),
-        "since", removal.since().truncatedTo(ChronoUnit.SECONDS).toString(),
-        "deadline", removal.deadline().truncatedTo(ChronoUnit.SECONDS).toString());
+  private static Map<String, @Nullable Object> removal(Removal removal, Optional<String> waitsFor) {
+    Map<String, @Nullable Object> shown =
+        Json.object(
+            "step", removal.step().word(),
+            "cause", removal.cause().word(),
+            "since", removal.since().truncatedTo(ChronoUnit.SECONDS).toString(),
+            "deadline", removal.deadline().truncatedTo(ChronoUnit.SECONDS).toString());
+    waitsFor
+        .filter(_ -> removal.step() == Removal.Step.DRAIN)
+        .ifPresent(it -> shown.put("waits", it));
+    return shown;
+  }
+
+  private static Optional<String> waitsFor(Node node, ClusterStatus cluster, Instant now) {
+    return UnfinishedWork.byNode(cluster.swarm(), now).getOrDefault(node.id(), List.of()).stream()
+        .findFirst()
+        .map(UnfinishedWork::describe);
   }
 
   private static Map<String, @Nullable Object> rollback(Rollback rollback, List<Service> services) {
@@ -270,6 +283,11 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             "desired", service.replicas().isPresent() ? service.replicas().getAsInt() : null,
             "incomplete", incomplete,
             "finished", cluster.hasFinished(service));
+    cluster.swarm().tasks().stream()
+        .filter(task -> service.maySleep() && !incomplete && task.service().equals(service.id()))
+        .flatMap(task -> task.wakesAt().stream())
+        .min(Instant::compareTo)
+        .ifPresent(at -> shown.put("nextRun", at.truncatedTo(ChronoUnit.SECONDS).toString()));
     Optional.ofNullable(cluster.scaling().get(service.id()))
         .ifPresent(why -> shown.put("scaling", why));
     if (service.labels().containsKey(Service.PREVIOUS_IMAGE)) {

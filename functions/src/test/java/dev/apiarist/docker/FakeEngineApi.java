@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +114,13 @@ final class FakeEngineApi implements DockerHttpClient {
               .filter(entry -> entry.getKey().startsWith("/nodes/"))
               .map(Map.Entry::getValue)
               .filter(node -> Json.listAt(filters, "role").contains(Json.at(node, "Spec", "Role")))
+              .toList());
+    }
+    if (path.startsWith("/services?filters=")) {
+      Object filters = Json.parse(URLDecoder.decode(path.substring(18), StandardCharsets.UTF_8));
+      return ok(
+          Json.listAt(filters, "id").stream()
+              .flatMap(id -> Stream.ofNullable(objects.get("/services/" + id)))
               .toList());
     }
     if (path.lastIndexOf('/') > 0) {

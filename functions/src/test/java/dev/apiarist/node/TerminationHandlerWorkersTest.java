@@ -246,7 +246,6 @@ class TerminationHandlerWorkersTest {
       while (cluster.node(leaving).availability() != Node.Availability.DRAIN) {
         cluster.step();
       }
-      assertThat(web().hasSurge()).isTrue();
       assertThat(cluster.swarm.serving(service)).isGreaterThanOrEqualTo(6);
     }
 

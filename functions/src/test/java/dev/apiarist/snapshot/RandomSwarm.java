@@ -121,7 +121,7 @@ final class RandomSwarm {
                     id,
                     spec.formatted(current),
                     spec.formatted(previous),
-                    pick("completed", "completed", "paused"))));
+                    pick("completed", "completed", "completed", "paused"))));
     for (int slot = 1; slot <= replicas; slot++) {
       addTask(id, slot, chance(20) ? previous : current, "running", "running");
       while (chance(40)) {

@@ -426,6 +426,7 @@ class ClusterStatusTest {
   @Test
   void aTaskWithinItsGracePeriodIsNoProblem() {
     cluster.swarm.change(service(), it -> it.stopGracePeriod(Duration.ofMinutes(10)));
+    cluster.swarm.settle();
     NodeId node = cluster.node(workers.getFirst()).id();
     cluster.swarm.ignoreStopSignals(node);
     cluster.swarm.changeNode(node, SwarmClient.NodeChange.availability(Node.Availability.DRAIN));

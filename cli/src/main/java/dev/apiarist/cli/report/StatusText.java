@@ -239,7 +239,8 @@ public final class StatusText {
   private static String removal(@Nullable Object node) {
     String step = Json.textAt(node, "", "removal", "step");
     if (!step.isEmpty()) {
-      return " (removal: " + step + ")";
+      String waits = Json.textAt(node, "", "removal", "waits");
+      return " (removal: " + step + (waits.isEmpty() ? "" : "; " + waits) + ")";
     }
     return Json.at(node, "rollback") == null ? "" : " (came back)";
   }
@@ -255,6 +256,8 @@ public final class StatusText {
       List<String> row = cells(service, uncounted, "service", "mode", "running", "desired");
       if (Boolean.TRUE.equals(Json.at(service, "finished"))) {
         row.set(2, "finished");
+      } else if (Json.at(service, "nextRun") != null && Json.longAt(service, 0, "running") == 0) {
+        row.set(2, "sleeps until " + Json.textAt(service, "", "nextRun"));
       }
       addIf(
           hasUse,

@@ -136,7 +136,9 @@ record NodeView(
         Saying.known(
             Stream.of(
                 new Saying(state.word, state == NodeState.BACK ? cameBack : state.meaning),
-                new Saying("Step " + step, meaning(step)),
+                new Saying(
+                    "Step " + step,
+                    or(answers.plain(status.text("removal", "waits")), meaning(step))),
                 goes.map(
                         it ->
                             new Saying(

@@ -77,6 +77,11 @@ record ServiceView(
                 ? " of " + count(replicas.number(), "task")
                 : running == 1 ? " task" : " tasks")
             + (running == 1 || replicas.number() == 1 ? " is running" : " are running");
+    String nextRun = when(running == 0, answers.plain(status.text("nextRun")));
+    String rests =
+        isFinished
+            ? "It has finished."
+            : when(!nextRun.isEmpty(), "It sleeps until " + nextRun + ".");
     String where =
         when(!nodes.isEmpty(), " on " + count(nodes.stream().distinct().count(), "node"));
     String starts =
@@ -90,8 +95,12 @@ record ServiceView(
         running,
         status.is("incomplete"),
         isFinished,
-        isFinished ? "finished" : running + when(lacksTasks, " of " + replicas.number()),
-        isFinished ? "It has finished." : runs + ".",
+        isFinished
+            ? "finished"
+            : !nextRun.isEmpty()
+                ? "sleeps"
+                : running + when(lacksTasks, " of " + replicas.number()),
+        or(rests, runs + "."),
         failure(last, starting > 0, answers.now),
         reserved.number("NanoCPUs"),
         reserved.number("MemoryBytes"),
@@ -101,7 +110,7 @@ record ServiceView(
             new NodeView.Share(reserved.number("MemoryBytes"), Curve.UNKNOWN, 0)),
         Saying.of(
             "",
-            isFinished ? "It has finished." : runs + where + "." + starts + update(service),
+            or(rests, runs + where + "." + starts + update(service)),
             count(status.number("desired"), "replica"),
             status.text("scaling")),
         Saying.of(

@@ -28,6 +28,7 @@ import dev.apiarist.controller.takeover.Takeover;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.SwarmMemory;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.CapacitySettings;
@@ -276,7 +277,12 @@ public final class ClusterObserver {
     List<Group> described = describe(groups, state.nodes(), memory);
     ClusterSnapshot snapshot =
         new ClusterSnapshot(
-            now, state, described, capacity, restrictions(groups, memory, pause, now), usage);
+            now,
+            SwarmMemory.complete(state, memory, now),
+            described,
+            capacity,
+            restrictions(groups, memory, pause, now),
+            usage);
     return new Observation(snapshot, memory, Optional.empty());
   }
 

@@ -49,7 +49,7 @@ public record NodeReliever(ClusterClients clients, Duration watch) {
     ids.add(leading);
     // An operator or this pass may have changed a node since the plan.
     state.readNodesAgain();
-    if (state.nodes().stream().anyMatch(NodeReliever::holdsUpRelief)
+    if (state.nodes().stream().anyMatch(it -> holdsUpRelief(it, clients.now()))
         || !ids.stream().allMatch(id -> state.node(id).isPresent())
         || !plan.paused().stream().allMatch(id -> state.node(id).orElseThrow().isSchedulable())) {
       return;
@@ -95,8 +95,10 @@ public record NodeReliever(ClusterClients clients, Duration watch) {
   }
 
   /** A drained surplus node waits for the relief, which may need it. */
-  static boolean holdsUpRelief(Node node) {
-    return Removal.of(node).isPresent() && !Removal.isDrainedSurplus(node);
+  static boolean holdsUpRelief(Node node, Instant now) {
+    return Removal.of(node).isPresent()
+        && !Removal.isDrainedSurplus(node)
+        && !Removal.isLingering(node, now);
   }
 
   /** Records what a plan does not carry out. */

@@ -122,7 +122,7 @@ final class ReliefStep {
         && state.gate().whyPaused().isEmpty()
         && now.isBefore(relief.deadline())
         && relief.receivers().stream().allMatch(this::canReceive)
-        && state.nodes().stream().noneMatch(NodeReliever::holdsUpRelief);
+        && state.nodes().stream().noneMatch(it -> NodeReliever.holdsUpRelief(it, now));
   }
 
   /**
@@ -297,7 +297,7 @@ final class ReliefStep {
   /** Swarm may pause the update only a moment after the failure. */
   private static String remedy(Service service, boolean hasFailed) {
     return hasFailed && service.isUpdating()
-        ? ". While its update is paused, a drain stops its tasks before others run."
+        ? ". While its update is paused, its nodes may have to stay."
             + " Fix the cause, then run docker service update --force "
             + service.name()
         : "";

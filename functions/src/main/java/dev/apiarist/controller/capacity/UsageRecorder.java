@@ -71,7 +71,11 @@ public final class UsageRecorder {
       }
     } finally {
       // The history holds two hours, so the next hour repairs the curves.
-      add(before.hasNewKills(reading) ? store.reading(state.swarm().history()) : reading, policy);
+      add(
+          before.hasNewKills(reading)
+              ? store.reading(state.complete(state.swarm().history()))
+              : reading,
+          policy);
     }
   }
 

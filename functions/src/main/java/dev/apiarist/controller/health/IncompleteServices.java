@@ -47,7 +47,8 @@ public final class IncompleteServices {
     Map<String, String> incomplete = new TreeMap<>();
     for (Service service : state.services()) {
       List<Task> running = running(state.tasksOf(service), now);
-      if (running.size() < countDesired(service, state.tasksOf(service))) {
+      if (running.size() < countDesired(service, state.tasksOf(service))
+          && !(service.maySleep() && service.isSleepingJob(state.swarm().tasksOf(service.id())))) {
         String id = service.id().value();
         Instant since = Instant.parse(known.getOrDefault(id, now.toString()));
         Instant lastStart =

@@ -110,7 +110,7 @@ record NodePauses(ClusterClients clients, ClusterState state) {
 
   private Set<ServiceId> startingServices() {
     return state.swarmState().tasks().stream()
-        .filter(task -> task.isDesired() && !task.isRunning())
+        .filter(task -> task.isDesired() && !task.isRunning() && !task.isAsleep())
         .map(Task::service)
         .collect(Collectors.toCollection(HashSet::new));
   }

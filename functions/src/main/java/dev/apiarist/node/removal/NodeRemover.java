@@ -104,6 +104,7 @@ public record NodeRemover(
             .collect(Collectors.toSet());
     List<Node> nodes =
         state.nodes().stream()
+            .filter(node -> Rollback.of(node).isPresent() && !state.mayStopTasks(node))
             .filter(
                 node ->
                     Rollback.of(node)

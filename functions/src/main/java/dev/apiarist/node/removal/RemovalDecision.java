@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Removal.Watch;
 import dev.apiarist.cluster.Rollback;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.UnfinishedWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -80,7 +81,7 @@ sealed interface RemovalDecision {
    * @param isLaunching whether a new worker is on its way, or the plan has yet to add one
    * @param followsAnother whether another node of its services is about to be terminated
    * @param isEmpty whether all of its tasks have ended
-   * @param graceEndsAt when the last of its stopping tasks has had its {@code stop_grace_period}
+   * @param work its tasks that are stopping or sleeping, the one that lasts longest first
    * @param longestStart the setting {@code timeouts.drain}
    * @param need why the next plan would buy a node in its place
    */
@@ -100,7 +101,7 @@ sealed interface RemovalDecision {
       boolean isLaunching,
       boolean followsAnother,
       boolean isEmpty,
-      Instant graceEndsAt,
+      List<UnfinishedWork> work,
       Duration longestStart,
       Optional<Need> need) {}
 
@@ -258,12 +259,21 @@ sealed interface RemovalDecision {
     if (facts.followsAnother) {
       return new Wait(facts.removal, "another node of its services leaves first", List.of());
     }
+    for (ServiceWatch job : facts.services) {
+      if (job.isInRunOn(facts.node.id())) {
+        Instant needed = now.plus(timeout(facts));
+        String why = "waiting for the run of " + job.service().name() + " to end";
+        return new Wait(lasting(facts.removal, needed, needed.plus(Surge.TIMEOUT)), why, List.of());
+      }
+    }
     List<Move> moves = facts.services.stream().map(ServiceWatch::afterDrain).toList();
     return new Advance(facts.removal.withMoves(moves).next(Step.DRAIN, now, timeout(facts)));
   }
 
   private static RemovalDecision watch(Facts facts, Instant now) {
-    List<ServiceWatch> moving = facts.services.stream().filter(it -> !it.hasPassed()).toList();
+    List<ServiceWatch> sleeping = facts.services.stream().filter(it -> sleeps(facts, it)).toList();
+    List<ServiceWatch> moving =
+        facts.services.stream().filter(it -> !it.hasPassed() && !sleeps(facts, it)).toList();
     if (!moving.isEmpty()) {
       return await(facts, moving, false, now);
     }
@@ -279,14 +289,32 @@ sealed interface RemovalDecision {
               List.of(),
               now);
     }
-    if (now.isBefore(facts.graceEndsAt) && facts.removal.deadline().isBefore(facts.graceEndsAt)) {
-      Removal longer = facts.removal.withDeadline(facts.graceEndsAt.plus(Duration.ofMinutes(1)));
-      return new Wait(longer, "its tasks are stopping", List.of());
+    if (!facts.work.isEmpty()) {
+      UnfinishedWork last = facts.work.getFirst();
+      Instant needed = last.until().plus(sleeping.isEmpty() ? Duration.ZERO : timeout(facts));
+      Removal longer = lasting(facts.removal, needed, needed.plus(Duration.ofMinutes(1)));
+      // The wait may last for days. What befalls the services that have moved is no longer its
+      // matter.
+      List<Move> unfinished = sleeping.stream().map(ServiceWatch::move).toList();
+      return new Wait(
+          longer.equals(facts.removal) ? longer : longer.withMoves(unfinished),
+          last.describe(),
+          List.of());
     }
     // A task that does not stop is no reason to come back: the termination hook limits its time.
     return facts.isEmpty || !now.isBefore(facts.removal.deadline())
         ? new Advance(facts.removal.next(Step.TERMINATE, now, LONGEST_EXTENSION))
         : new Wait(facts.removal, "its tasks are stopping", List.of());
+  }
+
+  private static boolean sleeps(Facts facts, ServiceWatch watch) {
+    return facts.work.stream()
+        .anyMatch(it -> it.task().isAsleep() && it.task().service().equals(watch.service().id()));
+  }
+
+  /** Moves the deadline if it is before the needed time. Each change of it is a write to Swarm. */
+  private static Removal lasting(Removal removal, Instant needed, Instant next) {
+    return removal.deadline().isBefore(needed) ? removal.withDeadline(next) : removal;
   }
 
   private static RemovalDecision await(

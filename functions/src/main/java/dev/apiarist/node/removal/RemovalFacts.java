@@ -17,6 +17,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UnfinishedWork;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.node.ServiceEvacuator;
@@ -24,7 +25,6 @@ import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Quorum;
 import dev.apiarist.store.Upgrade;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +45,7 @@ final class RemovalFacts {
   private final Function<Node, Optional<Service>> growing;
   private final RemovalCheck check;
   private final Map<NodeId, Service> needed;
+  private final Map<NodeId, List<UnfinishedWork>> work;
   private final Optional<NeededAfterAll> afterAll;
   private final Map<ServiceId, List<Task>> histories = new HashMap<>();
 
@@ -61,6 +62,7 @@ final class RemovalFacts {
     this.takeover = takeover;
     this.check = new RemovalCheck(state.swarmState(), now);
     this.needed = check.neededByPendingTasks();
+    this.work = UnfinishedWork.byNode(state.swarmState(), now);
     this.afterAll =
         state.nodes().stream().anyMatch(NeededAfterAll::isCandidate)
             ? Optional.of(new NeededAfterAll(snapshot(state, now)))
@@ -192,16 +194,9 @@ final class RemovalFacts {
         removal.step() == Step.DEREGISTER
             && state.nodes().stream().anyMatch(other -> isAboutToEnd(other, moves.keySet())),
         tasksOn(node).allMatch(Task::hasEnded),
-        graceEndsAt(node),
+        work.getOrDefault(node.id(), List.of()),
         policy.drainTimeout(),
         need(node, removal));
-  }
-
-  private Instant graceEndsAt(Node node) {
-    return tasksOn(node)
-        .flatMap(task -> task.graceEndsAt().stream())
-        .max(Comparator.naturalOrder())
-        .orElse(Instant.MIN);
   }
 
   private Optional<Need> need(Node node, Removal removal) {

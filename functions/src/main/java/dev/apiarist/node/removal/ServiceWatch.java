@@ -39,29 +39,57 @@ record ServiceWatch(
     Set<NodeId> excluded,
     Duration shortest,
     Instant now) {
+  /** A task of a sleeping job that has run for longer moves like any other task. */
+  private static final Duration LONGEST_RUN = Duration.ofHours(1);
+
   private static final Duration RECENTLY = Duration.ofHours(1);
   private static final int MAX_ERROR_LENGTH = 200;
 
   /** Records how a service ran when its node was paused. */
   static Move move(Service service, List<Task> tasks, NodeId node, Instant pausedAt, Instant now) {
     List<Task> history = tasks.stream().filter(task -> !hasExitedAfter(task, pausedAt)).toList();
-    Watch watch =
-        endsAnyway(service, history, node, now, Task.State.FAILED, 2)
-            ? Watch.UNSTABLE
-            : endsAnyway(service, history, node, now, Task.State.COMPLETE, 1)
-                ? Watch.COMPLETES
-                : Watch.DUE;
+    Watch watch = watch(service, history, node, now);
     Stream<Task> lost =
         tasks.stream()
             .filter(task -> task.node().equals(Optional.of(node)) && hasLeftAfter(task, pausedAt))
             .filter(_ -> watch == Watch.DUE);
     // A task and its successor have the same slot.
     long slots =
-        Stream.concat(tasks.stream().filter(Task::isRunning), lost)
+        Stream.concat(tasks.stream().filter(it -> it.isRunning() || it.isAsleep()), lost)
             .map(Task::slot)
             .distinct()
             .count();
     return new Move(service.id(), (int) slots, watch);
+  }
+
+  private static Watch watch(Service service, List<Task> history, NodeId node, Instant now) {
+    if (service.isSleepingJob(history)
+        && history.stream().filter(Task::isRunning).allMatch(it -> mayBeRun(it, now))) {
+      return Watch.COMPLETES;
+    }
+    if (endsAnyway(service, history, node, now, Task.State.FAILED, 2)) {
+      return Watch.UNSTABLE;
+    }
+    return endsAnyway(service, history, node, now, Task.State.COMPLETE, 1)
+        ? Watch.COMPLETES
+        : Watch.DUE;
+  }
+
+  private static boolean mayBeRun(Task running, Instant now) {
+    return changedAt(running).plus(LONGEST_RUN).isAfter(now);
+  }
+
+  /** Whether Swarm has left a service without a task, because its restart attempts are used up. */
+  static boolean isGivenUp(Service service, List<Task> history) {
+    return service.limitsRestarts()
+        && service.replicas().orElse(0) > 0
+        && history.stream().noneMatch(Task::isActive)
+        && history.stream()
+            .max(Comparator.comparing(ServiceWatch::createdAt))
+            .filter(
+                it -> it.desiredState() == Task.State.SHUTDOWN && it.state() != Task.State.COMPLETE)
+            .filter(it -> it.revision().number() == service.currentRevision().number())
+            .isPresent();
   }
 
   static boolean isRejectedAfter(Task task, Instant time) {
@@ -127,7 +155,19 @@ record ServiceWatch(
 
   /** Whether its tasks can start elsewhere before those on the node stop. */
   boolean canSurge() {
-    return ServiceEvacuator.isMovable(service);
+    return ServiceEvacuator.isMovable(service) && !isSleepingJob();
+  }
+
+  private boolean isSleepingJob() {
+    return service.maySleep() && move.watch() == Watch.COMPLETES;
+  }
+
+  /** Whether it is a sleeping job whose present run a drain of the node would stop. */
+  boolean isInRunOn(NodeId node) {
+    return isSleepingJob()
+        && history.stream()
+            .filter(it -> it.isDesired() && !it.isAsleep() && it.node().equals(Optional.of(node)))
+            .anyMatch(it -> mayBeRun(it, now));
   }
 
   boolean isUpdating() {
@@ -140,7 +180,13 @@ record ServiceWatch(
         .filter(task -> task.hasFailed() && !lacksVolume(task))
         .filter(task -> task.state() == Task.State.REJECTED || move.watch() != Watch.UNSTABLE)
         .map(ServiceWatch::error)
-        .findFirst();
+        .findFirst()
+        .or(
+            () ->
+                Optional.of("its restart attempts are used up")
+                    .filter(
+                        _ ->
+                            removal.hasReached(Removal.Step.DRAIN) && isGivenUp(service, history)));
   }
 
   /**
@@ -164,7 +210,7 @@ record ServiceWatch(
   }
 
   private boolean mayComplete() {
-    return move.watch() == Watch.COMPLETES || move.watch() == Watch.UNSTABLE;
+    return move.watch() == Watch.COMPLETES || move.watch() == Watch.UNSTABLE || service.maySleep();
   }
 
   /** Returns what is left to do after the drain. The end of a surge may keep unwatched tasks. */
@@ -244,7 +290,11 @@ record ServiceWatch(
   private long slots(boolean afterWatch) {
     return history.stream()
         .filter(this::counts)
-        .filter(task -> task.isRunning() ? !afterWatch || isProven(task) : hasEndedAsUsual(task))
+        .filter(
+            task ->
+                task.isRunning()
+                    ? !afterWatch || isProven(task)
+                    : (task.isAsleep() && isSleepingJob()) || hasEndedAsUsual(task))
         .map(Task::slot)
         .distinct()
         .count();

@@ -1,19 +1,26 @@
 package dev.apiarist.node.removal;
 
 import dev.apiarist.autoscaling.RestartOrder;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
+import dev.apiarist.cluster.Rollback;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +50,7 @@ final class TaskReturn {
   private final Map<NodeId, Service> awaited = new HashMap<>();
   private final Map<NodeId, Service> toPause = new LinkedHashMap<>();
   private final Map<ServiceId, List<Task>> histories = new HashMap<>();
+  private final Set<Service> givenUp = new LinkedHashSet<>();
   private boolean hasRun;
 
   TaskReturn(ClusterClients clients, ClusterState state, Duration watch) {
@@ -60,6 +68,7 @@ final class TaskReturn {
           .ifPresent(it -> it.moves().forEach(move -> examine(node, it, move)));
     }
     pauses.update(toPause);
+    givenUp.forEach(this::restart);
     hasRun = true;
   }
 
@@ -79,7 +88,31 @@ final class TaskReturn {
 
   /** Swarm does not move a task that is only slow to start, so nothing could bring that back. */
   private boolean hasFailed(Removal removal) {
-    return removal.moves().stream().anyMatch(it -> !ended(it, removal.since()).isEmpty());
+    return removal.moves().stream()
+        .anyMatch(it -> !ended(it, removal.since()).isEmpty() || isGivenUp(it));
+  }
+
+  private boolean isGivenUp(Removal.Move move) {
+    return service(move).filter(it -> ServiceWatch.isGivenUp(it, history(it.id()))).isPresent();
+  }
+
+  private Optional<Service> service(Removal.Move move) {
+    return state.services().stream().filter(it -> it.id().equals(move.service())).findFirst();
+  }
+
+  /** The update changes the template, which would count as a fix, and allow the next attempt. */
+  private void restart(Service service) {
+    String why = "its restart attempts were used up in a move, so an update starts it again";
+    clients
+        .journalWriter(DecisionKind.REMOVAL)
+        .record(Subject.of(service), Outcome.DONE, why, Map.of());
+    state.swarm().forceUpdate(service.id());
+    String template = state.refresh(service).templateHash();
+    for (Node node : state.nodes()) {
+      Rollback.failureOf(service, List.of(node), clients.now())
+          .map(it -> Map.of(LabelKeys.ROLLBACK, it.forTemplate(template).labelValue()))
+          .ifPresent(label -> state.change(node, NodeChange.labels(label)));
+    }
   }
 
   private List<Task> ended(Removal.Move move, Instant createdSince) {
@@ -95,8 +128,7 @@ final class TaskReturn {
   }
 
   private void examine(Node home, Removal removal, Removal.Move move) {
-    Optional<Service> found =
-        state.services().stream().filter(it -> it.id().equals(move.service())).findFirst();
+    Optional<Service> found = service(move);
     // Its tasks may never run for the whole watch, so only a failure is a reason to wait for them.
     boolean endsAsUsual =
         move.watch() == Removal.Watch.COMPLETES && ended(move, removal.since()).isEmpty();
@@ -122,10 +154,13 @@ final class TaskReturn {
             .filter(task -> !task.isRunning() || !tasks.isProven(task))
             .map(Task::slot)
             .collect(Collectors.toSet());
-    if (!away.isEmpty()) {
+    if (isGivenUp(move)) {
+      givenUp.add(service);
+    }
+    if (!away.isEmpty() || givenUp.contains(service)) {
       awaited.put(home.id(), service);
     }
-    if (ended.stream().anyMatch(task -> away.contains(task.slot()))) {
+    if (givenUp.contains(service) || ended.stream().anyMatch(task -> away.contains(task.slot()))) {
       List<NodeId> preferred = preferred(home, service, away);
       if (preferred.size() <= MAX_PAUSED) {
         preferred.forEach(node -> toPause.put(node, service));

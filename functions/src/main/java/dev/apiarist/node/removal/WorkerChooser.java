@@ -176,7 +176,7 @@ public record WorkerChooser(ClusterClients clients) {
       Predicate<Group.Member> which,
       int count,
       Cause cause) {
-    SwarmState swarm = state.swarm().state();
+    SwarmState swarm = state.complete(state.swarm().state());
     List<Group.Member> members = locked.group().members().stream().filter(which).toList();
     RemovalOrder order =
         RemovalOrder.of(

@@ -479,9 +479,12 @@ class NodeRemovalTest {
     }
 
     @Test
-    void keepsNoNodeWithTasksOfTheCurrentRevision() {
+    void keepsANodeWithTasksOfTheCurrentRevisionOnlyIfTheyWouldNeedASurge() {
       group.cluster.swarm.setUpdateStatus(group.service, Service.UpdateStatus.PAUSED);
+      assertThat(blocker()).isPresent();
 
+      group.cluster.swarm.change(
+          group.service, it -> it.labels(Map.of(LabelKeys.EVACUATE, "false")));
       assertThat(blocker()).isEmpty();
     }
 
