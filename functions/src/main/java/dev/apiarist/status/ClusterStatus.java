@@ -100,7 +100,7 @@ public record ClusterStatus(
 
   /**
    * Returns the services that run fewer tasks than they should. One for which Swarm starts no
-   * others has done its work, unless it is a problem.
+   * others has done its work, or sleeps, unless it is a problem.
    */
   public Set<ServiceId> incomplete() {
     Map<ServiceId, List<Task>> tasks = swarm.tasks().stream().collect(groupingBy(Task::service));
@@ -111,7 +111,9 @@ public record ClusterStatus(
               List<Task> own = tasks.getOrDefault(service.id(), List.of());
               return own.stream().filter(Task::isRunning).count()
                       < IncompleteServices.countDesired(service, own)
-                  && (own.stream().anyMatch(task -> task.isDesired() && !task.isRunning())
+                  && (own.stream()
+                          .anyMatch(
+                              task -> task.isDesired() && !task.isRunning() && !task.isAsleep())
                       || subjects.contains(service.name()));
             })
         .map(Service::id)

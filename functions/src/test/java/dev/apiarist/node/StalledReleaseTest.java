@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.autoscaling.FullNodes;
 import dev.apiarist.autoscaling.RemovalCheck;
+import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.LocalData;
 import dev.apiarist.cluster.Node;
@@ -11,10 +12,17 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.fake.Agent;
 import dev.apiarist.fake.ServiceDraft;
+import dev.apiarist.pass.SwarmMemory;
+import dev.apiarist.settings.CapacitySettings;
+import dev.apiarist.status.ClusterStatus;
+import dev.apiarist.store.Decision;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -105,6 +113,88 @@ class StalledReleaseTest {
     stall(release);
 
     assertThat(FullNodes.mayPause(cluster.swarm.state(), node())).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPostponedLabelKeepsTheNodeAlsoIfTheMemoryIsLost(Release release) {
+    ServiceId app = stall(release);
+    ServiceId db =
+        cluster.swarm.createService("db", 1, Map.of(), List.of("node.id==" + second.id()));
+    cluster.swarm.mountVolume(db);
+    cluster.swarm.settle();
+    cluster.pass();
+    cluster.swarm.edit(db, it -> it.constraints(List.of("node.id!=" + second.id())));
+    cluster.swarm.settle();
+    cluster.cluster().memory().retain(SwarmMemory.DELAYED_DATA, _ -> false);
+
+    cluster.pass();
+
+    assertThat(cluster.swarm.servingOn(second.id())).extracting(Task::service).containsExactly(app);
+    assertThat(new RemovalCheck(observer().observe(cluster.swarm).snapshot()).blockers(node()))
+        .extracting(RemovalCheck.Blocker::why)
+        .contains("db ran on it, and has left a local volume");
+  }
+
+  private ClusterObserver observer() {
+    return new ClusterObserver(
+        cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels());
+  }
+
+  /** The cordon has no removal, so it ends after three minutes. */
+  private ServiceId stallWhilePaused(Release release) {
+    ServiceId app = stall(release);
+    cluster.swarm.changeNode(second.id(), GroupScaleDown.cordon(cluster.clock.instant()));
+    IntStream.range(0, 5).forEach(_ -> cluster.nextMinute());
+    cluster.swarm.settle();
+    assertThat(node().isHeld()).isTrue();
+    assertThat(cluster.swarm.servingOn(second.id())).hasSize(1);
+    return app;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPausedNodeBecomesActiveWhenTheReleaseIsGone(Release release) {
+    ServiceId app = stallWhilePaused(release);
+    assertThat(ClusterStatus.read(cluster.cluster(), observer()).problems())
+        .anyMatch(it -> it.what().endsWith("may stop its tasks of app, whose release has stalled"));
+
+    cluster.swarm.removeService(app);
+    cluster.swarm.settle();
+    cluster.pass();
+
+    assertThat(node().isSchedulable()).isTrue();
+    assertThat(node().nodeLabels()).isEqualTo(second.nodeLabels());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPausedNodeBecomesActiveAfterAnHourAndTheJournalNamesTheTasks(Release release) {
+    stallWhilePaused(release);
+    cluster.clock.advance(Duration.ofMinutes(57));
+    cluster.pass();
+    assertThat(node().isHeld()).isTrue();
+
+    cluster.clock.advance(Duration.ofMinutes(3));
+    cluster.pass();
+
+    assertThat(node().isSchedulable()).isTrue();
+    assertThat(cluster.controllerDecisions())
+        .filteredOn(it -> it.outcome() == Decision.Outcome.FORCED)
+        .extracting(Decision::reason)
+        .containsExactly(
+            "it becomes active after an hour, which may stop its tasks of app, whose release has stalled");
+  }
+
+  @Test
+  void aTerminationDoesNotWait() {
+    stallWhilePaused(Release.PAUSED_GLOBAL);
+    InstanceId instance = second.instance().orElseThrow();
+
+    cluster.asg.terminate(instance, true);
+    cluster.run(Duration.ofMinutes(2));
+
+    assertThat(cluster.state(instance)).isEqualTo("gone");
   }
 
   @Test

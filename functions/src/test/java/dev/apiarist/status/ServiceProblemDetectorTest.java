@@ -58,6 +58,18 @@ class ServiceProblemDetectorTest {
     assertThat(problems()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"on, shop:latest, 1", "on, shop:latest@sha256:12ab, 0", "advise, shop:latest, 0"})
+  void aReliefMayDeployANewerImageIfSwarmKnowsNoDigest(String relieve, String image, int count) {
+    cluster.policy("{\"relieve\": \"%s\"}".formatted(relieve));
+    cluster.swarm.change(revision.service(), it -> it.image(image));
+    running(revision, 5);
+
+    assertThat(problems())
+        .hasSize(count)
+        .allMatch(it -> it.startsWith("a relief may deploy a newer image of web"));
+  }
+
   @Test
   void aTaskMayFailAgainUntilItRunsClearlyLongerThanThoseBefore() {
     failed(revision, 30, 22);
