@@ -11,8 +11,10 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmClient;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.store.Decision;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,16 +24,18 @@ record Audit(World world) implements Call.Interceptor {
   @Override
   public @Nullable Object intercept(Call call) {
     return switch (call.name()) {
-      case "state" -> read(call);
+      case "state", "nodes" -> read(call);
       case "changeNode" -> changeNode(call);
       case "removeNode" -> removeNode(call);
       case "beginSurge", "endSurge" -> changeService(call, call.argument(Service.class).id());
+      case "removeSurplusTasks" -> changeService(call, call.argument(Service.class).id());
       case "forceUpdate" -> changeService(call, call.argument(ServiceId.class));
       case "relieve" -> relieve(call);
       case "changeReplicas" -> changeReplicas(call);
       case "setDesiredCapacity" -> setDesiredCapacity(call);
       case "terminate", "terminateAndDecrement" -> terminate(call);
       case "register", "deregister" -> changeTargets(call);
+      case "detach" -> detach(call);
       case "record" -> record(call);
       default -> call.proceed();
     };
@@ -39,7 +43,13 @@ record Audit(World world) implements Call.Interceptor {
 
   private @Nullable Object read(Call call) {
     Object result = call.proceed();
-    world.readAt = call.caller() == Call.Caller.CONTROLLER ? world.now : world.readAt;
+    if (call.caller() == Call.Caller.CONTROLLER) {
+      world.calls.nodesReadAt = world.now;
+      if (call.name().equals("state")) {
+        world.readAt = world.now;
+        world.jobs.read();
+      }
+    }
     return result;
   }
 
@@ -47,6 +57,11 @@ record Audit(World world) implements Call.Interceptor {
     Machine machine = world.machines.of(call.argument(NodeId.class));
     SwarmClient.NodeChange change = call.argument(SwarmClient.NodeChange.class);
     world.gate.changingNode(machine, change);
+    if (change.role().equals(Optional.of(Node.Role.WORKER))) {
+      world.calls.demoting(machine);
+    } else if (change.role().isPresent()) {
+      world.calls.joining(machine);
+    }
     Optional<Node.Availability> availability = change.availability().filter(it -> !machine.is(it));
     ServiceChecks.Before before = world.services.before();
     Object result = call.proceed();
@@ -70,9 +85,11 @@ record Audit(World world) implements Call.Interceptor {
   private @Nullable Object removeNode(Call call) {
     Machine machine = world.machines.of(call.argument(NodeId.class));
     ServiceChecks.Before before = world.services.before();
+    List<Task> stopping = world.jobs.stoppingOn(machine);
     Object result = call.proceed();
     if (machine.node.isPresent()) {
       world.act("remove the node of " + machine);
+      world.jobs.removed(machine, stopping);
       world.services.check("remove", Optional.of(machine), before);
       world.removals.removed(machine);
       machine.node = Optional.empty();
@@ -84,7 +101,10 @@ record Audit(World world) implements Call.Interceptor {
     ServiceChecks.Before before = world.services.before();
     long changes = world.swarm.changes();
     Workload workload = world.workloads.of(id);
-    int extra = workload.isRemoved ? 0 : workload.service().surge().map(Surge::extra).orElse(0);
+    int extra =
+        workload.isRemoved
+            ? 0
+            : workload.surplus() + workload.service().surge().map(Surge::extra).orElse(0);
     Object result = call.proceed();
     if (world.swarm.changes() != changes) {
       Optional<Surge> surge = world.swarm.service(id).surge();
@@ -149,6 +169,9 @@ record Audit(World world) implements Call.Interceptor {
   private @Nullable Object terminate(Call call) {
     Machine machine = world.machines.of(call.argument(InstanceId.class));
     boolean wasTerminating = machine.isTerminating();
+    if (call.caller() == Call.Caller.CONTROLLER) {
+      world.calls.terminating(machine);
+    }
     Object result = call.proceed();
     if (!wasTerminating) {
       boolean isDead =
@@ -168,6 +191,12 @@ record Audit(World world) implements Call.Interceptor {
       }
     }
     return result;
+  }
+
+  private @Nullable Object detach(Call call) {
+    world.drivers.detaching(
+        call.argument(String.class), world.machines.of(call.argument(InstanceId.class)));
+    return call.proceed();
   }
 
   private @Nullable Object changeTargets(Call call) {
@@ -205,6 +234,7 @@ record Audit(World world) implements Call.Interceptor {
       world.violations.report(Invariant.EXCEPTION, "", decision.reason());
     }
     world.services.recorded(decision);
+    world.jobs.recorded(decision);
     world.capacity.recorded(decision);
     world.gate.recorded(decision);
     world.relief.recorded(decision);

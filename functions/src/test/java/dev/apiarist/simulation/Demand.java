@@ -90,7 +90,7 @@ final class Demand {
       tasks.put(world.now, event.number("to", 0));
     } else {
       silentFrom = isSilent() ? silentFrom : world.now;
-      silentUntil = Math.max(silentUntil, world.now + event.number("for", 0));
+      silentUntil = Math.max(silentUntil, world.now + event.duration());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.apiarist.simulation;
 
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -56,7 +56,8 @@ final class Events {
       if (due.at > world.now) {
         continue;
       }
-      if (!event.has("when") && (world.heartbeats.hasLeader() || isOverdue)) {
+      if (!event.has("when")
+          && (isOverdue || (world.heartbeats.hasLeader() && !event.has("before")))) {
         waiting.remove(i--);
         play(event);
       } else if (event.has("when") && (holds(event.text("when")) || isOverdue)) {
@@ -67,6 +68,16 @@ final class Events {
             i,
             new Due(world.now + event.number("after", 0), event.without("when").without("after")));
       }
+    }
+  }
+
+  /** Plays the events that wait for a call of the controller. That takes a second. */
+  void before(String call) {
+    Predicate<Due> waits =
+        it -> it.at <= world.now && !it.event.has("when") && it.event.text("before").equals(call);
+    if (waiting.stream().anyMatch(waits)) {
+      waiting.replaceAll(it -> waits.test(it) ? new Due(it.at, it.event.without("before")) : it);
+      world.step();
     }
   }
 
@@ -87,9 +98,11 @@ final class Events {
   private void play(Line event) {
     world.disturb(event.without("at").toString());
     world.census.events.count(event.kind());
-    long until = world.now + event.number("for", 0);
+    long until = world.now + event.duration();
     // Growth and repair must go on during a pause, so it does not postpone their checks.
-    world.disturbedAt = Math.max(world.disturbedAt, event.kind() == Kind.PAUSE ? 0 : until);
+    if (event.has("for") && event.kind() != Kind.PAUSE) {
+      world.disturbedAt = Math.max(world.disturbedAt, until);
+    }
     if (event.has("service")) {
       Workload workload = world.workloads.of(new ServiceId(event.text("service")));
       if (event.kind().isAboutDemand()) {
@@ -116,24 +129,20 @@ final class Events {
     switch (event.kind()) {
       case SCALE -> workload.scale(event.number("to", workload.wanted));
       case DEPLOY -> workload.deploy(event.number("to", workload.wanted));
-      case RELEASE ->
-          workload.release(
-              event.has("cpu") ? OptionalInt.of(event.number("cpu", 0)) : OptionalInt.empty());
+      case RELEASE -> workload.release(event);
       case BAD_RELEASE -> {
-        workload.release(OptionalInt.empty());
+        workload.release(event);
         workload.broken.add(workload.service().currentRevision());
       }
       case CANNOT_START ->
-          workload.unhealthyUntil =
-              Math.max(
-                  workload.unhealthyUntil,
-                  event.has("for") ? world.now + event.number("for", 0) : World.NEVER);
+          workload.unhealthyUntil = Math.max(workload.unhealthyUntil, world.now + event.duration());
       case ONLY_HERE -> {
         workload.homes =
             workload.running().stream()
                 .map(task -> world.machines.of(task.node().orElseThrow()))
                 .collect(Collectors.toSet());
         workload.exitsAfter = event.number("exits", 0);
+        workload.exitsGracefully = event.has("gracefully");
       }
       case USE -> {
         Resources before = workload.use.apply(world.now);
@@ -149,6 +158,8 @@ final class Events {
       }
       case CRASH_TASK ->
           workload.running().stream().limit(1).forEach(task -> workload.crashing.add(task.id()));
+      case LOSE_SCALE_DOWN -> world.swarm.loseNextScaleDown(workload.id);
+      case LOSE_VOLUME -> world.drivers.lose(workload);
       case REQUEST_SERVICE ->
           world.functions.request(
               new ScaleRequest.Replicas(
@@ -217,6 +228,7 @@ final class Events {
                   ? world.machines.stream().filter(it -> !it.isOwn() && !it.isRaftMember())
                   : pick(event, worker.and(Machine::isClosed)).stream())
               .forEach(it -> setAvailability(it, event.text("to")));
+      case PROTECT -> pick(event, worker.and(Machine::isClosed)).ifPresent(this::protect);
       case LEADER -> world.heartbeats.loseLeader(3);
       default -> throw new IllegalStateException("no event of a machine: " + event);
     }
@@ -256,7 +268,7 @@ final class Events {
       case THROTTLE -> world.faults.throttle(event.number("share", 100), until);
       case KILL -> world.faults.writesBeforeKill = event.number("write", 0);
       case LOSE_ANSWER -> world.faults.writesBeforeLostAnswer = event.number("write", 0);
-      case AMNESIA -> world.leases.clear();
+      case AMNESIA -> world.faults.forget();
       case LOSE_TABLE -> world.faults.loseTable(until);
       default -> throw new IllegalStateException("no event of the cluster: " + event);
     }
@@ -311,9 +323,19 @@ final class Events {
     if (world.heartbeats.hasLeader()) {
       world.workloads.on(machine).forEach(workload -> workload.disturbedAt = world.now);
       machine.chosenByOperator = Optional.of(availability);
+      machine.chosenAt = world.now;
       world.removals.forget(machine);
       world.swarm.changeNode(
           machine.node.orElseThrow().id, SwarmClient.NodeChange.availability(availability));
+    }
+  }
+
+  private void protect(Machine machine) {
+    if (world.heartbeats.hasLeader()) {
+      machine.protectedAt = Math.min(machine.protectedAt, world.now);
+      world.swarm.changeNode(
+          machine.node.orElseThrow().id,
+          SwarmClient.NodeChange.labels(Map.of(LabelKeys.PROTECT, "true")));
     }
   }
 

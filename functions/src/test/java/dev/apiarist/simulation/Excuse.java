@@ -37,7 +37,10 @@ enum Excuse {
   FUNCTIONS_FAIL("recovery.md#the-functions-do-not-run"),
   /** A node that is cut off loses its block volume by force. */
   CUT_OFF("data.md#rules-and-limits"),
-  /** A block volume wakes the controller. Only while Swarm keeps restarting a task elsewhere. */
+  /**
+   * A node that needs or releases a block volume wakes the controller. One pass for each request,
+   * and only for tasks that keep failing.
+   */
   VOLUME_NEEDED("concepts.md#what-starts-the-controller"),
   /** A service is not scaled while its update is running or paused. */
   NOT_DURING_UPDATE("scaling-services.md#up-and-down"),
@@ -63,8 +66,22 @@ enum Excuse {
   STUCK_IN_UPDATE("runbook.md#capacity-does-not-change-capacity"),
   /** An update waits for a task on a Down node for as long as that node stays. */
   UPDATE_GOES_ON("rescheduling.md#nodes-that-cannot-come-back"),
-  /** A service whose update is paused gets no additional tasks, so its tasks stop in the drain. */
+  /**
+   * A service whose update is paused gets no additional tasks. Only on an instance that must go.
+   */
   PAUSED_UPDATE("rescheduling.md#when-a-node-leaves"),
+  /** A node that Apiarist has paused becomes active after an hour. The journal must announce it. */
+  HELD_FOR_AN_HOUR("rules.md#stalled-releases"),
+  /**
+   * An instance that must go waits at most {@code timeouts.drain}. The journal must record that.
+   */
+  CUT_SHORT("rules.md#long-jobs"),
+  /**
+   * Apiarist knows a task that Swarm has deleted only if a pass has seen it, and from its notes.
+   */
+  UNKNOWN_JOB("rules.md#long-jobs"),
+  /** A run that has lasted for an hour is stopped like any other task. */
+  ENDLESS_RUN("rules.md#sleeping-jobs"),
   /** The failures of a service that was failing before the move do not bring the node back. */
   FAILS_REPEATEDLY("rescheduling.md#the-watch"),
   /** The tasks of a service may complete, if they did so before the move. */
@@ -73,7 +90,9 @@ enum Excuse {
   STARTS_NOWHERE("rescheduling.md#when-a-node-comes-back"),
   /** After a rollback, Apiarist keeps that node, and the others of the service that failed. */
   CAME_BACK("rescheduling.md#when-a-node-comes-back"),
-  /** A node comes back when the time runs out, for example for lack of room. */
+  /**
+   * A node comes back when the time runs out, because no group can add room, or an update lasts.
+   */
   OUT_OF_TIME("rescheduling.md#when-a-node-comes-back"),
   /** A foreign node comes back if its tasks would still overload other nodes after 15 minutes. */
   WOULD_OVERLOAD("moving.md#take-over"),

@@ -43,6 +43,9 @@ final class Faults implements Call.Interceptor {
 
   int writesBeforeLostAnswer = -1;
 
+  /** When the controller last lost its notes. */
+  long forgotAt = -1;
+
   private final World world;
   private final SplittableRandom random;
   private final int slowCalls;
@@ -71,6 +74,11 @@ final class Faults implements Call.Interceptor {
     throttledUntil = until;
   }
 
+  void forget() {
+    world.leases.clear();
+    forgotAt = world.now;
+  }
+
   void loseTable(long until) {
     tableLostUntil = Math.max(until, world.now + 1);
   }
@@ -78,6 +86,12 @@ final class Faults implements Call.Interceptor {
   /** Returns when the functions were last unable to use AWS, or until when they will be. */
   long outageUntil() {
     return Math.max(downUntil, Math.max(throttledUntil, tableLostUntil));
+  }
+
+  /** Applies if a lifecycle hook that ends now may have timed out for lack of functions. */
+  Excuse.Claim missedHook() {
+    return Excuse.FUNCTIONS_FAIL.when(
+        outageUntil() >= world.now - FakeAutoScalingGroups.HOOK_TIMEOUT.toSeconds());
   }
 
   /** Starts an invocation of the controller, which Lambda kills after its deadline. */
@@ -94,7 +108,7 @@ final class Faults implements Call.Interceptor {
       }
     }
     if (world.now == tableLostUntil) {
-      world.leases.clear();
+      forget();
       world.locks.clear();
       world.firstManager.reset();
     }
@@ -123,6 +137,7 @@ final class Faults implements Call.Interceptor {
   public @Nullable Object intercept(Call call) {
     boolean isController = call.caller() == Call.Caller.CONTROLLER;
     if (isController) {
+      world.history.before(call.name());
       delayOrKill(call);
     }
     if (world.now < throttledUntil && THROTTLED.contains(call.port()) && happens(throttledShare)) {

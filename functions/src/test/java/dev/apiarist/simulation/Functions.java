@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -231,7 +232,8 @@ final class Functions {
     String arn =
         "arn:aws:sts::123456789012:assumed-role/apiarist-demo-" + role + "/" + machine.id();
     try {
-      return enroll.handle(arn, Json.write(request));
+      String proof = Objects.equals(request.get("released"), true) ? world.sts.proof(arn) : "";
+      return enroll.handle(arn, Json.write(request).strip().replaceFirst("}$", proof + "}"));
     } catch (DependencyException failed) {
       // The node repeats a request whose function has failed.
       return new EnrollResponse.Unavailable(

@@ -18,6 +18,9 @@ final class Generator {
                       kind ->
                           kind.isEvent()
                               && kind != Kind.TAKEOVER
+                              && kind != Kind.LOSE_SCALE_DOWN
+                              && kind != Kind.LOSE_VOLUME
+                              && kind != Kind.PROTECT
                               && !kind.isAboutGate()
                               && !kind.isAboutDemand()
                               && !kind.isAboutUse()),

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Without a leader, nothing happens in the swarm.
  */
 final class Heartbeats {
-  private static final int UNREACHABLE_AFTER = 5;
+  static final int UNREACHABLE_AFTER = 5;
   private static final int DOWN_AFTER = 15;
 
   /** How long a node may take to register after it has joined, or with a new leader. */

@@ -11,6 +11,11 @@ enum Invariant {
 
   /** Most managers run. */
   QUORUM,
+  /**
+   * No demotion, join of a manager, detachment, formatting or termination is unsafe when it is
+   * made, even if no harm follows.
+   */
+  UNSAFE_CALL,
   /** No instance gets the order to create a second swarm. */
   SECOND_SWARM,
   /** No function ends with an unexpected exception. */
@@ -23,18 +28,26 @@ enum Invariant {
   GATE,
   /** A removal that has begun ends, also during a pause or outside a window. */
   UNFINISHED,
-  /** Apiarist removes no node with a local volume or a job. */
+  /** Apiarist removes no node with a local volume, a job, or the label {@code apiarist.protect}. */
   PINNED,
   /** No task loses its block volume. */
   VOLUME_TAKEN,
   /** No instance ends with running tasks. */
   NOT_DRAINED,
+  /**
+   * No instance ends, and no foreign node is given up, while a container is in its grace period.
+   */
+  JOB_CUT_SHORT,
+  /** No voluntary removal stops a run of a sleeping job, or delays the next one. */
+  RUN_MISSED,
   /** Apiarist terminates an instance that it chose only after its node is drained. */
   TERMINATED_FIRST,
   /** No node is drained while the load balancer sends connections to it. */
   CONNECTIONS_CUT,
   /** No change by Apiarist takes a service below its replicas. */
   DIP,
+  /** No voluntary removal stops the last of several replicas. It has no excuse. */
+  LAST_REPLICA,
   /** Apiarist stops no task on a node that stays. */
   NEEDLESS_RESTART,
   /**
@@ -63,7 +76,7 @@ enum Invariant {
   NEVER_QUIET,
   /** The controller makes one pass a minute. */
   BUSY,
-  /** Each service has the replicas that its user has set. */
+  /** Each service has the replicas that its user has set, and no more tasks. */
   REPLICAS,
   /** A service that scales by its labels has the replicas that its load needs. */
   DEMAND,

@@ -11,8 +11,10 @@ import java.util.stream.Stream;
  *
  * <p>An event happens {@code at} a second of the history. With {@code when=surge}, {@code paused},
  * {@code drained}, {@code leaving} or {@code launching} it then waits up to half an hour for that
- * situation, and {@code after} more seconds. A fault lasts {@code for} a time. {@code node} is an
- * index among the machines that it could hit.
+ * situation, and {@code after} more seconds. With {@code before=take}, it then also waits for the
+ * controller's next call of that name, and comes just before it. A fault lasts {@code for} a time,
+ * and without that key it never heals. {@code node} is an index among the machines that it could
+ * hit.
  */
 enum Kind {
   /**
@@ -43,10 +45,17 @@ enum Kind {
    * write to a {@code bind} mount. A constraint may keep it {@code onManagers}, or {@code pin} it
    * to a {@code node} by its {@code host} name or a {@code label}.
    *
-   * <p>{@code crashes}, {@code completes} and {@code job} give that time. Swarm restarts a task
-   * after five seconds. {@code delay}, {@code monitor} and {@code startFirst} are its {@code
-   * update_config}. It may have a {@code port} in host mode, at most so many replicas {@code
-   * perNode}, and the labels {@code reschedule} and {@code evacuate}.
+   * <p>{@code crashes}, {@code completes} and {@code job} give that time. {@code delay}, {@code
+   * monitor} and {@code startFirst} are its {@code update_config}. It may have a {@code port} in
+   * host mode, at most so many replicas {@code perNode}, and the labels {@code reschedule}, {@code
+   * evacuate} and {@code protect}. A node needs time to {@code flush} the files of its block
+   * volume.
+   *
+   * <p>Swarm restarts a task after its {@code restartDelay}, by default five seconds; with {@code
+   * onFailure}, not after status 0. It may give up after {@code maxAttempts} within a {@code
+   * window}. It kills a task that has not stopped after its {@code grace} period, which by default
+   * is long enough, and at least ten seconds. So {@code stop=900} is a long job, and {@code
+   * completes=30 restartDelay=1800} one that sleeps.
    *
    * <p>Its labels may let it {@code scaleBy} its {@code cpu}, a {@code queue}, a {@code metric} or
    * a {@code schedule}, between {@code min} and {@code max}. Its {@code load} is the number of
@@ -57,7 +66,8 @@ enum Kind {
    */
   SERVICE(
       "name replicas global job cpu memory group perNode port local block reschedule evacuate startFirst"
-          + " rollback monitor delay start stop crashes completes bind onManagers pin node scaleBy min max load from until useCpu useMemory"),
+          + " rollback monitor delay start stop crashes completes bind onManagers pin node scaleBy min max load from until useCpu useMemory"
+          + " protect flush restartDelay onFailure maxAttempts window grace"),
   /** What must be true {@code at} a time, or else at the end. See {@link Expectations}. */
   EXPECT(
       "at group nodes types service running fewest launches terminations increases managers elections"
@@ -67,21 +77,29 @@ enum Kind {
   SCALE("service to"),
   /** {@code docker stack deploy}, which replaces the labels. */
   DEPLOY("service to"),
-  /** A new version that works on every node. A job runs again. */
-  RELEASE("service cpu"),
+  /**
+   * A new version that works on every node, unless it has an {@code unmet} constraint, which no
+   * node meets. A job runs again.
+   */
+  RELEASE("service cpu unmet"),
   /** A version that never becomes healthy. A release follows when its time is over. */
-  BAD_RELEASE("service for"),
+  BAD_RELEASE("service for unmet"),
   /** New tasks become healthy nowhere. A release follows when its time is over. */
   CANNOT_START("service for"),
   /**
    * Tasks work only on the nodes that run the service now. Other nodes reject them, or a task
-   * {@code exits} after it has run there for some time. A release follows when its time is over.
+   * {@code exits} after it has run there for some time; {@code gracefully}, with status 0. A
+   * release follows when its time is over.
    */
-  ONLY_HERE("service exits for"),
+  ONLY_HERE("service exits gracefully for"),
   /** {@code docker service rollback}. */
   ROLLBACK("service"),
   REMOVE_SERVICE("service"),
   CRASH_TASK("service"),
+  /** Swarm loses the next scale-down of a service, so that its surplus tasks keep running. */
+  LOSE_SCALE_DOWN("service"),
+  /** The block volumes of a service are gone, with their files. */
+  LOSE_VOLUME("service"),
   REQUEST_SERVICE("service by"),
   /** A service with {@code scaleBy} needs so many tasks from now on. */
   LOAD("service to"),
@@ -120,6 +138,8 @@ enum Kind {
    * With {@code foreign}, it is that of every worker that Apiarist did not launch.
    */
   AVAILABILITY("node to foreign"),
+  /** An operator gives a paused or drained node the label {@code apiarist.protect}. */
+  PROTECT("node"),
   /** An instance ends without a warning. */
   CRASH("node"),
   CRASH_MANAGER("node"),
@@ -183,7 +203,7 @@ enum Kind {
 
   boolean allows(String key) {
     return keys().anyMatch(key::equals)
-        || (isEvent() && List.of("at", "when", "after").contains(key));
+        || (isEvent() && List.of("at", "when", "after", "before").contains(key));
   }
 
   /** Returns the keys that have no default. */

@@ -15,7 +15,7 @@ record Line(Kind kind, Map<String, String> values) {
   /** The keys whose values are words. All others take a whole number, or are switches. */
   private static final Set<String> WORDS =
       Set.of(
-          "are group ingress journal name noJournal once pin scaleBy service takeover to type types upgrade when"
+          "are before group ingress journal name noJournal once pin scaleBy service takeover to type types upgrade when"
               .split(" ", -1));
 
   Line {
@@ -56,6 +56,11 @@ record Line(Kind kind, Map<String, String> values) {
   int number(String key, int fallback) {
     String value = values.get(key);
     return value == null ? fallback : Integer.parseInt(value);
+  }
+
+  /** Returns how many seconds a fault lasts. */
+  int duration() {
+    return number("for", Integer.MAX_VALUE);
   }
 
   Line with(String key, Object value) {

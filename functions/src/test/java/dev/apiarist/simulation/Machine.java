@@ -62,8 +62,13 @@ final class Machine {
   /** Whether Apiarist has ever registered it with the load balancer. */
   boolean wasTarget;
 
-  /** The availability that an operator has set last. */
+  /** The availability that an operator has set last, and when. */
   Optional<Node.Availability> chosenByOperator = Optional.empty();
+
+  long chosenAt = -1;
+
+  /** When an operator gave it the label {@code apiarist.protect}. */
+  long protectedAt = World.NEVER;
 
   /** When it last ran a task with a local volume, or of a job. */
   long pinnedAt = -1;
@@ -71,8 +76,8 @@ final class Machine {
   /** When Apiarist last made it active again after it had begun to leave. */
   long cameBackAt = -1;
 
-  /** When it last came back after an update had lasted longer than a removal waits. */
-  long outlastedAt = -1;
+  /** When it last came back because an update lasted too long, or no group could add room. */
+  long outOfTimeAt = -1;
 
   /** When it last came back as the only target of the load balancer. */
   long lastTargetAt = -1;
@@ -124,6 +129,15 @@ final class Machine {
   /** Whether it has run tasks, and now takes no more. */
   boolean isClosed() {
     return hasRunTasks && node.isPresent() && !is(Node.Availability.ACTIVE);
+  }
+
+  boolean isProtected() {
+    return protectedAt != World.NEVER;
+  }
+
+  /** Whether it runs, and Apiarist has drained it although it could have stayed. */
+  boolean leavesByChoice(long now) {
+    return isUp(now) && is(Node.Availability.DRAIN) && cause() == Cause.CHOSEN;
   }
 
   boolean isRaftMember() {

@@ -41,9 +41,6 @@ final class Machines {
   /** When a launch last failed or was abandoned. */
   long launchFailedAt = -1;
 
-  /** When a group last could not grow: it was at its maximum, or its launches failed. */
-  long lackedRoomAt = -1;
-
   private final World world;
   private final Map<InstanceId, Machine> byInstance = new HashMap<>();
   private final Map<NodeId, Machine> byNode = new HashMap<>();
@@ -100,17 +97,6 @@ final class Machines {
 
   void step() {
     endOutages();
-    if (world.now % 60 == 0) {
-      lackedRoomAt =
-          workers.stream()
-                  .anyMatch(
-                      it ->
-                          it.isAtMaximum()
-                              || it.sizes.values().stream()
-                                  .anyMatch(size -> it.isAtCeiling(size::equals)))
-              ? world.now
-              : Math.max(lackedRoomAt, launchFailedAt);
-    }
     List<InstanceId> _ = world.asg.tick();
     for (Machine machine : present) {
       if (machine.interruptedAt == world.now) {
@@ -143,6 +129,12 @@ final class Machines {
             launchFailedAt = world.now;
           }
         });
+  }
+
+  boolean launchesFailedSince(long time) {
+    return launchFailedAt >= Math.max(0, time)
+        || workers.stream().anyMatch(it -> it.shortageUntil > world.now)
+        || zonesLostUntil.values().stream().anyMatch(until -> until > world.now);
   }
 
   void startShortage(Pool pool, long until) {
@@ -236,6 +228,9 @@ final class Machines {
             new TreeMap<>(NodeLabels.facts(machine.pool.view().own(), machine.instance));
         labels.put(LabelKeys.NODE_SCRIPT, Integer.toString(OutOfDateNodes.SCRIPT_VERSION));
         labels.put(LabelKeys.USAGE, "true");
+        if (machine.pool == managers) {
+          world.calls.joining(machine);
+        }
         join(machine, machine.pool.role, labels);
         machine.enrollsAt = world.now + 3;
       }

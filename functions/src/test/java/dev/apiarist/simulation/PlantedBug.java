@@ -18,6 +18,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.UsageReports;
 import dev.apiarist.store.FirstManagerLease;
 import dev.apiarist.store.Locks;
@@ -60,6 +61,32 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             "a hook is completed instead of prolonged",
             "cluster managers=1; group name=web; terminate-manager at=0",
             PlantedBug::completeEarly),
+        plant(
+            Invariant.UNSAFE_CALL,
+            "a dead manager seems reachable",
+            "group name=web; hang at=0; managers at=0 to=5",
+            misread(
+                Node.class,
+                it -> with(it, "manager", it.manager().map(one -> with(one, "reachable", true))))),
+        plant(
+            Invariant.JOB_CUT_SHORT,
+            "stopping tasks count as ended",
+            "cluster managers=1; group name=web min=1; service name=worker stop=200; upgrade at=0",
+            misread(Task.class, it -> it.isActive() ? it : with(it, "state", Task.State.SHUTDOWN))),
+        plant(
+            Invariant.RUN_MISSED,
+            "restart delays are not read",
+            "cluster managers=1; group name=web min=1; service name=job completes=20 restartDelay=2400; upgrade at=0",
+            both(
+                misread(Task.class, it -> with(it, "revision", awake(it.revision()))),
+                misread(
+                    Service.class,
+                    it -> with(it, "currentRevision", awake(it.currentRevision()))))),
+        plant(
+            Invariant.LAST_REPLICA,
+            "starting tasks count as running",
+            "cluster managers=1; group name=web min=1; service name=app replicas=2 start=200; upgrade at=0",
+            misread(Task.class, PlantedBug::asRunning)),
         plant(
             Invariant.DOWN_WITHOUT_DATA,
             "a queue that cannot be read counts as empty",
@@ -414,6 +441,10 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
 
   private static boolean isDrainedWorker(Node node) {
     return node.role() == Node.Role.WORKER && node.availability() == Node.Availability.DRAIN;
+  }
+
+  private static TaskSpecRevision awake(TaskSpecRevision revision) {
+    return with(revision, "sleep", Duration.ZERO);
   }
 
   private static Task asRunning(Task task) {

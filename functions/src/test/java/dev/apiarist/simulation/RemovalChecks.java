@@ -3,7 +3,6 @@ package dev.apiarist.simulation;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.fake.FakeAutoScalingGroups;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -65,7 +64,7 @@ final class RemovalChecks {
     if (machine.is(Node.Availability.ACTIVE)) {
       List<Work> work = leaving.remove(machine);
       if (work != null) {
-        cameBack(machine, work);
+        cameBack(machine, work, before);
       }
       if (drained.remove(machine) && work != null) {
         givenBack.addAll(work);
@@ -83,6 +82,7 @@ final class RemovalChecks {
     begin(machine, before);
     if (machine.is(Node.Availability.DRAIN)) {
       drained.add(machine);
+      world.jobs.drained(machine, before);
       leaving.computeIfPresent(
           machine, (_, all) -> all.stream().filter(it -> !isScaledAway(it, machine)).toList());
       checkConnections(machine, before);
@@ -114,7 +114,7 @@ final class RemovalChecks {
                 : all);
   }
 
-  private void cameBack(Machine machine, List<Work> work) {
+  private void cameBack(Machine machine, List<Work> work, ServiceChecks.Before before) {
     machine.cameBackAt = world.now;
     for (Work moved : work) {
       if (moved.workload.crashedTaskCreatedAt >= moved.since) {
@@ -122,8 +122,9 @@ final class RemovalChecks {
         moved.workload.keepsNodesUntil = world.now + 24 * 3600;
       }
     }
-    if (work.stream().anyMatch(it -> it.workload.updatingAt >= it.since + LONGEST_UPDATE)) {
-      machine.outlastedAt = world.now;
+    if (work.stream().anyMatch(it -> it.workload.updatingAt >= it.since + LONGEST_UPDATE)
+        || before.tasks().stream().anyMatch(world.services::waitsForRoomInVain)) {
+      machine.outOfTimeAt = world.now;
     }
     if (world.capacity.isLastTarget(machine)) {
       machine.lastTargetAt = world.now;
@@ -148,7 +149,7 @@ final class RemovalChecks {
         machine,
         _ ->
             world.workloads.list().stream()
-                .filter(Workload::isReplicated)
+                .filter(it -> it.isReplicated() && !it.sleeps())
                 .flatMap(it -> count(it, machine, before).stream())
                 .toList());
   }
@@ -205,21 +206,30 @@ final class RemovalChecks {
 
   /** Auto Scaling shuts an instance down. */
   void ends(Machine machine) {
+    world.jobs.left(machine);
     List<Workload> served = served(machine);
     world.violations.arm(Invariant.NOT_DRAINED, machine.isUp(world.now) && machine.hasRunTasks);
     if (machine.isUp(world.now) && !served.isEmpty()) {
-      long timeout = FakeAutoScalingGroups.HOOK_TIMEOUT.toSeconds();
+
       world.violations.report(
           Invariant.NOT_DRAINED,
           "",
           machine + " ends with tasks of " + served,
-          Excuse.FUNCTIONS_FAIL.when(world.faults.outageUntil() >= world.now - timeout));
+          world.faults.missedHook());
     }
   }
 
   private void checkPinned(Machine machine, ServiceChecks.Before before) {
     world.violations.arm(
         Invariant.PINNED, world.machines.stream().anyMatch(it -> it.pinnedAt >= world.now - 1));
+    if (machine.isProtected()) {
+      world.violations.report(
+          Invariant.PINNED,
+          machine.cause().name(),
+          machine + " leaves although it is protected",
+          Excuse.INTERRUPTED.when(machine.cause() == Machine.Cause.SPOT),
+          Excuse.JUST_CHANGED.when(world.isUnseen(machine.protectedAt)));
+    }
     for (Workload workload : world.workloads.list()) {
       if (workload.ties.keeps(machine) || workload.ties.needs(machine, before)) {
         world.violations.report(

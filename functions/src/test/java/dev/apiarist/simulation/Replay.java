@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -88,7 +88,7 @@ public final class Replay {
   private void release(Workload workload) {
     world.disturb("release of " + workload);
     workload.disturbedAt = world.now;
-    workload.release(OptionalInt.empty());
+    workload.release(new Line(Kind.RELEASE, Map.of("service", workload.toString())));
     expectedTasks += workload.wanted;
   }
 

@@ -62,8 +62,7 @@ record RestChecks(World world) {
           Invariant.BUSY,
           "",
           "%d passes in %d minutes: %s".formatted(passes, MINUTES, world.functions.lastResult),
-          Excuse.VOLUME_NEEDED.when(
-              world.drivers.followedBrokenTaskAt >= world.now - MINUTES * 60));
+          Excuse.VOLUME_NEEDED.when(passes <= MINUTES + 2 + world.drivers.requestsOfFailingTasks));
     }
   }
 
@@ -86,6 +85,8 @@ record RestChecks(World world) {
           Invariant.REPLICAS,
           "",
           "%s has %d replicas, its user has set %d".formatted(workload, replicas, workload.wanted));
+    } else if (workload.surplus() > 0) {
+      report(Invariant.REPLICAS, "surplus", workload.describe());
     }
   }
 
@@ -235,9 +236,7 @@ record RestChecks(World world) {
               && !machine.isOwn()
               && machine.cameBackAt >= since
               && world.uses.couldOverloadAnother(machine)),
-      Excuse.OUT_OF_TIME.when(
-          hasStopped && machine.cameBackAt >= since && world.machines.lackedRoomAt >= since),
-      Excuse.OUT_OF_TIME.when(hasStopped && machine.outlastedAt >= since),
+      Excuse.OUT_OF_TIME.when(hasStopped && machine.outOfTimeAt >= since),
       Excuse.LAST_TARGET.when(hasStopped && machine.lastTargetAt >= since),
       other
     };

@@ -8,11 +8,14 @@ import dev.apiarist.store.Decision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks that services keep their tasks, and that pending tasks get a node. */
 final class ServiceChecks {
@@ -36,6 +39,9 @@ final class ServiceChecks {
   /** The instances for which the journal says that their tasks could not move first. */
   private final Set<String> leftToTheDrain = new HashSet<>();
 
+  /** When the journal last said that the activation of an instance or a node will stop tasks. */
+  private final Map<String, Long> announcedAt = new HashMap<>();
+
   ServiceChecks(World world) {
     this.world = world;
   }
@@ -51,6 +57,10 @@ final class ServiceChecks {
 
   /** A lack of room is no reason to give up while a new worker boots, unless EC2 does not wait. */
   void recorded(Decision decision) {
+    if (decision.reason().contains("whose release has stalled")
+        && decision.outcome() == Decision.Outcome.FORCED) {
+      announcedAt.put(decision.subject().name(), world.now);
+    }
     if (decision.kind().equals("leave") && decision.outcome() == Decision.Outcome.FAILED) {
       boolean isEarly =
           decision.reason().contains("no place")
@@ -83,6 +93,11 @@ final class ServiceChecks {
       }
       world.voluntaryRemovals.stopped(workload, machine);
       world.violations.arm(Invariant.NEEDLESS_RESTART);
+      if (change.equals("drain")
+          && machine.filter(it -> !it.is(Node.Availability.DRAIN)).isPresent()) {
+        reportWrite(machine.orElseThrow(), workload, stopped);
+        continue;
+      }
       for (Task task : stopped) {
         if (machine.filter(it -> it.has(task)).isEmpty()) {
           world.violations.report(
@@ -95,7 +110,18 @@ final class ServiceChecks {
                       && machine.filter(it -> updateWaited(workload, it, before)).isPresent()));
         }
       }
+      if (workload.sleeps()) {
+        continue;
+      }
       int running = after.running(workload).size();
+      if (workload.isReplicated()
+          && workload.wanted > 1
+          && machine.map(it -> it.leavesByChoice(world.now)).orElse(true)) {
+        world.violations.arm(Invariant.LAST_REPLICA);
+        if (running == 0) {
+          world.violations.report(Invariant.LAST_REPLICA, change, workload.describe());
+        }
+      }
       // If the replicas in Swarm are not those of the user, that is the violation.
       if (workload.service().replicas().equals(OptionalInt.of(workload.wanted))
           && machine.filter(it -> !it.isUp(world.now)).isEmpty()) {
@@ -105,6 +131,19 @@ final class ServiceChecks {
         }
       }
     }
+  }
+
+  /** A write to a node that stays has made Swarm check its tasks again. */
+  private void reportWrite(Machine machine, Workload workload, List<Task> stopped) {
+    boolean isAnnounced =
+        Stream.of(machine.id().value(), machine.toString())
+            .anyMatch(it -> announcedAt.getOrDefault(it, 0L) > world.now - 60);
+    world.violations.report(
+        Invariant.NEEDLESS_RESTART,
+        "write",
+        "a write to " + machine + " stops " + stopped.stream().map(workload::describe).toList(),
+        Excuse.HELD_FOR_AN_HOUR.when(isAnnounced),
+        Excuse.JUST_CHANGED.when(world.isUnseen(workload.disturbedAt)));
   }
 
   /** Whether Swarm was updating a service, and had a task on a node that has died since. */
@@ -129,7 +168,7 @@ final class ServiceChecks {
                     it.cause() == Machine.Cause.SPOT
                         || it.terminatedAt <= world.now - UPDATE_TIMEOUT)
             .isPresent();
-    boolean mayLeave = machine.filter(it -> it.ranFailedReleaseAt < world.now).isPresent();
+
     long exitedUnseen =
         workload.failures.stream()
             .filter(it -> workload.exitsAfter > 0 && world.isUnseen(it.at()))
@@ -143,8 +182,7 @@ final class ServiceChecks {
         Excuse.BLOCK_VOLUME.when(machine.isPresent() && workload.line.has("block")),
         Excuse.AS_BEFORE.when(running >= needed),
         Excuse.UPDATING.when(update == Service.UpdateStatus.IN_PROGRESS && hasWaited),
-        Excuse.PAUSED_UPDATE.when(
-            update == Service.UpdateStatus.PAUSED && (mayLeave || mustGo.isPresent())),
+        Excuse.PAUSED_UPDATE.when(update == Service.UpdateStatus.PAUSED && mustGo.isPresent()),
         Excuse.LEFT_TO_THE_DRAIN.when(
             mustGo.filter(it -> leftToTheDrain.contains(it.id().value())).isPresent()),
         workload.failsRepeatedly(
@@ -171,6 +209,7 @@ final class ServiceChecks {
         boolean couldRun =
             !workload.isFaulty() && (task.hasNoSuitableNode() || !workload.keepsEnding());
         if (couldRun
+            && !(workload.sleeps() && task.desiredState() == Task.State.READY)
             && task.isActive()
             && task.state() != Task.State.RUNNING
             && !workload.line.has("global")
@@ -237,19 +276,30 @@ final class ServiceChecks {
 
   /** Whether no node has room for a task, and no group can grow for it. */
   boolean lacksRoomForGood(Workload workload, Task task) {
-    return task.isPending()
-        && !world.swarm.hasRoomFor(task)
-        && world.machines.workers.stream()
-            .allMatch(
-                pool ->
-                    pool.isAtMaximum()
-                        || pool.isAtCeiling(size -> fits(size, task))
-                        || !suits(pool, workload, task));
+    return task.isPending() && !world.swarm.hasRoomFor(task) && noGroupCanGrow(workload, task);
+  }
+
+  private boolean noGroupCanGrow(Workload workload, Task task) {
+    return world.machines.workers.stream()
+        .allMatch(
+            pool ->
+                pool.isAtMaximum()
+                    || pool.isAtCeiling(size -> fits(size, task))
+                    || !suits(pool, workload, task));
+  }
+
+  /** Whether Swarm has found no node for a task, and no group could launch one lately. */
+  boolean waitsForRoomInVain(Task task) {
+    return task.isActive()
+        && task.hasNoSuitableNode()
+        && (noGroupCanGrow(world.workloads.of(task.service()), task)
+            || world.machines.launchesFailedSince(world.now - RUNS_WITHIN));
   }
 
   /** Whether a new node of a pool could run a task, beside those of the global services. */
   boolean suits(Pool pool, Workload workload, Task task) {
     return !workload.ties.excludesGroups()
+        && !Workload.isUnmet(task.revision())
         && (!workload.line.has("group") || workload.line.text("group").equals(pool.name()))
         && (!workload.line.has("block") || pool.line.has("zonal"))
         && pool.sizes.values().stream().anyMatch(size -> fits(size, task));

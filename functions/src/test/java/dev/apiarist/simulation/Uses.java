@@ -69,7 +69,7 @@ final class Uses {
   }
 
   private List<Task> running() {
-    return world.swarm.tasks().stream().filter(it -> it.state() == Task.State.RUNNING).toList();
+    return world.swarm.containers();
   }
 
   void step() {

@@ -105,7 +105,9 @@ final class VoluntaryRemovals {
     Progress progress = new Progress(world.now);
     underWay.put(machine, progress);
     for (Workload workload : world.workloads.list()) {
-      if (workload.isReplicated() && workload.running().stream().anyMatch(machine::has)) {
+      if (workload.isReplicated()
+          && !workload.sleeps()
+          && workload.running().stream().anyMatch(machine::has)) {
         progress.ran.put(workload, workload.running().size());
         moves.begin(workload, machine);
       }

@@ -18,13 +18,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /** A service as its user wants it, and as its program really behaves. */
 final class Workload {
   private static final int RESTART_DELAY = 5;
+  private static final String UNMET = "node.labels.unmet==true";
 
   /** A task that has failed, and the time since it was created. */
   record Failure(long at, TaskSpecRevision revision, Duration lifetime) {}
@@ -63,6 +64,9 @@ final class Workload {
 
   /** How long a task runs on another machine; 0 if it is rejected there. */
   int exitsAfter;
+
+  boolean exitsGracefully;
+  boolean hasLostVolumes;
 
   /** The IDs of tasks that fail at once. */
   final Set<String> crashing = new HashSet<>();
@@ -119,7 +123,14 @@ final class Workload {
                     0))
             .labels(labelsInStackFile())
             .template(template())
-            .stopGracePeriod(Duration.ofSeconds(Math.max(10, line.number("stop", 0))));
+            .stopGracePeriod(Duration.ofSeconds(grace()))
+            .sleep(Duration.ofSeconds(line.has("onFailure") ? 0 : restartDelay()));
+    if (line.has("maxAttempts")) {
+      draft.restarts(
+          line.has("window")
+              ? Service.RestartPolicy.LIMITED_IN_WINDOW
+              : Service.RestartPolicy.LIMITED);
+    }
     if (line.has("job")) {
       draft.mode(Service.Mode.REPLICATED_JOB);
     } else if (line.has("global")) {
@@ -144,18 +155,26 @@ final class Workload {
     }
     world.swarm.put(draft.service());
     world.swarm.configure(
-        id, new ServiceSettings(RESTART_DELAY, line.number("monitor", 5), line.has("rollback")));
+        id,
+        new ServiceSettings(restartDelay(), line.number("monitor", 5), line.has("rollback"))
+            .withRestarts(
+                line.has("onFailure"), line.number("maxAttempts", 0), line.number("window", 0)));
     runIfJob();
+  }
+
+  int grace() {
+    return line.number("grace", Math.max(10, line.number("stop", 0)));
+  }
+
+  int restartDelay() {
+    return line.number("restartDelay", RESTART_DELAY);
   }
 
   private Map<String, String> labelsInStackFile() {
     Map<String, String> labels = new HashMap<>(demand.map(Demand::labels).orElse(Map.of()));
-    if (line.has("reschedule")) {
-      labels.put("apiarist.reschedule", "true");
-    }
-    if (line.has("evacuate")) {
-      labels.put("apiarist.evacuate", "true");
-    }
+    Stream.of("reschedule", "evacuate", "protect")
+        .filter(line::has)
+        .forEach(it -> labels.put("apiarist." + it, "true"));
     return labels;
   }
 
@@ -163,12 +182,7 @@ final class Workload {
     boolean hasVolume = line.has("block");
     return new TaskTemplate(
         new Resources(line.number("cpu", 0) * 1_000_000L, (long) line.number("memory", 0) << 20),
-        new TaskTemplate.NodeRequirements(
-            ties.constrain(),
-            List.of(),
-            hasVolume ? Set.of(BlockVolumes.DRIVER + Machines.VOLUME_ZONE) : Set.of(),
-            Set.of(),
-            Optional.empty()),
+        requirements(ties.constrain()),
         Set.of(),
         line.number("perNode", 0),
         List.of(),
@@ -178,6 +192,20 @@ final class Workload {
                 new BlockVolumes.Mount(
                     Machines.VOLUME_ZONE, "{{.Service.Name}}-{{.Task.Slot}}", Map.of()))
             : List.of());
+  }
+
+  private TaskTemplate.NodeRequirements requirements(List<String> constraints) {
+    return new TaskTemplate.NodeRequirements(
+        List.copyOf(constraints),
+        List.of(),
+        line.has("block") ? Set.of(BlockVolumes.DRIVER + Machines.VOLUME_ZONE) : Set.of(),
+        Set.of(),
+        Optional.empty());
+  }
+
+  /** Whether no node meets the constraints of a revision. */
+  static boolean isUnmet(TaskSpecRevision revision) {
+    return revision.template().requirements().constraints().contains(UNMET);
   }
 
   void want(int replicas) {
@@ -212,18 +240,26 @@ final class Workload {
     loweredAt = !isMoving() && replicas < wanted ? world.now : loweredAt;
   }
 
-  /** Starts a rolling update to a version that works on every node. */
-  void release(OptionalInt milliCpus) {
+  /** Starts a rolling update to a version whose program works on every node. */
+  void release(Line event) {
     TaskTemplate template = service().currentRevision().template();
     Resources old = template.reservation();
-    long cpus = milliCpus.isPresent() ? milliCpus.getAsInt() * 1_000_000L : old.nanoCpus();
+    long cpus = event.number("cpu", (int) old.milliCpus()) * 1_000_000L;
+    List<String> constraints = new ArrayList<>(service().constraints());
+    constraints.remove(UNMET);
+    if (event.has("unmet")) {
+      constraints.add(UNMET);
+    }
     homes = Set.of();
     keepsNodesUntil = 0;
     world.swarm.edit(
         id,
         it ->
             it.newRevision()
-                .template(template.withReservation(new Resources(cpus, old.memoryBytes()))));
+                .template(
+                    template
+                        .withReservation(new Resources(cpus, old.memoryBytes()))
+                        .withRequirements(requirements(constraints))));
     // After a rollback, the number of a broken revision is given out again.
     broken.remove(service().currentRevision());
     runIfJob();
@@ -254,7 +290,16 @@ final class Workload {
 
   /** Whether a node with one of its tasks must stay. */
   boolean pinsNodes() {
-    return hasLocalData() || line.has("job");
+    return hasLocalData() || line.has("job") || line.has("protect") || mayNotRestart();
+  }
+
+  /** Whether a drain would use up one of a few attempts, and no other task can take over first. */
+  private boolean mayNotRestart() {
+    return line.has("maxAttempts")
+        && !line.has("window")
+        && isReplicated()
+        && !line.has("evacuate")
+        && (wanted == 1 || line.has("block"));
   }
 
   boolean hasLocalData() {
@@ -271,6 +316,11 @@ final class Workload {
     return line.has("crashes") || line.has("completes");
   }
 
+  /** Whether it is a job that Swarm starts again and again, after a long restart delay. */
+  boolean sleeps() {
+    return line.has("completes") && !line.has("onFailure") && restartDelay() >= 60;
+  }
+
   /** Whether new tasks cannot run, on some or all nodes, for a reason that is not Apiarist's. */
   boolean isFaulty() {
     return !homes.isEmpty() || startsNowhere();
@@ -278,13 +328,15 @@ final class Workload {
 
   boolean startsNowhere() {
     return world.now < unhealthyUntil
+        || hasLostVolumes
+        || (!isRemoved && isUnmet(service().currentRevision()))
         || (!broken.isEmpty() && broken.contains(service().currentRevision()));
   }
 
   boolean newTasksFail() {
-    return startsNowhere()
-        && !failures.isEmpty()
-        && failures.getLast().revision.equals(service().currentRevision());
+    TaskSpecRevision current = service().currentRevision();
+    return isUnmet(current)
+        || (startsNowhere() && !failures.isEmpty() && failures.getLast().revision.equals(current));
   }
 
   /** Whether two tasks like this one have failed within the hour, and it has not outlived them. */
@@ -326,6 +378,12 @@ final class Workload {
     return world.swarm.tasks().stream()
         .filter(task -> task.service().equals(id) && !task.hasEnded())
         .toList();
+  }
+
+  /** Returns how many slots it has beyond those of its specification. */
+  int surplus() {
+    long slots = tasks().stream().filter(Task::isActive).map(Task::slot).distinct().count();
+    return isReplicated() ? (int) Math.max(0, slots - service().tasks().orElseThrow()) : 0;
   }
 
   List<Task> running() {

@@ -3,6 +3,7 @@ package dev.apiarist.simulation;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UsageReports.Report;
 import dev.apiarist.fake.Agent;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -46,9 +47,10 @@ final class Workloads implements Agent {
         .toList();
   }
 
-  /** Whether a machine has a task with a local volume or of a job, or is tied to a service. */
+  /** Whether a machine is protected, has a task that keeps it, or is tied to a service. */
   boolean pins(Machine machine) {
-    return on(machine).stream().anyMatch(Workload::pinsNodes)
+    return machine.isProtected()
+        || on(machine).stream().anyMatch(Workload::pinsNodes)
         || list().stream().anyMatch(it -> it.ties.mayKeep(machine));
   }
 
@@ -80,6 +82,7 @@ final class Workloads implements Agent {
     }
     Optional<Report> next =
         task.isActive() ? run(workload, task, seconds) : stop(workload, task, seconds);
+    next.ifPresent(it -> world.jobs.reported(workload, task, it.state()));
     if (next.isPresent() && next.get().state().compareTo(Task.State.RUNNING) > 0) {
       world.drivers.unmount(task);
       if (next.get().state() == Task.State.FAILED) {
@@ -91,7 +94,10 @@ final class Workloads implements Agent {
   }
 
   private static Optional<Report> stop(Workload workload, Task task, long seconds) {
-    int needed = task.state() == Task.State.RUNNING ? workload.line.number("stop", 2) : 1;
+    int needed =
+        task.state() == Task.State.RUNNING
+            ? Math.min(workload.line.number("stop", 2), workload.grace())
+            : 1;
     return seconds > needed ? Report.of(Task.State.SHUTDOWN) : Optional.empty();
   }
 
@@ -144,7 +150,9 @@ final class Workloads implements Agent {
       workload.endings.add(world.now);
     }
     if (crashes || (seconds >= workload.exitsAfter && workload.isAway(task))) {
-      return Report.of(Task.State.FAILED, "task: non-zero exit (1)");
+      return !crashes && workload.exitsGracefully
+          ? Report.of(Task.State.COMPLETE)
+          : Report.of(Task.State.FAILED, "task: non-zero exit (1)");
     }
     return seconds >= workload.completesAfter ? Report.of(Task.State.COMPLETE) : Optional.empty();
   }

@@ -57,6 +57,8 @@ final class World extends EnrollTestCluster {
   final ScalingChecks scaling = new ScalingChecks(this);
   final ReliefChecks relief = new ReliefChecks(this);
   final RemovalChecks removals;
+  final JobChecks jobs = new JobChecks(this);
+  final CallChecks calls = new CallChecks(this);
   final VoluntaryRemovals voluntaryRemovals = new VoluntaryRemovals(this);
   final CapacityChecks capacity;
   final GateChecks gate;
@@ -154,6 +156,7 @@ final class World extends EnrollTestCluster {
   /** Counts the passes of a cluster at rest. Tasks that keep moving may end the rest meanwhile. */
   private boolean staysAtRest() {
     long before = functions.passes;
+    drivers.requestsOfFailingTasks = 0;
     runUntil(now + RestChecks.MINUTES * 60);
     idlePasses = functions.passes - before;
     return now >= Math.max(actedAt, gate.closedAt) + REST;
@@ -202,6 +205,7 @@ final class World extends EnrollTestCluster {
     removals.checkQuorum();
     services.step();
     relief.step();
+    jobs.step();
     voluntaryRemovals.step();
     expectations.step();
     everySecond.run();
