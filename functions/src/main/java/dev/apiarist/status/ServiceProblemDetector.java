@@ -80,7 +80,7 @@ record ServiceProblemDetector(
           "images",
           "a relief may deploy a newer image of %s, because Swarm knows only the tag"
               .formatted(ResourceText.some(unpinned, MAX_NAMES)),
-          "deploy with --with-registry-auth while the registry answers, or write IMAGE@sha256:DIGEST");
+          "deploy with --resolve-image always while the managers can reach the registry, or write IMAGE@sha256:DIGEST");
     }
   }
 
