@@ -10,7 +10,10 @@ import java.util.stream.Stream;
  * Makes a story from a seed. Each story uses only a few kinds of events, so that rare ones meet.
  */
 final class Generator {
-  /** All events but the takeover, which needs foreign nodes. Those that remove nodes count more. */
+  /**
+   * All events but the takeover, which needs foreign nodes, and the loss of a volume. Those that
+   * remove nodes count more.
+   */
   private static final List<Kind> EVENTS =
       Stream.concat(
               Arrays.stream(Kind.values())
@@ -18,9 +21,7 @@ final class Generator {
                       kind ->
                           kind.isEvent()
                               && kind != Kind.TAKEOVER
-                              && kind != Kind.LOSE_SCALE_DOWN
                               && kind != Kind.LOSE_VOLUME
-                              && kind != Kind.PROTECT
                               && !kind.isAboutGate()
                               && !kind.isAboutDemand()
                               && !kind.isAboutUse()),
@@ -33,6 +34,8 @@ final class Generator {
   private int services;
   private boolean hasForeignManagers;
   private boolean hasIngress;
+  private boolean hasSpot;
+  private boolean hasIntervention;
 
   private Generator(long seed) {
     random = new SplittableRandom(seed);
@@ -54,12 +57,127 @@ final class Generator {
       scaled.groups.addAll(generator.groups);
       scaled.scaledService(hours > 0 ? hours * 3600 : 1800, hasForeignNodes);
     }
-    Story story = Story.parse(generator.text.toString() + untidy.text + scaled.text);
+    Generator special = new Generator(Long.rotateLeft(seed, 32) ^ 0xa99);
+    if (special.chance(40)) {
+      special.application(generator.anyGroup());
+    }
+    Story story = Story.parse(generator.text.toString() + untidy.text + scaled.text + special.text);
     Generator used = new Generator(Long.rotateLeft(seed, 16) ^ 0x05ed);
     story = used.chance(15) ? used.withUse(story, hours) : story;
     story = HotServices.add(story, seed);
     Generator gated = new Generator(Long.rotateLeft(seed, 40) ^ 0x6a7e);
-    return gated.chance(30) ? gated.withGate(story, hours) : story;
+    return generator.aimed(gated.chance(30) ? gated.withGate(story, hours) : story);
+  }
+
+  /**
+   * Lets an event that waits for a situation begin with a cause of it. Without one, it does not
+   * wait.
+   */
+  private Story aimed(Story story) {
+    List<Line> lines = new ArrayList<>();
+    for (Line line : story.lines()) {
+      List<Line> causes =
+          story.lines().stream().filter(it -> causes(story, it, line.text("when"))).toList();
+      if (causes.isEmpty()) {
+        lines.add(line.without("when").without("after"));
+      } else if (causes.stream().anyMatch(it -> it.text("at").equals(line.text("at")))) {
+        lines.add(line);
+      } else {
+        lines.add(line.with("at", causes.get(random.nextInt(causes.size())).text("at")));
+      }
+    }
+    return new Story(lines);
+  }
+
+  private static boolean causes(Story story, Line event, String situation) {
+    if (situation.isEmpty() || event.has("when")) {
+      return false;
+    }
+    boolean isLaunch = situation.equals("launching");
+    return switch (event.kind()) {
+      case UPGRADE, TERMINATE -> true;
+      case TAKEOVER -> !isLaunch;
+      case CRASH, TERMINATE_MANAGER -> isLaunch;
+      case REQUEST_NODES, DESIRED -> isLaunch && event.number("by", 1) > 0;
+      case USE -> situation.equals("paused") && story.cluster().has("relieve");
+      case SCALE, DEPLOY ->
+          story.all(Kind.SERVICE).stream()
+              .filter(it -> it.text("name").equals(event.text("service")))
+              .mapToInt(
+                  it -> (event.number("to", 0) - it.number("replicas", 1)) * it.number("cpu", 0))
+              .anyMatch(milliCpus -> isLaunch ? milliCpus >= 3000 : milliCpus <= -3000);
+      default -> false;
+    };
+  }
+
+  /** An application that is no quick, stateless web service, and often a reason to move it. */
+  private void application(String group) {
+    int at = random.nextInt(600);
+    String event = " at=" + at + " service=app";
+    int kind = random.nextInt(9);
+    // Only a voluntary removal must spare a sleeping job.
+    String move =
+        kind == 3
+            ? "upgrade"
+            : pick(
+                "upgrade",
+                "terminate node=" + random.nextInt(12),
+                "request-nodes by=-1 group=" + group);
+    line(move + " at=" + (at + between(0, 120)));
+    line("service name=app");
+    maybe(60, "cpu=" + pick(250, 1000) + " memory=512");
+    switch (kind) {
+      case 0, 1 -> stalledRelease(event, at);
+      case 2 -> {
+        text.append(" scaleBy=queue load=4 min=0 max=6 grace=1200 stop=")
+            .append(pick(200, 900, 2000));
+        line("load" + event + " to=2");
+        line("load at=%d service=app to=%d".formatted(at + between(60, 400), pick(0, 1, 5)));
+      }
+      case 3 -> {
+        text.append(" completes=")
+            .append(pick(20, 200))
+            .append(" restartDelay=")
+            .append(pick(300, 1800));
+        maybe(30, "replicas=2");
+      }
+      case 4 -> {
+        text.append(" maxAttempts=").append(between(2, 3));
+        maybe(70, "window=120");
+        maybe(50, "onFailure");
+        maybe(30, "replicas=2");
+        line("only-here" + event + pick("", " exits=15") + lasts(3600));
+      }
+      case 5 -> text.append(" start=600 replicas=").append(between(1, 3));
+      case 6 -> {
+        int replicas = between(2, 4);
+        text.append(" start=45 replicas=").append(replicas);
+        line("scale%s to=%d when=surge after=%d".formatted(event, replicas + 1, between(0, 30)));
+      }
+      case 7 -> {
+        text.append(" replicas=4");
+        line("lose-scale-down" + event);
+        maybe(50, "\nscale" + event + " to=2");
+      }
+      default -> text.append(" protect");
+    }
+  }
+
+  /** A release stalls before or during the move. A new local volume may then call for labels. */
+  private void stalledRelease(String event, int at) {
+    text.append(pick(" global", " replicas=2", " replicas=4"));
+    maybe(50, "startFirst");
+    line("bad-release" + event + pick("", " unmet") + lasts(300, 1800));
+    maybe(40, "when=paused after=" + between(0, 30));
+    if (chance(40)) {
+      line("service name=files local replicas=0");
+      line("scale at=%d service=files to=2".formatted(at + between(60, 300)));
+    }
+  }
+
+  /** Returns for how long a fault lasts. A third of the faults never heal. */
+  private String lasts(Integer... seconds) {
+    return chance(33) ? "" : " for=" + pick(seconds);
   }
 
   /** Lets nodes report, and adds services whose use changes after they have been measured. */
@@ -90,7 +208,7 @@ final class Generator {
       }
     }
     for (int at : random.ints(between(0, 2 + hours), 0, seconds).sorted().toArray()) {
-      line("reports at=%d node=%d for=%d".formatted(at, random.nextInt(12), pick(100, 400, 1500)));
+      line("reports at=%d node=%d".formatted(at, random.nextInt(12)) + lasts(100, 400, 1500));
       text.append(" are=").append(pick("missing", "stale", "huge", "foreign"));
     }
     text.toString().lines().filter(it -> !it.isEmpty()).map(Line::parse).forEach(lines::add);
@@ -155,9 +273,9 @@ final class Generator {
           switch (random.nextInt(8)) {
             case 0 -> peak + "deploy" + later + " to=1" + pick("", "\nrelease" + later);
             case 1 -> peak + "load" + later + " to=1\nrequest-service" + later + " by=-3";
-            case 2 -> "no-data" + event + " for=" + pick(100, 1500) + "\nload" + later + " to=0";
+            case 2 -> "no-data" + event + lasts(100, 1500) + "\nload" + later + " to=0";
             case 3 -> "request-service" + event + " by=" + pick(-2, -1, 1, 3);
-            case 4 -> "bad-release" + event + " for=300";
+            case 4 -> "bad-release" + event + lasts(300);
             default -> "load" + event + " to=" + pick(0, 0, 1, 2, 3, 6, 12);
           });
       maybe(25, "when=" + pick("surge", "paused", "launching") + " after=" + between(0, 30));
@@ -183,7 +301,7 @@ final class Generator {
             case 3 -> service + " global local" + pin + "label";
             case 4 -> service + " local" + pick("", pin + "label") + "\nscale" + event + " to=0";
             case 5 -> service + " local\ncrash-task" + event;
-            case 6 -> service + "\nonly-here" + event + " for=3600";
+            case 6 -> service + "\nonly-here" + event + lasts(3600);
             default -> service + " replicas=" + between(2, 9);
           });
     }
@@ -221,6 +339,7 @@ final class Generator {
       line("service name=s" + services++ + " block cpu=500 memory=512");
       maybe(40, "replicas=" + between(2, 3));
       maybe(50, "stop=" + pick(10, 40));
+      maybe(50, "flush=" + pick(5, 30));
     }
     if (chance(15)) {
       line(
@@ -241,7 +360,9 @@ final class Generator {
     maybe(40, "max=" + between(3, 8));
     maybe(30, "type=" + pick("2x8", "4x8", "4x16"));
     maybe(40, "sizes");
-    maybe(30, "spot");
+    boolean isSpot = chance(30);
+    hasSpot |= isSpot;
+    text.append(isSpot ? " spot" : "");
     maybe(15, "advise");
     maybe(20, "headroom=" + between(1, 3));
     maybe(50, "boot=" + pick(20, 150, 280));
@@ -266,8 +387,10 @@ final class Generator {
   private void history(int hours, boolean hasForeignNodes) {
     int seconds = hours > 0 ? hours * 3600 : pick(600, 1800, 7200);
     List<Kind> kinds = new ArrayList<>(List.of(Kind.SCALE));
+    List<Kind> possible =
+        EVENTS.stream().filter(it -> hasSpot || (it != Kind.SPOT && it != Kind.REBALANCE)).toList();
     for (int i = hours > 0 ? 14 : between(1, 6); i > 0; i--) {
-      kinds.add(EVENTS.get(random.nextInt(EVENTS.size())));
+      kinds.add(possible.get(random.nextInt(possible.size())));
     }
     if (hasForeignNodes) {
       line("takeover at=" + random.nextInt(seconds));
@@ -279,6 +402,10 @@ final class Generator {
   }
 
   private void event(Kind kind, int at) {
+    if (kind == Kind.AVAILABILITY || kind == Kind.PROTECT) {
+      intervention(kind, at);
+      return;
+    }
     line(kind.word() + " at=" + at);
     maybe(kind.allows("service") ? 100 : 0, "service=s" + random.nextInt(services));
     String group = anyGroup();
@@ -288,8 +415,9 @@ final class Generator {
         switch (kind) {
           case SCALE, DEPLOY -> " to=" + pick(0, 1, 2, 2, 3, 4, 5, 6, 8, 12);
           case RELEASE -> chance(25) ? " cpu=" + pick(100, 500, 1000) : "";
-          case BAD_RELEASE, CANNOT_START -> " for=" + pick(300, 1800);
-          case ONLY_HERE -> pick("", " exits=15", " exits=40") + " for=" + pick(1800, 3600);
+          case BAD_RELEASE, CANNOT_START -> lasts(300, 1800);
+          case ONLY_HERE ->
+              pick("", " exits=15", " exits=40", " exits=40 gracefully") + lasts(1800, 3600);
           case REQUEST_SERVICE -> " by=" + pick(-2, -1, 1, 3);
           case REQUEST_NODES, DESIRED -> " by=" + pick(-2, -1, -1, 1, 2);
           case BOUNDS ->
@@ -297,7 +425,7 @@ final class Generator {
           case SHORTAGE, BAD_BOOT -> " for=" + pick(100, 400, 1500);
           case MANAGERS -> " to=" + pick(1, 3, 5);
           case UPGRADE -> chance(30) ? " atOnce=" + between(2, 3) : "";
-          case PARTITION -> " for=" + pick(10, 40, 200, 900);
+          case PARTITION -> lasts(10, 40, 200, 900);
           case ZONE_LOSS -> " zone=" + random.nextInt(3) + " for=" + pick(120, 1200);
           case THROTTLE -> " share=" + pick(5, 30, 100) + " for=" + pick(30, 200, 700);
           case KILL, LOSE_ANSWER -> " write=" + between(0, 8);
@@ -306,7 +434,19 @@ final class Generator {
         });
     // A random time seldom meets a situation that lasts half a minute.
     String situation = pick("surge", "paused", "drained", "leaving", "launching");
-    maybe(kind.allows("write") ? 80 : 40, "when=" + situation + " after=" + between(0, 30));
+    maybe(
+        kind.allows("write") ? 80 : kind == Kind.UPGRADE || kind == Kind.TERMINATE ? 20 : 50,
+        "when=" + situation + " after=" + between(0, 30));
+  }
+
+  /** An operator changes a node that is leaving, maybe between two calls of a pass. */
+  private void intervention(Kind kind, int at) {
+    if (!hasIntervention) {
+      hasIntervention = true;
+      line("upgrade at=" + at);
+      line("%s at=%d when=%s".formatted(kind.word(), at, pick("paused", "drained")));
+      maybe(50, "before=" + pick("take", "nodes", "changeNode"));
+    }
   }
 
   /** A deployment refuses a group behind the load balancer that may have no nodes. */

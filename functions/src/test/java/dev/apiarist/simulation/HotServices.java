@@ -45,7 +45,11 @@ final class HotServices {
       String during = " at=%d when=paused after=%d".formatted(at, random.nextInt(30));
       line(
           pick(
-              "only-here at=" + at + service + pick("", " exits=15") + " for=3600",
+              "only-here at="
+                  + at
+                  + service
+                  + pick("", " exits=15")
+                  + pick("", " for=3600", " for=3600"),
               "kill" + during + " write=" + random.nextInt(6),
               "lose-answer" + during + " write=" + random.nextInt(6),
               "lose-table" + during + " for=200",

@@ -76,12 +76,25 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
         plant(
             Invariant.RUN_MISSED,
             "restart delays are not read",
-            "cluster managers=1; group name=web min=1; service name=job completes=20 restartDelay=2400; upgrade at=0",
+            "cluster managers=1; group name=web min=1; service name=job completes=900 restartDelay=60; upgrade at=0",
             both(
                 misread(Task.class, it -> with(it, "revision", awake(it.revision()))),
                 misread(
                     Service.class,
                     it -> with(it, "currentRevision", awake(it.currentRevision()))))),
+        plant(
+            Invariant.RUN_MISSED,
+            "sleeping tasks count as ended",
+            "cluster managers=1; group name=web min=1; service name=job completes=20 restartDelay=2400; upgrade at=0",
+            misread(
+                Task.class,
+                it ->
+                    it.isAsleep()
+                        ? with(
+                            with(it, "state", Task.State.SHUTDOWN),
+                            "desiredState",
+                            Task.State.SHUTDOWN)
+                        : it)),
         plant(
             Invariant.LAST_REPLICA,
             "starting tasks count as running",

@@ -70,7 +70,8 @@ final class ScalingChecks {
               .formatted(workload, replicas, needed, workload.describe()),
           Excuse.SWITCHED_OFF.when(replicas == 0 && demand.min() > 0),
           Excuse.NOT_DURING_UPDATE.when(workload.service().isUpdating()),
-          Excuse.MISSING_DATA.when(demand.isBy("cpu") && workload.running().isEmpty()),
+          Excuse.MISSING_DATA.when(
+              demand.isSilent() || (demand.isBy("cpu") && workload.running().isEmpty())),
           Excuse.AT_MAXIMUM.when(
               demand.isBy("cpu")
                   && replicas < needed

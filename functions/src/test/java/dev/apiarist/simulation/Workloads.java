@@ -173,7 +173,7 @@ final class Workloads implements Agent {
             ? isPaused
                 && task.isRunning()
                 && workload.isReplicated()
-                && workload.running().size() < workload.wanted
+                && workload.running().size() <= workload.wanted
             : isPaused || workload.newTasksFail();
     if (task.isActive() && isIrreplaceable) {
       machine.ranFailedReleaseAt = world.now;
