@@ -55,10 +55,14 @@ record ServiceReader(
     Optional<Instant> changedAt = NodeReader.readInstant(tree, "UpdatedAt");
     Map<String, String> labels = Json.texts(Json.objectAt(spec, "Labels"));
     Set<String> containerLabels = Json.objectAt(template, "ContainerSpec", "Labels").keySet();
-    // Scaling to the number of tasks of a surge changes nothing, but the user now wants them all.
-    boolean wasSetAgain = spec.equals(Json.at(tree, "PreviousSpec"));
+    // A user who scales to the tasks of a surge changes nothing, or the number but not its label.
+    boolean isUsersNumber =
+        spec.equals(Json.at(tree, "PreviousSpec"))
+            || (!tasks.equals(previousTasks)
+                && Json.textAt(tree, "", "PreviousSpec", "Labels", Surge.LABEL)
+                    .equals(labels.get(Surge.LABEL)));
     Optional<Surge> surge =
-        tasks.isPresent() && !wasSetAgain ? Surge.of(labels, tasks.getAsInt()) : Optional.empty();
+        tasks.isPresent() && !isUsersNumber ? Surge.of(labels, tasks.getAsInt()) : Optional.empty();
     String image = Json.textAt(template, "", "ContainerSpec", "Image");
     Optional<String> previousImage = readPreviousImage(tree, image, labels);
     Service.UpdateStatus update = readUpdateStatus(Json.textAt(tree, "", "UpdateStatus", "State"));

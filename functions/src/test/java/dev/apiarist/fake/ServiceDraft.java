@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -241,14 +242,17 @@ public final class ServiceDraft {
 
   /**
    * Returns the service as Apiarist reads it after it has replaced another. The surge follows from
-   * the label, unless the write has changed nothing: see {@code ServiceReader}.
+   * the label, unless the number is the user's: see {@code ServiceReader}.
    */
   Service writtenOver(Service old) {
     boolean isScaled = surge.isEmpty() || replicas.orElse(0) != surge.get().replicas();
     OptionalInt tasks = isScaled ? replicas : OptionalInt.of(surge.orElseThrow().tasks());
     Service plain = replicas(tasks).surge(Optional.empty()).service();
+    boolean keepsLabel = Objects.equals(labels.get(Surge.LABEL), old.labels().get(Surge.LABEL));
     Optional<Surge> read =
-        tasks.isEmpty() || specification(plain).equals(specification(old))
+        tasks.isEmpty()
+                || (keepsLabel && !tasks.equals(old.tasks()))
+                || specification(plain).equals(specification(old))
             ? Optional.empty()
             : Surge.of(labels, tasks.getAsInt());
     return read.map(it -> replicas(it.replicas()).surge(read).service()).orElse(plain);

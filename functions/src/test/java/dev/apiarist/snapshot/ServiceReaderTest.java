@@ -62,6 +62,29 @@ class ServiceReaderTest {
         .isNotEqualTo(read.apply(1, "A=2").templateHash());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2, '', web:1, 2",
+    "3, 2+1 until 2026-01-01T00:00:00Z, web:0, 2",
+    "3, 2+1 until 2026-01-01T00:00:00Z, web:1, 3",
+    "5, 2+1 until 2026-01-01T00:00:00Z, web:1, 3"
+  })
+  void aUserWhoScalesToTheTasksOfASurgeKeepsThem(
+      int tasksBefore, String labelBefore, String imageBefore, int replicas) {
+    String spec =
+        """
+        {"Labels": {"apiarist.surge": "%s"}, "Mode": {"Replicated": {"Replicas": %d}},
+         "TaskTemplate": {"ContainerSpec": {"Image": "%s"}}}
+        """;
+    Object now = Json.parse(spec.formatted("2+1 until 2026-01-01T00:00:00Z", 3, "web:1"));
+    Object before = Json.parse(spec.formatted(labelBefore, tasksBefore, imageBefore));
+
+    assertThat(
+            SwarmReader.readService(Json.object("ID", "s", "Spec", now, "PreviousSpec", before))
+                .replicas())
+        .hasValue(replicas);
+  }
+
   @Test
   void usesTheDefaultsOfSwarm() {
     Service service = SwarmReader.readService(Map.of("ID", "s"));

@@ -157,7 +157,11 @@ final class TaskReturn {
     if (isGivenUp(move)) {
       givenUp.add(service);
     }
-    if (!away.isEmpty() || givenUp.contains(service)) {
+    // Swarm gives up on a rejected task only after its restart delay.
+    boolean mayBeGivenUp =
+        service.limitsRestarts()
+            && history.stream().anyMatch(it -> it.isActive() && it.hasFailed());
+    if (!away.isEmpty() || mayBeGivenUp || givenUp.contains(service)) {
       awaited.put(home.id(), service);
     }
     if (givenUp.contains(service) || ended.stream().anyMatch(task -> away.contains(task.slot()))) {

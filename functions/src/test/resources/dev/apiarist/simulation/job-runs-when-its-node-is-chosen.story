@@ -1,0 +1,6 @@
+# The drain waits for the end of the run.
+cluster managers=1
+group name=web min=1
+service name=report completes=600 restartDelay=600
+upgrade at=0
+expect upgrade=done journal="waiting for the run of report to end"
