@@ -66,7 +66,7 @@ public final class LongJobs {
   public static void record(ClusterState state, Instant now) {
     Map<String, Map<String, String>> notes = new HashMap<>();
     for (Task task : state.tasks()) {
-      if (task.revision().stopsSlowly()
+      if (needsNote(task, state)
           && task.state() == Task.State.RUNNING
           && task.container().isPresent()
           && !(task.revision().number() == DELETED && hasEnded(task, state, now))) {
@@ -84,6 +84,13 @@ public final class LongJobs {
       memory.retain(LONG_JOBS, notes::containsKey);
       memory.retain(HAS_LONG_JOBS, _ -> !notes.isEmpty());
     }
+  }
+
+  /** A node that is leaving may be gone within seconds, so a shorter grace period counts there. */
+  private static boolean needsNote(Task task, ClusterState state) {
+    return task.revision().stopsSlowly()
+        || (task.revision().stopGracePeriod().compareTo(TaskSpecRevision.STOP_GRACE_PERIOD) > 0
+            && task.node().flatMap(state::node).filter(Node::isBeingVacated).isPresent());
   }
 
   /** Without a report of its node, only the end of the grace period tells. */
