@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -171,6 +172,14 @@ class SurgeCleanupTest {
     @Test
     void endsIfThatNodeWouldTakeNoTasks() {
       goesDown(Node.Availability.DRAIN);
+
+      assertThat(endsOnASharedNode()).isTrue();
+    }
+
+    @Test
+    void endsIfAReadyNodeHasOnlyChanged() {
+      cluster.swarm.changeNode(new NodeId("b"), NodeChange.labels(Map.of("rack", "1")));
+      cluster.clock.advance(Duration.ofSeconds(10));
 
       assertThat(endsOnASharedNode()).isTrue();
     }
