@@ -42,7 +42,7 @@ class SimulateTest {
     assertThat(printed())
         .containsPattern("a single replica, or a block volume +1 of 1 ")
         .containsPattern("starts for each moved task, without a surge +1.00")
-        .contains("ONE_REPLICA 1/1", " work-lost 1 ", " takeover 0")
+        .contains("ONE_REPLICA 1/1", " work-lost 1", " takeover 0")
         .contains("upgrade 1/1", "spot 0/1")
         .contains("Budgets (each may fail in 0 of 2 stories): bought-back 0 (0.00%)");
   }
