@@ -183,8 +183,8 @@ final class Consolidation {
     return Comparator.comparing(
             (Candidate it) -> closed.contains(it.group().pool()) && it.tasks() > 0)
         .thenComparing(it -> !isReplaced.test(it.node()))
+        .thenComparing(this::hasJobs)
         .thenComparing(this::wasUnneededBefore, Comparator.reverseOrder())
-        .thenComparing(this::wouldWaitForJob)
         .thenComparingDouble(it -> isReplacing ? -it.group().price().orElse(0.0) : 0)
         .thenComparing(it -> isReplacing && it.tasks() > 0)
         .thenComparingInt(it -> -nodesInZone("pool", it.group().pool(), it))
@@ -192,9 +192,15 @@ final class Consolidation {
         .thenComparing(FEWEST_TASKS);
   }
 
-  private boolean wouldWaitForJob(Candidate candidate) {
+  /** Such a node has to wait for its jobs, or a request cuts them short. */
+  private boolean hasJobs(Candidate candidate) {
     return candidate.moves().keySet().stream()
-        .anyMatch(id -> context.service(id).filter(Service::maySleep).isPresent());
+        .anyMatch(
+            id ->
+                context
+                    .service(id)
+                    .filter(it -> it.maySleep() || it.currentRevision().stopsSlowly())
+                    .isPresent());
   }
 
   private int lingering(PoolForecast pool) {

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the reasons why a node must not be removed, even if its tasks fit elsewhere. */
 final class EvictionBlockers {
   private static final Duration TIME_TO_JOIN = Duration.ofMinutes(10);
+  private static final String FIX_RELEASE = "deploy a corrected version, or roll it back";
   private static final String UNPROTECT = "remove the label";
 
   private final PlanningContext context;
@@ -42,6 +43,7 @@ final class EvictionBlockers {
   private final Map<ServiceId, List<Task>> tasksByService;
 
   private final Map<NodeId, List<UnfinishedWork>> work;
+  private final Map<Node, String> endangered;
 
   /** The rollbacks in force, by the node that came back. */
   private final Map<NodeId, Rollback> rollbacks = new HashMap<>();
@@ -51,6 +53,10 @@ final class EvictionBlockers {
     this.tasksByService =
         context.observed.tasks().stream().collect(Collectors.groupingBy(Task::service));
     this.work = UnfinishedWork.byNode(context.observed, context.now);
+    this.endangered =
+        context.swarm.services().stream().anyMatch(Service::isUpdating)
+            ? context.recheck().endangered(context.now)
+            : Map.of();
     this.pinned = new PinnedServices(context, tasksByService);
     this.data = new DataBlockers(context, tasksByService);
     for (Node node : context.swarm.nodes()) {
@@ -106,6 +112,7 @@ final class EvictionBlockers {
       service.flatMap(it -> protection(task, it)).ifPresent(found::add);
       if (!isDown(node)) {
         service.map(this::notRestarted).orElseGet(() -> unknownService(task)).ifPresent(found::add);
+        service.flatMap(it -> lastReplicas(task, it)).ifPresent(found::add);
         service.flatMap(it -> failedRelease(task, it, node)).ifPresent(found::add);
       }
     }
@@ -114,6 +121,8 @@ final class EvictionBlockers {
     if (!isDown(node)) {
       found.addAll(pinned.find(node, servicesOn(node).toList(), ownerOf(files)));
       rolledBack(node).ifPresent(found::add);
+      leaderChange(node).ifPresent(found::add);
+      servicesOn(node).flatMap(it -> newNetwork(it, node).stream()).forEach(found::add);
     }
     return found.stream().distinct().sorted(Comparator.comparing(Blocker::kind)).toList();
   }
@@ -122,6 +131,34 @@ final class EvictionBlockers {
     return isDown(node)
         ? List.of()
         : pinned.findAfter(node, servicesOn(node).toList(), ownerOf(data.find(node)), afterwards);
+  }
+
+  /** Nodes reconnect when a manager leaves. But an even number of managers must not last. */
+  Optional<Blocker> leaderChange(Node node) {
+    if (node.role() != Node.Role.MANAGER || endangered.isEmpty()) {
+      return Optional.empty();
+    }
+    long own =
+        context.swarm.nodes().stream()
+            .filter(it -> it.manager().isPresent() && it.instance().isPresent())
+            .count();
+    String why = "a change of managers could stop " + endangered.values().iterator().next();
+    return Optional.of(new Blocker(Kind.FAILED_RELEASE, Optional.empty(), why, FIX_RELEASE))
+        .filter(_ -> node.instance().isEmpty() || own % 2 == 1);
+  }
+
+  private Optional<Blocker> newNetwork(Service service, Node from) {
+    return endangered.entrySet().stream()
+        .filter(
+            it ->
+                !it.getKey().id().equals(from.id())
+                    && context.recheck().mayAttach(service, it.getKey()))
+        .findFirst()
+        .map(
+            it ->
+                "a move of %s to %s could stop %s"
+                    .formatted(service.name(), it.getKey().name(), it.getValue()))
+        .map(why -> new Blocker(Kind.FAILED_RELEASE, service, why, FIX_RELEASE));
   }
 
   private static Predicate<Service> ownerOf(List<Blocker> files) {
@@ -279,6 +316,26 @@ final class EvictionBlockers {
     };
   }
 
+  /** Without a surge, the drain stops all tasks of a service on the node at once. */
+  private Optional<Blocker> lastReplicas(Task task, Service service) {
+    return Optional.of(service)
+        .filter(it -> task.isRunning() && it.needsReplicaElsewhere())
+        .filter(
+            it ->
+                tasksByService.getOrDefault(it.id(), List.of()).stream()
+                    .filter(other -> other.isDesired() && other.node().isPresent())
+                    .allMatch(other -> other.node().equals(task.node())))
+        .map(
+            it ->
+                new Blocker(
+                    Kind.PINNED,
+                    it,
+                    "all running replicas of "
+                        + context.name(it.id())
+                        + " are on it, and would stop together",
+                    "spread them with max_replicas_per_node, or scale the service to 1 for the move"));
+  }
+
   /**
    * Swarm replaces a task with one of the service's present specification (moby/swarmkit {@code
    * manager/orchestrator/restart/restart.go}), so the old tasks may be the only ones that work.
@@ -288,14 +345,10 @@ final class EvictionBlockers {
       return Optional.empty();
     }
     return Optional.ofNullable(whyIrreplaceable(task, service, node))
-        .map(why -> context.name(service.id()) + why)
         .map(
             why ->
                 new Blocker(
-                    Kind.FAILED_RELEASE,
-                    service,
-                    why,
-                    "deploy a corrected version, or roll it back"));
+                    Kind.FAILED_RELEASE, service, context.name(service.id()) + why, FIX_RELEASE));
   }
 
   private @Nullable String whyIrreplaceable(Task task, Service service, Node node) {

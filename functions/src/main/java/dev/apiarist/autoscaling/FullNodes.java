@@ -82,7 +82,7 @@ public final class FullNodes {
   public static boolean mayPause(SwarmState swarm, Node node) {
     List<Task> tasks = tasksOn(swarm, node);
     Set<ServiceId> here = tasks.stream().map(Task::service).collect(Collectors.toSet());
-    return NodeRecheck.risk(swarm, node).isEmpty()
+    return new NodeRecheck(swarm).risk(node).isEmpty()
         && tasks.stream().noneMatch(Task::isPendingOnItsNode)
         && swarm.services().stream()
             .noneMatch(

@@ -18,6 +18,7 @@ import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.scheduler.Constraint;
+import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationRuns;
@@ -86,6 +87,7 @@ final class PlanningContext {
   // Most passes need none of these, so they are created on first use.
   private @Nullable List<NodeId> leaving;
   private @Nullable TaskNeeds needs;
+  private @Nullable NodeRecheck recheck;
   private @Nullable Rejections rejections;
   private @Nullable KnownPlatforms platforms;
   private @Nullable Map<ServiceId, Set<NodeId>> nodesByService;
@@ -134,6 +136,13 @@ final class PlanningContext {
       needs = new TaskNeeds(this);
     }
     return needs;
+  }
+
+  NodeRecheck recheck() {
+    if (recheck == null) {
+      recheck = new NodeRecheck(swarm);
+    }
+    return recheck;
   }
 
   Rejections rejections() {

@@ -9,7 +9,6 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.scheduler.Constraint;
-import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.scheduler.SimulationResult;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -176,21 +175,7 @@ public final class RemovalCheck {
                         service,
                         service.name() + " on it needs a manager, and a demotion would stop it",
                         "name the node in ./apiarist takeover, which moves its tasks first"));
-    return Stream.concat(reasons, stopped).findFirst().or(() -> rechecked(manager));
-  }
-
-  /** A demotion is a write to the node too. */
-  private Optional<Blocker> rechecked(Node manager) {
-    return Optional.of(manager)
-        .filter(Node::isSchedulable)
-        .flatMap(it -> NodeRecheck.risk(context.observed, it))
-        .map(
-            it ->
-                new Blocker(
-                    Blocker.Kind.FAILED_RELEASE,
-                    Optional.empty(),
-                    "a demotion could stop " + it,
-                    "fix that, or name the node in ./apiarist takeover"));
+    return Stream.concat(reasons, stopped).findFirst().or(() -> blockers.leaderChange(manager));
   }
 
   /**

@@ -8,9 +8,11 @@ import dev.apiarist.cluster.Pool;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UnfinishedWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What an unneeded node waits for before it leaves. It stays unneeded meanwhile. */
@@ -22,6 +24,7 @@ final class RemovalWaits {
   private final boolean isOwnChoice;
   private final List<Service> updating;
   private final Optional<Service> growing;
+  private final Map<NodeId, UnfinishedWork> runs;
 
   /**
    * @param isOwnChoice false if the user has asked for fewer nodes
@@ -33,6 +36,7 @@ final class RemovalWaits {
         context.swarm.services().stream()
             .filter(it -> it.updateStatus() == Service.UpdateStatus.IN_PROGRESS)
             .toList();
+    this.runs = UnfinishedWork.distantRuns(context.observed, context.now);
     this.growing = GrowingServices.first(context);
   }
 
@@ -62,7 +66,9 @@ final class RemovalWaits {
 
   /** Returns why the node would not leave if its replacement joined now. */
   Optional<Gate.Wait> beforeReplacement(Candidate candidate) {
-    return otherMoves(candidate).or(() -> updateThatMayTakeHeadroom().flatMap(this::endOf));
+    return otherMoves(candidate)
+        .or(() -> run(candidate))
+        .or(() -> updateThatMayTakeHeadroom().flatMap(this::endOf));
   }
 
   /**
@@ -87,6 +93,7 @@ final class RemovalWaits {
   private Optional<Gate.Wait> waitAt(Candidate candidate, Instant time) {
     return otherMoves(candidate)
         .or(() -> needForRoom(candidate))
+        .or(() -> run(candidate).filter(it -> it.until().orElseThrow().isAfter(time)))
         .or(
             () ->
                 context
@@ -94,6 +101,15 @@ final class RemovalWaits {
                     .at(time)
                     .whyWait(candidate.group().pool())
                     .filter(_ -> candidate.tasks() > 0));
+  }
+
+  private Optional<Gate.Wait> run(Candidate candidate) {
+    return Optional.ofNullable(runs.get(candidate.node().id()))
+        .map(
+            it ->
+                new Gate.Wait(
+                    "waits, because " + it.describe(),
+                    Optional.of(it.until().minus(UnfinishedWork.LEAD))));
   }
 
   private Optional<Gate.Wait> endOf(String change) {

@@ -6,7 +6,6 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.scheduler.Constraint;
-import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult.Placement;
 import java.util.ArrayList;
@@ -250,7 +249,7 @@ final class RestartTrial {
   }
 
   Optional<String> risk(NodeId id) {
-    return NodeRecheck.risk(context.swarm, context.node(id).orElseThrow());
+    return context.recheck().risk(context.node(id).orElseThrow());
   }
 
   static int replicas(Service service) {

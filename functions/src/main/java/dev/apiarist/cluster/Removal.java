@@ -167,6 +167,7 @@ public record Removal(
   public static boolean isLingering(Node node, Instant now) {
     return of(node)
         .filter(it -> it.step == Step.DRAIN && it.stepSince.plus(TIME_TO_MOVE).isBefore(now))
+        .filter(it -> it.moves.stream().noneMatch(move -> move.watch == Watch.DUE))
         .isPresent();
   }
 

@@ -111,13 +111,13 @@ public record Task(
   }
 
   /**
-   * Returns when its grace period ends; empty unless it is stopping. A later change of the task
-   * makes this time too late, but never too early.
+   * Returns when its grace period ends at the latest; empty unless it is stopping. The engine sends
+   * the signal only after the task has left its service's networks.
    */
   public Optional<Instant> graceEndsAt() {
     return updatedAt
         .filter(_ -> state == State.RUNNING && !isActive())
-        .map(it -> it.plus(revision.stopGracePeriod()));
+        .map(it -> it.plus(revision.stopGracePeriod()).plusSeconds(10));
   }
 
   /** Returns when a task starts that waits on its node for the end of a long restart delay. */

@@ -1,6 +1,7 @@
 package dev.apiarist.cluster;
 
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * A version of a service's task specification. Tasks of one revision are interchangeable: the
@@ -10,13 +11,15 @@ import java.time.Duration;
  * @param stopGracePeriod how long a task may take to stop before it is killed
  * @param sleep the restart delay after a task has exited with status 0; zero if Swarm does not
  *     restart such a task
+ * @param networks the IDs of the networks in its specification
  */
 public record TaskSpecRevision(
     ServiceId service,
     long number,
     TaskTemplate template,
     Duration stopGracePeriod,
-    Duration sleep) {
+    Duration sleep,
+    Set<String> networks) {
   /** Swarm's default (moby/swarmkit {@code api/defaults/service.go}). */
   public static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(10);
 
@@ -25,12 +28,12 @@ public record TaskSpecRevision(
 
   /** Creates a revision whose tasks stop and restart quickly. */
   public TaskSpecRevision(ServiceId service, long number, TaskTemplate template) {
-    this(service, number, template, STOP_GRACE_PERIOD, Duration.ZERO);
+    this(service, number, template, STOP_GRACE_PERIOD, Duration.ZERO, Set.of());
   }
 
   public TaskSpecRevision withReservation(Resources other) {
     return new TaskSpecRevision(
-        service, number, template.withReservation(other), stopGracePeriod, sleep);
+        service, number, template.withReservation(other), stopGracePeriod, sleep, networks);
   }
 
   /** Whether its tasks may finish a long job after they were asked to stop. */

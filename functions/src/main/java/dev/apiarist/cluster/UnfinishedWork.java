@@ -1,8 +1,10 @@
 package dev.apiarist.cluster;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,26 +13,54 @@ import java.util.stream.Collectors;
 /**
  * A task that still needs its node after a drain: it is within its grace period, or it sleeps.
  *
- * <p>Swarm moves a sleeping task only when its restart delay is over. If its node has left by then,
- * the whole delay begins again (moby/swarmkit {@code manager/orchestrator/restart/restart.go}).
+ * <p>Swarm moves a sleeping task only when its restart delay is over. If its drained node has left
+ * or come back by then, the whole delay begins again (moby/swarmkit {@code
+ * manager/orchestrator/restart/restart.go}).
  *
  * @param service the name of its service, or the ID of one that was removed
  */
 public record UnfinishedWork(Task task, String service, Instant until) {
+  /** A removal may begin so long before a run, and then waits for it before the drain. */
+  public static final Duration LEAD = Duration.ofMinutes(10);
+
   /** Returns the work of each node, that which lasts longest first. */
   public static Map<NodeId, List<UnfinishedWork>> byNode(SwarmState swarm, Instant now) {
     return swarm.tasks().stream()
-        .flatMap(task -> of(task, swarm).stream())
-        .filter(it -> now.isBefore(it.until))
+        .flatMap(
+            task ->
+                neededUntil(task, now).stream()
+                    .map(it -> new UnfinishedWork(task, name(task.service(), swarm), it)))
         .sorted(Comparator.comparing(UnfinishedWork::until).reversed())
         .collect(Collectors.groupingBy(it -> it.task.node().orElseThrow()));
   }
 
-  private static Optional<UnfinishedWork> of(Task task, SwarmState swarm) {
+  /** Returns the nodes whose removal should not begin yet, each with the run of its rarest job. */
+  public static Map<NodeId, UnfinishedWork> distantRuns(SwarmState swarm, Instant now) {
+    Map<NodeId, UnfinishedWork> runs = new HashMap<>();
+    byNode(swarm, now)
+        .forEach(
+            (node, work) ->
+                work.reversed().stream()
+                    .filter(it -> it.task.isAsleep())
+                    .max(Comparator.comparing(it -> it.task.revision().sleep()))
+                    .filter(it -> it.until.isAfter(now.plus(LEAD)))
+                    .ifPresent(it -> runs.put(node, it)));
+    return runs;
+  }
+
+  /**
+   * A new leader counts the delay from the task's last report ({@code taskinit/init.go}), so a run
+   * can be late. A drain ends global tasks at once, which have no slot.
+   */
+  private static Optional<Instant> neededUntil(Task task, Instant now) {
+    Instant latest = task.updatedAt().orElse(now).plus(task.revision().sleep());
     return task.graceEndsAt()
-        .or(task::wakesAt)
-        .filter(_ -> task.node().isPresent())
-        .map(until -> new UnfinishedWork(task, name(task.service(), swarm), until));
+        .or(
+            () ->
+                task.wakesAt()
+                    .filter(_ -> task.slot() > 0)
+                    .map(it -> now.isBefore(it) ? it : latest))
+        .filter(it -> now.isBefore(it) && task.node().isPresent());
   }
 
   private static String name(ServiceId id, SwarmState swarm) {
@@ -44,6 +74,10 @@ public record UnfinishedWork(Task task, String service, Instant until) {
   /** Whether the task is stopping, and may need more than a moment for that. */
   public boolean isLongJob() {
     return !task.isAsleep() && task.revision().stopsSlowly();
+  }
+
+  public String describeLoss() {
+    return "Swarm skips the next run of " + service;
   }
 
   public String describe() {

@@ -1,5 +1,7 @@
 package dev.apiarist.docker;
 
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -82,7 +84,14 @@ final class SwarmStateReader {
     lists.each(tasks(CURRENT), "tasks");
     // Last, so that a task which begins to stop between the two lists is in one of them.
     if (!slow.isEmpty()) {
-      lists.each(tasks(Map.of("service", slow, "desired-state", STOPPED)), "tasks");
+      try {
+        lists.each(tasks(Map.of("service", slow, "desired-state", STOPPED)), "tasks");
+      } catch (DependencyException failed) {
+        if (failed.code() != ErrorCode.NOT_FOUND) {
+          throw failed;
+        }
+        // A service has just been removed. The controller remembers the tasks that matter.
+      }
     }
     return lists.withVolumes();
   }

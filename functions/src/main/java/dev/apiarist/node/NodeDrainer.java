@@ -162,7 +162,10 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
       List<Task> own = state.tasksOf(service);
       if (service.mode() == Service.Mode.REPLICATED
           && own.stream().anyMatch(task -> isAssignedTo(task, node))) {
-        long running = own.stream().filter(it -> it.isRunning() || it.isAsleep()).count();
+        long running =
+            own.stream()
+                .filter(it -> it.isRunning() || (it.isAsleep() && service.maySleep()))
+                .count();
         if (running < service.replicas().orElse(0)) {
           missing.put(service.name(), service.replicas().orElse(0) - running);
           if (own.stream().anyMatch(task -> isStartingElsewhere(task, node))) {
@@ -180,7 +183,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
       String cause = starting.isEmpty() ? ", with no place for them: " : ": ";
       remarks.add("replicas are missing" + cause + missing);
     }
-    late.forEach(it -> remarks.add("Swarm skips the next run of " + it.service()));
+    late.forEach(it -> remarks.add(it.describeLoss()));
     return new Removed(remarks.stream().distinct().reduce((some, next) -> some + "; " + next));
   }
 
@@ -196,7 +199,6 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
   private static boolean isStartingElsewhere(Task task, Node node) {
     return !isAssignedTo(task, node)
         && task.isDesired()
-        && !task.isAsleep()
         && task.state().compareTo(Task.State.RUNNING) < 0
         && !task.hasNoSuitableNode();
   }

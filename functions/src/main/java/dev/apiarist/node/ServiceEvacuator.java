@@ -171,8 +171,7 @@ public record ServiceEvacuator(ClusterClients clients, NodeLifecyclePolicy polic
   private static boolean runsElsewhere(Service service, Set<NodeId> leaving, List<Task> tasks) {
     long elsewhere =
         tasks.stream()
-            .filter(task -> task.isRunning() || task.isAsleep())
-            .filter(task -> task.node().filter(leaving::contains).isEmpty())
+            .filter(task -> task.isRunning() && task.node().filter(leaving::contains).isEmpty())
             .count();
     return elsewhere >= service.replicas().orElse(0);
   }
@@ -234,11 +233,13 @@ public record ServiceEvacuator(ClusterClients clients, NodeLifecyclePolicy polic
     return countOn(leaving(state), state.tasksOf(service)) > 0;
   }
 
-  /** Whether only drained nodes are left among them. The state shows their tasks as before. */
-  public static boolean isJustDrained(ClusterState state, Service service) {
+  /**
+   * Whether one of these nodes is not drained yet. The state shows a drained one's tasks as before.
+   */
+  public static boolean awaitsDrain(ClusterState state, Service service) {
     Set<NodeId> waiting = leaving(state);
     waiting.removeIf(id -> state.node(id).orElseThrow().availability() == Node.Availability.DRAIN);
-    return isMoving(state, service) && countOn(waiting, state.tasksOf(service)) == 0;
+    return countOn(waiting, state.tasksOf(service)) > 0;
   }
 
   /** Counts the tasks of a service on nodes that leave, if a surge moves them. */

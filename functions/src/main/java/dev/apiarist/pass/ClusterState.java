@@ -18,6 +18,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UnfinishedWork;
 import dev.apiarist.cluster.Usage;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.scheduler.NodeRecheck;
@@ -28,6 +29,7 @@ import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -79,6 +81,7 @@ public final class ClusterState {
   private @Nullable DependencyException outage;
   private @Nullable InstanceDescriptions instances;
   private @Nullable SwarmState swarmState;
+  private @Nullable NodeRecheck recheck;
   private @Nullable List<Service> services;
   private @Nullable Map<ServiceId, List<Task>> tasksByService;
   private @Nullable ClusterSnapshot takeoverSnapshot;
@@ -261,7 +264,23 @@ public final class ClusterState {
    */
   public boolean mayStopTasks(Node node) {
     return node.availability() == Node.Availability.ACTIVE
-        && (!readsTasks || NodeRecheck.risk(swarmState(), node).isPresent());
+        && (!readsTasks || riskOfWrite(node).isPresent());
+  }
+
+  Optional<String> riskOfWrite(Node node) {
+    if (recheck == null) {
+      recheck = new NodeRecheck(swarmState());
+    }
+    return recheck.risk(node);
+  }
+
+  /** Says which run of a sleeping job the removal of these instances waits for first. */
+  public Optional<String> awaitedRun(List<Group.Member> leaving) {
+    Map<NodeId, UnfinishedWork> runs = UnfinishedWork.distantRuns(swarmState(), clients.now());
+    return leaving.stream()
+        .flatMap(it -> nodeOf(it.instance()).map(node -> runs.get(node.id())).stream())
+        .min(Comparator.comparing(UnfinishedWork::until))
+        .map(UnfinishedWork::describe);
   }
 
   public void readNodesAgain() {

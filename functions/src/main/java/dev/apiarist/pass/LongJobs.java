@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * that it no longer needs (moby/swarmkit {@code manager/orchestrator/replicated/services.go}).
  */
 public final class LongJobs {
-  private static final Duration LIFETIME = Duration.ofDays(30);
+  private static final Duration LIFETIME = Duration.ofDays(3650);
 
   /** The running tasks of a node by their IDs, each as its {@link #note}. */
   public static final Kind<Map<String, String>> LONG_JOBS =
@@ -67,8 +67,6 @@ public final class LongJobs {
     Map<String, Map<String, String>> notes = new HashMap<>();
     for (Task task : state.tasks()) {
       if (needsNote(task, state)
-          && task.state() == Task.State.RUNNING
-          && task.container().isPresent()
           && !(task.revision().number() == DELETED && hasEnded(task, state, now))) {
         notes
             .computeIfAbsent(task.node().orElseThrow().value(), _ -> new HashMap<>())
@@ -86,11 +84,13 @@ public final class LongJobs {
     }
   }
 
-  /** A node that is leaving may be gone within seconds, so a shorter grace period counts there. */
+  /** A leaving node may be gone in seconds, so all its tasks count. Global tasks have no slot. */
   private static boolean needsNote(Task task, ClusterState state) {
-    return task.revision().stopsSlowly()
-        || (task.revision().stopGracePeriod().compareTo(TaskSpecRevision.STOP_GRACE_PERIOD) > 0
-            && task.node().flatMap(state::node).filter(Node::isBeingVacated).isPresent());
+    return task.state() == Task.State.RUNNING
+        && task.slot() > 0
+        && task.container().isPresent()
+        && (task.revision().stopsSlowly()
+            || task.node().flatMap(state::node).filter(Node::isBeingVacated).isPresent());
   }
 
   /** Without a report of its node, only the end of the grace period tells. */
@@ -116,13 +116,14 @@ public final class LongJobs {
     Optional<Instant> started = Optional.of(Instant.parse(note[3]));
     return new Task(
         id,
-        0,
+        Long.MAX_VALUE,
         new TaskSpecRevision(
             new ServiceId(note[0]),
             DELETED,
             TaskTemplate.PLAIN,
             Duration.parse(note[2]),
-            Duration.ZERO),
+            Duration.ZERO,
+            Set.of()),
         Optional.of(node),
         Optional.of(note[1]),
         Task.State.RUNNING,

@@ -27,7 +27,7 @@ public record NodeHold(ClusterClients clients) {
   /** Activates the held nodes when that is safe, or their time is over. */
   public void release(ClusterState state, Guard guard) {
     for (Node node : state.nodes()) {
-      if (node.isHeld() && (isOver(node) || NodeRecheck.risk(state.swarmState(), node).isEmpty())) {
+      if (node.isHeld() && (isOver(node) || state.riskOfWrite(node).isEmpty())) {
         guard.run(
             Subject.of(node),
             () -> state.change(node, NodeChange.availability(Availability.ACTIVE)));
@@ -47,7 +47,7 @@ public record NodeHold(ClusterClients clients) {
                 && wanted.role().isEmpty()
                 && node.instance().map(node::isBoundTo).orElse(true)
                 && state.readsTasks()
-            ? NodeRecheck.risk(state.swarmState(), node)
+            ? state.riskOfWrite(node)
             : Optional.empty();
     if (risk.isPresent() && !isOver(node)) {
       Map<String, String> labels = new HashMap<>(wanted.setLabels());

@@ -1,12 +1,20 @@
 package dev.apiarist.scheduler;
 
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Predicts whether a write to a node could stop a task that would not come back.
@@ -17,23 +25,72 @@ import java.util.Optional;
  * {@code global/global.go}.
  */
 public final class NodeRecheck {
-  private NodeRecheck() {}
+  /** By then, the first task of a sound release has started. */
+  private static final Duration TIME_TO_START = Duration.ofMinutes(5);
+
+  private final SwarmState swarm;
+  private final Map<NodeId, List<Task>> tasks;
+  private final List<Service> stalled;
+
+  public NodeRecheck(SwarmState swarm) {
+    this.swarm = swarm;
+    this.tasks =
+        swarm.tasks().stream()
+            .filter(task -> task.isActive() && task.node().isPresent())
+            .collect(Collectors.groupingBy(task -> task.node().orElseThrow()));
+    this.stalled =
+        swarm.services().stream().filter(it -> it.isUpdating() && isStalled(it)).toList();
+  }
 
   /** Returns what a write to the node, or the end of its pause, could stop; empty if nothing. */
-  public static Optional<String> risk(SwarmState swarm, Node node) {
-    List<Task> here =
-        swarm.tasks().stream()
-            .filter(task -> task.isActive() && task.node().filter(node.id()::equals).isPresent())
+  public Optional<String> risk(Node node) {
+    return isOverbooked(node, tasksOn(node))
+        ? Optional.of("a task, because the reservations on it exceed its resources")
+        : risk(node, stalled);
+  }
+
+  /**
+   * Returns the active nodes that releases have endangered for a while, each with its risk. Swarm
+   * also writes nodes by itself: all of them after a change of leader ({@code manager/dispatcher}),
+   * and one that gets its first task of an overlay network ({@code manager/allocator/network.go}).
+   */
+  public Map<Node, String> endangered(Instant now) {
+    List<Service> lasting =
+        stalled.stream()
+            .filter(
+                it ->
+                    it.updateStatus() == Service.UpdateStatus.PAUSED
+                        || it.updateStartedAt()
+                            .filter(now.minus(TIME_TO_START)::isBefore)
+                            .isEmpty())
             .toList();
-    if (isOverbooked(node, here)) {
-      return Optional.of("a task, because the reservations on it exceed its resources");
+    Map<Node, String> endangered = new LinkedHashMap<>();
+    for (Node node : lasting.isEmpty() ? List.<Node>of() : swarm.nodes()) {
+      risk(node, lasting)
+          .filter(_ -> node.isSchedulable())
+          .ifPresent(it -> endangered.put(node, it));
     }
-    return swarm.services().stream()
-        .filter(Service::isUpdating)
-        .filter(it -> here.stream().anyMatch(task -> isReplaced(task, it, node)))
-        .filter(it -> isStalled(it, swarm))
-        .map(it -> "its tasks of %s, whose release has stalled".formatted(it.name()))
+    return endangered;
+  }
+
+  /** Whether a task of the service could bring a new overlay network to the node. */
+  public boolean mayAttach(Service service, Node node) {
+    Set<String> lacking = new HashSet<>(service.currentRevision().networks());
+    tasksOn(node).forEach(task -> lacking.removeAll(task.revision().networks()));
+    return !lacking.isEmpty()
+        && !service.isGlobal()
+        && Constraint.areMet(node, service.constraints());
+  }
+
+  private Optional<String> risk(Node node, List<Service> services) {
+    return services.stream()
+        .filter(it -> tasksOn(node).stream().anyMatch(task -> isReplaced(task, it, node)))
+        .map(it -> "tasks of %s, whose release has stalled".formatted(it.name()))
         .reduce((some, others) -> some + ", and " + others);
+  }
+
+  private List<Task> tasksOn(Node node) {
+    return tasks.getOrDefault(node.id(), List.of());
   }
 
   /**
@@ -59,10 +116,11 @@ public final class NodeRecheck {
             || !Constraint.areMet(node, service.constraints()));
   }
 
-  /** An update that waits for its first task never pauses, and that task may never run. */
-  private static boolean isStalled(Service service, SwarmState swarm) {
+  /** An update that waits for a task never pauses, and that task may never run. */
+  private boolean isStalled(Service service) {
+    List<Task> updated = swarm.only(it -> it.revision().equals(service.currentRevision())).tasks();
     return service.updateStatus() == Service.UpdateStatus.PAUSED
-        || swarm.tasks().stream()
-            .noneMatch(it -> it.isRunning() && it.revision().equals(service.currentRevision()));
+        || updated.stream().noneMatch(Task::isRunning)
+        || updated.stream().anyMatch(it -> it.isActive() && it.hasNoSuitableNode());
   }
 }

@@ -1,6 +1,7 @@
 package dev.apiarist.service;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -29,7 +30,8 @@ public record LostScaleDown(ClusterClients clients) {
   public void repeat(ClusterState state, Guard guard) {
     Set<String> found = new HashSet<>();
     for (Service service : state.services()) {
-      if (hasTooMany(service, state.tasksOf(service))) {
+      if (hasTooMany(service, state.tasksOf(service))
+          && !StackDeployment.isInProgress(service, state.services(), clients.now())) {
         String key = service.id() + "#" + service.version();
         found.add(key);
         if (state.memory().hasLasted(ClusterState.MINUTE, TOO_MANY_TASKS, key)) {

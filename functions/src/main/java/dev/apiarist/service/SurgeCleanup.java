@@ -64,9 +64,7 @@ public record SurgeCleanup(ClusterClients clients) {
       if (service.hasSurge()
           && !service.isUpdating()
           // A label that no longer matches the replicas must go before they match it again.
-          && (service.surge().isEmpty()
-              || !ServiceEvacuator.isMoving(state, service)
-              || ServiceEvacuator.isJustDrained(state, service))
+          && (service.surge().isEmpty() || !ServiceEvacuator.awaitsDrain(state, service))
           && !waitsForDeployment(state, service)) {
         guard.run(Subject.of(service), () -> end(state, service));
       }
@@ -82,7 +80,8 @@ public record SurgeCleanup(ClusterClients clients) {
   private void end(ClusterState state, Service service) {
     Optional<Surge> surge = service.surge();
     if (surge.isEmpty()) {
-      finish(state, service, Outcome.DONE, "its replicas were changed during the move");
+      String kept = ", so it keeps " + service.replicas().orElse(0);
+      finish(state, service, Outcome.DONE, "its replicas were changed during the move" + kept);
       return;
     }
     // The list of this pass may be seconds old, and it lacks the tasks that have failed.

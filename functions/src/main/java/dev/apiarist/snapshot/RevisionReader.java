@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +64,10 @@ final class RevisionReader {
                 nextNumbers.merge(service, 1L, Long::sum),
                 TaskTemplateReader.read(specs.get(spec), ports, networkDrivers),
                 stopGracePeriod(specs.get(spec)),
-                sleep(Json.objectAt(specs.get(spec), "RestartPolicy"))));
+                sleep(Json.objectAt(specs.get(spec), "RestartPolicy")),
+                Json.listAt(specs.get(spec), "Networks").stream()
+                    .map(network -> Json.textAt(network, "", "Target"))
+                    .collect(Collectors.toSet())));
   }
 
   private static Duration stopGracePeriod(Object spec) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds nodes that run no tasks, and global services that have no node. */
@@ -36,7 +37,7 @@ final class NodeProblemDetector {
 
   void detect() {
     swarm.state().nodes().forEach(this::checkDrained);
-    swarm.state().nodes().stream().filter(Node::isHeld).forEach(this::reportHeld);
+    checkStalledReleases();
     swarm.state().services().stream().filter(Service::isGlobal).forEach(this::checkGlobal);
     checkReports();
   }
@@ -104,16 +105,18 @@ final class NodeProblemDetector {
         .reduce((one, other) -> one + "; " + other);
   }
 
-  private void reportHeld(Node node) {
-    NodeRecheck.risk(swarm.state(), node)
-        .ifPresent(
-            risk ->
-                swarm.see(
-                    node.id().value(),
-                    "it is paused for up to an hour. When it becomes active, Swarm may stop "
-                        + risk,
-                    "fix that first; ",
-                    "docs/rules.md#stalled-releases"));
+  private void checkStalledReleases() {
+    NodeRecheck recheck = new NodeRecheck(swarm.state());
+    BiConsumer<String, String> report =
+        (subject, what) -> swarm.see(subject, what, "fix that; ", "docs/rules.md#stalled-releases");
+    for (Node node : swarm.state().nodes().stream().filter(Node::isHeld).toList()) {
+      String what = "it is paused for up to an hour. When it becomes active, Swarm may stop ";
+      recheck.risk(node).ifPresent(risk -> report.accept(node.id().value(), what + risk));
+    }
+    recheck.endangered(swarm.now()).values().stream()
+        .distinct()
+        .map("labels, reliefs and changes of managers wait: a change of a node could stop "::concat)
+        .forEach(what -> report.accept("nodes", what));
   }
 
   private void checkDrained(Node node) {

@@ -164,7 +164,7 @@ record ServiceProblemDetector(
           service.name(),
           "Swarm has paused its update, because new tasks failed or ended"
               + (errors.isEmpty() ? "" : ": " + errors)
-              + whatWaitsFor(service, current),
+              + (service.isGlobal() ? "" : ". The nodes with its tasks may have to stay"),
           ps
               + ". Then deploy a corrected version"
               + service
@@ -245,20 +245,6 @@ record ServiceProblemDetector(
               .formatted(running, desired, reason(service, ended)),
           "docker service logs " + service.name());
     }
-  }
-
-  /** Says what Apiarist leaves undone while the update of a service is paused. */
-  private static String whatWaitsFor(Service service, List<Task> current) {
-    List<Task> running = current.stream().filter(Task::isRunning).toList();
-    boolean hasEarlier =
-        running.stream().anyMatch(it -> !it.revision().equals(service.currentRevision()));
-    if (service.isGlobal()) {
-      return hasEarlier ? ". The nodes with its earlier tasks are not relabelled or relieved" : "";
-    }
-    if (!running.isEmpty() && service.needsAllTasks(running.size())) {
-      return ". The nodes with its remaining tasks are not removed";
-    }
-    return hasEarlier ? ". The nodes with its earlier tasks are not removed" : "";
   }
 
   /**

@@ -249,7 +249,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             "since", removal.since().truncatedTo(ChronoUnit.SECONDS).toString(),
             "deadline", removal.deadline().truncatedTo(ChronoUnit.SECONDS).toString());
     waitsFor
-        .filter(_ -> removal.step() == Removal.Step.DRAIN)
+        .filter(_ -> removal.hasReached(Removal.Step.DEREGISTER))
         .ifPresent(it -> shown.put("waits", it));
     return shown;
   }

@@ -35,6 +35,7 @@ read_container() {
   # Cached file names and inodes. Only cgroup v2 tells them from the kernel's other memory.
   [[ ! $lines =~ slab_reclaimable\ ([0-9]+) ]] || cache=$((cache + BASH_REMATCH[1]))
   [[ ! $lines =~ total_swap\ ([0-9]+) ]] || swap=${BASH_REMATCH[1]}
+  [[ ! $lines =~ swapcached\ ([0-9]+) ]] || swap=$((swap - BASH_REMATCH[1])) # these pages are in both places
   memory=$((memory - cache + swap))
   ((memory > 0)) || memory=0
 } 2>/dev/null
@@ -89,7 +90,8 @@ measure() {
   if [[ -z $percent ]]; then
     { read -r _ total _ && read -r _ && read -r _ available _; } <"$root/proc/meminfo"
     read -r -d '' lines <"$root/proc/meminfo"
-    [[ ! $lines =~ SwapTotal:\ +([0-9]+).*SwapFree:\ +([0-9]+) ]] || available=$((available - BASH_REMATCH[1] + BASH_REMATCH[2]))
+    [[ ! $lines =~ SwapCached:\ +([0-9]+).*SwapTotal:\ +([0-9]+).*SwapFree:\ +([0-9]+) ]] ||
+      available=$((available + BASH_REMATCH[1] - BASH_REMATCH[2] + BASH_REMATCH[3]))
     ((available > 0)) || available=0
     # A manager's containers are killed at the limit of their slice (node.sh), whatever else is free.
     if [[ -e $cgroups/apps.slice/memory.max ]] && read -r limit <"$cgroups/apps.slice/memory.max" && [[ $limit != max ]]; then

@@ -91,7 +91,7 @@ class UsageProgramTest {
       nextReading(uptime, 0);
       write(
           "proc/meminfo",
-          "MemTotal: 4194304 kB\nMemFree: 1 kB\nMemAvailable: 3145728 kB\nSwapCached: 1 kB\nSwapTotal:   204800 kB\nSwapFree:    102400 kB");
+          "MemTotal: 4194304 kB\nMemFree: 1 kB\nMemAvailable: 3145728 kB\nSwapCached: 10240 kB\nSwapTotal:   204800 kB\nSwapFree:    102400 kB");
       container(version, "docker/" + WEB + REST, 0);
       if (version == 2) {
         write("sys/fs/cgroup/docker/" + WEB + REST + "/memory.swap.current", "" + 80 * MIB);
@@ -103,7 +103,7 @@ class UsageProgramTest {
       }
     }
 
-    assertThat(reports()).containsExactly("0 1124;" + WEB + " 0 180 60");
+    assertThat(reports()).containsExactly("0 1114;" + WEB + " 0 180 60");
   }
 
   /** The node has 4096 MiB, of which it uses 1024. Its container needs 100. */

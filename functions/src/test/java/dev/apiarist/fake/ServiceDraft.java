@@ -35,6 +35,7 @@ public final class ServiceDraft {
   private boolean startsFirst;
   private Duration stopGracePeriod = TaskSpecRevision.STOP_GRACE_PERIOD;
   private Duration sleep = Duration.ZERO;
+  private Set<String> networks = Set.of();
   private Set<String> previousLocalVolumes = Set.of();
   private boolean memoryLimit;
   private boolean healthCheck;
@@ -74,6 +75,7 @@ public final class ServiceDraft {
     startsFirst = old.startsFirst();
     stopGracePeriod = old.stopGracePeriod();
     sleep = old.currentRevision().sleep();
+    networks = old.currentRevision().networks();
     updateConfig = old.updateConfig();
     previousLocalVolumes = old.previousLocalVolumes();
     memoryLimit = old.hasMemoryLimit();
@@ -159,6 +161,11 @@ public final class ServiceDraft {
   /** Sets the restart delay after an exit with status 0, as Apiarist reads it. */
   public ServiceDraft sleep(Duration value) {
     sleep = value;
+    return this;
+  }
+
+  public ServiceDraft networks(String... ids) {
+    networks = Set.of(ids);
     return this;
   }
 
@@ -303,7 +310,8 @@ public final class ServiceDraft {
         writableBinds,
         slotUse,
         published,
-        new TaskSpecRevision(id, template.hashCode() + releases, template, stopGracePeriod, sleep),
+        new TaskSpecRevision(
+            id, template.hashCode() + releases, template, stopGracePeriod, sleep, networks),
         Long.toHexString(template.hashCode() + releases),
         updateConfig);
   }

@@ -11,11 +11,13 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient.NodeChange;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.fake.Agent;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.pass.SwarmMemory;
+import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.store.Decision;
@@ -157,7 +159,7 @@ class StalledReleaseTest {
   void aPausedNodeBecomesActiveWhenTheReleaseIsGone(Release release) {
     ServiceId app = stallWhilePaused(release);
     assertThat(ClusterStatus.read(cluster.cluster(), observer()).problems())
-        .anyMatch(it -> it.what().endsWith("may stop its tasks of app, whose release has stalled"));
+        .anyMatch(it -> it.what().endsWith("may stop tasks of app, whose release has stalled"));
 
     cluster.swarm.removeService(app);
     cluster.swarm.settle();
@@ -183,7 +185,56 @@ class StalledReleaseTest {
         .filteredOn(it -> it.outcome() == Decision.Outcome.FORCED)
         .extracting(Decision::reason)
         .containsExactly(
-            "it becomes active after an hour, which may stop its tasks of app, whose release has stalled");
+            "it becomes active after an hour, which may stop tasks of app, whose release has stalled");
+  }
+
+  @Test
+  void aReleaseCanStallAfterItsFirstTask() {
+    ServiceId app = cluster.swarm.createService("app", 2, Map.of(), List.of());
+    cluster.swarm.settle();
+    TaskTemplate.HostPort port = new TaskTemplate.HostPort("tcp", 80);
+    cluster.swarm.edit(
+        app, it -> it.startsFirst().constraints(List.of("node.id!=" + second.id())).hostPort(port));
+    cluster.swarm.settle();
+
+    assertThat(cluster.swarm.tasksOf(app))
+        .anyMatch(
+            it ->
+                it.isRunning()
+                    && it.revision().equals(cluster.swarm.service(app).currentRevision()));
+    assertThat(new NodeRecheck(cluster.swarm.state()).risk(node())).isPresent();
+  }
+
+  @Test
+  void managersStayBecauseANewLeaderChecksAllNodes() {
+    stall(Release.PAUSED_GLOBAL);
+
+    assertThat(reasonsToStay(cluster.swarm.nodes().getFirst()))
+        .containsExactly("a change of managers could stop tasks of app, whose release has stalled");
+  }
+
+  @Test
+  void noMoveBringsANewNetworkToAnEndangeredNode() {
+    Node first = cluster.swarm.nodes().get(3);
+    ServiceId shop =
+        cluster.swarm.createService("shop", 1, Map.of(), List.of("node.id==" + first.id()));
+    cluster.swarm.edit(shop, it -> it.networks("back"));
+    cluster.swarm.settle();
+    cluster.swarm.edit(shop, it -> it.constraints(List.of()));
+    cluster.swarm.settle();
+    assertThat(reasonsToStay(first)).isEmpty();
+
+    stall(Release.PAUSED_GLOBAL);
+
+    assertThat(reasonsToStay(first))
+        .singleElement()
+        .asString()
+        .startsWith("a move of shop to " + second.name());
+  }
+
+  private List<String> reasonsToStay(Node node) {
+    return new RemovalCheck(cluster.swarm.state(), cluster.clock.instant())
+        .blockers(node).stream().map(RemovalCheck.Blocker::why).toList();
   }
 
   @Test
@@ -201,8 +252,7 @@ class StalledReleaseTest {
   void aNodeStaysWhoseTaskMissesTheNewConstraint() {
     stall(Release.UNMET_CONSTRAINT);
 
-    assertThat(new RemovalCheck(cluster.swarm.state(), cluster.clock.instant()).blockers(node()))
-        .extracting(RemovalCheck.Blocker::why)
+    assertThat(reasonsToStay(node()))
         .contains("app runs an earlier revision on it, and its new tasks find no node");
   }
 }

@@ -23,6 +23,8 @@ enum Excuse {
   UPDATE_WAITS("rescheduling.md#what-you-will-notice"),
   /** The additional tasks keep running while an update is paused. */
   SURGE_OF_PAUSED_UPDATE("rescheduling.md#what-you-will-notice"),
+  /** A surge stays while Swarm would keep its failing tasks in place of running ones. */
+  FAILING_SURGE("rules.md#the-end-of-a-surge"),
   /** The end of a surge may stop as many tasks on other nodes as the leaving node had. */
   END_OF_SURGE("rescheduling.md#when-a-node-leaves"),
   /** The drain starts within 90 seconds of a Spot warning. */

@@ -46,11 +46,11 @@ record Figure(String name, double value, String text, double bound) {
         share("  tasks failed", back, ends(End.BACK_FOR_FAILING_TASKS)),
         perTask("starts for each moved task, without a surge", drains, TaskMoves.Result::started)
             .atMost(1.1),
-        perTask("  with a surge", surges, TaskMoves.Result::started).atMost(2),
+        perTask("  with a surge", surges, TaskMoves.Result::started).atMost(1.25),
         perTask("stops for each moved task, with a surge", surges, TaskMoves.Result::stopped)
-            .atMost(2),
+            .atMost(1.25),
         perTask("  of healthy tasks on nodes that stay", surges, TaskMoves.Result::bystanders)
-            .atMost(0.25),
+            .atMost(0.1),
         share("surges that stopped such a task", surges, it -> it.bystanders() > 0).atMost(30),
         seconds("time until the termination", durations(moving, ends(End.LEFT))).atMost(550),
         seconds("  of an empty node", durations(empty, ends(End.LEFT))),

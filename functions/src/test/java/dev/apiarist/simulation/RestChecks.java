@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.takeover.Takeover;
 import dev.apiarist.fake.FakeAutoScalingGroups;
 import dev.apiarist.fake.FakeNode;
@@ -75,6 +76,10 @@ record RestChecks(World world) {
           service.isUpdating() ? "updating" : "",
           service.labels().get(Surge.LABEL) + " " + workload.describe(),
           Excuse.SURGE_OF_PAUSED_UPDATE.when(service.updateStatus() == Service.UpdateStatus.PAUSED),
+          Excuse.FAILING_SURGE.when(
+              workload.isFaulty()
+                  && workload.running().stream().map(Task::node).distinct().count()
+                      < workload.wanted),
           Excuse.UPDATE_WAITS.when(
               service.updateStatus() == Service.UpdateStatus.IN_PROGRESS
                   && workload.tasks().stream()

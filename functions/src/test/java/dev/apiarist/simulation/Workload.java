@@ -302,6 +302,15 @@ final class Workload {
         && (wanted == 1 || line.has("block"));
   }
 
+  /** Whether it has several replicas that get no surge, and none on another machine. */
+  boolean wouldStopWith(Machine machine) {
+    return wanted > 1
+        && line.has("block")
+        && tasks().stream()
+            .filter(it -> it.isActive() && it.node().isPresent())
+            .allMatch(machine::has);
+  }
+
   boolean hasLocalData() {
     return line.has("local") && !ties.isAgent();
   }

@@ -161,7 +161,7 @@ final class Workloads implements Agent {
   private void noteObstacles(Workload workload, Task task) {
     Machine machine = world.machines.of(task.node().orElseThrow());
     Service service = workload.service();
-    if (workload.pinsNodes()) {
+    if (workload.pinsNodes() || workload.wouldStopWith(machine)) {
       machine.pinnedAt = world.now;
     }
     if (workload.isFaulty() || world.now < workload.keepsNodesUntil) {

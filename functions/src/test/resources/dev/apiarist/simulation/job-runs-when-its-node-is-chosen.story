@@ -3,4 +3,4 @@ cluster managers=1
 group name=web min=1
 service name=report completes=600 restartDelay=600
 upgrade at=0
-expect upgrade=done journal="waiting for the run of report to end"
+expect upgrade=done journal="it leaves after the run of report"

@@ -1,4 +1,4 @@
-# The drained node waits for the next run, which takes much longer than a drain may.
+# The node waits for the next run, which takes much longer than a drain may.
 cluster managers=1
 group name=web min=1
 service name=invoices cpu=250 completes=30 restartDelay=7200

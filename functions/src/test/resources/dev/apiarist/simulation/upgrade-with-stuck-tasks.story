@@ -7,4 +7,5 @@ upgrade at=0
 scale at=260 service=db to=12
 scale at=280 service=db to=13
 remove-service at=300 service=filler
-expect upgrade=done outdated=0
+# Only the node with the one running task stays.
+expect upgrade=done outdated=1 journal="would stop together"

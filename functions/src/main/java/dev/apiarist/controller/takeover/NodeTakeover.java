@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.SwarmClient.NodeChange;
+import dev.apiarist.cluster.UnfinishedWork;
 import dev.apiarist.controller.takeover.TakeoverPlan.Action;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.NodeDrainer;
@@ -250,6 +251,12 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
       return node.manager()
           .flatMap(_ -> missingManagers(state))
           .or(() -> Quorum.awaitedRepair(state.nodes(), node).map(it -> "waiting: " + it))
+          .or(
+              () ->
+                  Optional.ofNullable(
+                          UnfinishedWork.distantRuns(state.swarmState(), clients.now())
+                              .get(node.id()))
+                      .map(it -> name(node) + " waits: " + it.describe()))
           .or(() -> begin(state, node));
     }
     if (removal.filter(it -> it.step() != Removal.Step.TERMINATE).isPresent()) {

@@ -354,7 +354,8 @@ public record NodeUpgrader(ClusterClients clients) {
       new WorkerChooser(clients)
           .removeOutOfDate(state, group, outOfDate, count)
           .ifPresent(it -> skip(group, it.why(), it.isBlocked()));
-      return "removing old nodes";
+      List<Group.Member> old = group.members().stream().filter(outOfDate::contains).toList();
+      return "removing old nodes" + state.awaitedRun(old).map("; "::concat).orElse("");
     }
   }
 }

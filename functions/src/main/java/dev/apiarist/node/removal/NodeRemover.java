@@ -450,7 +450,8 @@ public record NodeRemover(
       journal
           .concerning(
               rollback.flatMap(it -> it.service(state.services())).map(Subject::of).stream())
-          .record(Subject.of(node), outcome, "it comes back: " + why, inputs);
+          .record(
+              Subject.of(node), outcome, "it comes back: " + why + facts.skippedRuns(node), inputs);
 
       boolean isOperators = node.availability() != removal.expectedAvailability();
       Node.Availability restored = isOperators ? node.availability() : removal.availability();

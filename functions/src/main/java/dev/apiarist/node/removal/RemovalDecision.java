@@ -2,6 +2,7 @@ package dev.apiarist.node.removal;
 
 import dev.apiarist.autoscaling.NeededAfterAll.Need;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.Removal.Move;
 import dev.apiarist.cluster.Removal.Step;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** What happens next to a leaving node. The decision depends only on its arguments. */
@@ -80,6 +82,7 @@ sealed interface RemovalDecision {
    * @param deregister deregisters the node, and returns why a load balancer may still use it
    * @param isLaunching whether a new worker is on its way, or the plan has yet to add one
    * @param followsAnother whether another node of its services is about to be terminated
+   * @param drained the drained nodes, whose tasks may still be listed as running
    * @param isEmpty whether all of its tasks have ended
    * @param work its tasks that are stopping or sleeping, the one that lasts longest first
    * @param longestStart the setting {@code timeouts.drain}
@@ -100,6 +103,7 @@ sealed interface RemovalDecision {
       Supplier<Optional<Connection>> deregister,
       boolean isLaunching,
       boolean followsAnother,
+      Set<NodeId> drained,
       boolean isEmpty,
       List<UnfinishedWork> work,
       Duration longestStart,
@@ -259,10 +263,19 @@ sealed interface RemovalDecision {
     if (facts.followsAnother) {
       return new Wait(facts.removal, "another node of its services leaves first", List.of());
     }
-    for (ServiceWatch job : facts.services) {
-      if (job.isInRunOn(facts.node.id())) {
+    for (ServiceWatch watch : facts.services) {
+      if (watch.runsOnlyOn(facts.node.id(), facts.drained)) {
+        return await(
+            facts,
+            Optional.of(watch.service()),
+            "no replica runs on another node",
+            true,
+            List.of(),
+            now);
+      }
+      if (watch.hasRunOn(facts.node.id())) {
         Instant needed = now.plus(timeout(facts));
-        String why = "waiting for the run of " + job.service().name() + " to end";
+        String why = "it leaves after the run of " + watch.service().name();
         return new Wait(lasting(facts.removal, needed, needed.plus(Surge.TIMEOUT)), why, List.of());
       }
     }
@@ -271,9 +284,10 @@ sealed interface RemovalDecision {
   }
 
   private static RemovalDecision watch(Facts facts, Instant now) {
-    List<ServiceWatch> sleeping = facts.services.stream().filter(it -> sleeps(facts, it)).toList();
+    List<ServiceWatch> sleeping =
+        facts.services.stream().filter(it -> sleepsOnNode(facts, it)).toList();
     List<ServiceWatch> moving =
-        facts.services.stream().filter(it -> !it.hasPassed() && !sleeps(facts, it)).toList();
+        facts.services.stream().filter(it -> !it.hasPassed() && !sleepsOnNode(facts, it)).toList();
     if (!moving.isEmpty()) {
       return await(facts, moving, false, now);
     }
@@ -297,7 +311,7 @@ sealed interface RemovalDecision {
       // matter.
       List<Move> unfinished = sleeping.stream().map(ServiceWatch::move).toList();
       return new Wait(
-          longer.equals(facts.removal) ? longer : longer.withMoves(unfinished),
+          last.isLongJob() || last.task().isAsleep() ? longer.withMoves(unfinished) : longer,
           last.describe(),
           List.of());
     }
@@ -307,7 +321,7 @@ sealed interface RemovalDecision {
         : new Wait(facts.removal, "its tasks are stopping", List.of());
   }
 
-  private static boolean sleeps(Facts facts, ServiceWatch watch) {
+  private static boolean sleepsOnNode(Facts facts, ServiceWatch watch) {
     return facts.work.stream()
         .anyMatch(it -> it.task().isAsleep() && it.task().service().equals(watch.service().id()));
   }

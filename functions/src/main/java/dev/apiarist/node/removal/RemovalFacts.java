@@ -193,10 +193,23 @@ final class RemovalFacts {
         state.groups().stream().anyMatch(Group::awaitsWorkers) || isGrowthDelayed(),
         removal.step() == Step.DEREGISTER
             && state.nodes().stream().anyMatch(other -> isAboutToEnd(other, moves.keySet())),
+        state.nodes().stream()
+            .filter(it -> it.availability() == Node.Availability.DRAIN)
+            .map(Node::id)
+            .collect(Collectors.toSet()),
         tasksOn(node).allMatch(Task::hasEnded),
         work.getOrDefault(node.id(), List.of()),
         policy.drainTimeout(),
         need(node, removal));
+  }
+
+  /** Names the sleeping jobs of a drained node. If it comes back, their delay begins again. */
+  String skippedRuns(Node node) {
+    return work.getOrDefault(node.id(), List.of()).stream()
+        .filter(it -> it.task().isAsleep() && node.availability() == Node.Availability.DRAIN)
+        .map(it -> "; " + it.describeLoss())
+        .distinct()
+        .collect(Collectors.joining());
   }
 
   private Optional<Need> need(Node node, Removal removal) {

@@ -10,6 +10,7 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UnfinishedWork;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.node.ServiceEvacuator;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,12 +65,17 @@ record ServiceWatch(
   }
 
   private static Watch watch(Service service, List<Task> history, NodeId node, Instant now) {
-    if (service.isSleepingJob(history)
-        && history.stream().filter(Task::isRunning).allMatch(it -> mayBeRun(it, now))) {
-      return Watch.COMPLETES;
-    }
     if (endsAnyway(service, history, node, now, Task.State.FAILED, 2)) {
       return Watch.UNSTABLE;
+    }
+    List<Task> running = history.stream().filter(Task::isRunning).toList();
+    // A job gets no surge. Several running replicas must have shown that they are one.
+    if (service.maySleep()
+        && running.stream().allMatch(it -> mayBeRun(it, now))
+        && (running.isEmpty()
+            || service.replicas().orElse(0) == 1
+            || service.isSleepingJob(history))) {
+      return Watch.COMPLETES;
     }
     return endsAnyway(service, history, node, now, Task.State.COMPLETE, 1)
         ? Watch.COMPLETES
@@ -155,19 +162,39 @@ record ServiceWatch(
 
   /** Whether its tasks can start elsewhere before those on the node stop. */
   boolean canSurge() {
-    return ServiceEvacuator.isMovable(service) && !isSleepingJob();
+    return ServiceEvacuator.isMovable(service) && !movesAsJob();
   }
 
-  private boolean isSleepingJob() {
+  private boolean movesAsJob() {
     return service.maySleep() && move.watch() == Watch.COMPLETES;
   }
 
-  /** Whether it is a sleeping job whose present run a drain of the node would stop. */
-  boolean isInRunOn(NodeId node) {
-    return isSleepingJob()
+  /** A node that lacks the job's image or mounts has rejected it by then. */
+  private boolean isPreparedRun(Task task) {
+    return movesAsJob() && task.isAsleep() && task.state() == Task.State.READY;
+  }
+
+  /**
+   * Whether it is a sleeping job that runs on the node, or is about to. Its next task starts
+   * elsewhere.
+   */
+  boolean hasRunOn(NodeId node) {
+    Predicate<Instant> isNear =
+        it -> Duration.between(now, it).abs().compareTo(UnfinishedWork.LEAD) <= 0;
+    return movesAsJob()
         && history.stream()
-            .filter(it -> it.isDesired() && !it.isAsleep() && it.node().equals(Optional.of(node)))
-            .anyMatch(it -> mayBeRun(it, now));
+            .filter(it -> it.isDesired() && it.node().equals(Optional.of(node)))
+            .anyMatch(it -> it.wakesAt().map(isNear::test).orElseGet(() -> mayBeRun(it, now)));
+  }
+
+  /** Whether a drain of the node would stop all its running replicas. */
+  boolean runsOnlyOn(NodeId node, Set<NodeId> drained) {
+    List<Task> running = history.stream().filter(Task::isRunning).toList();
+    return service.needsReplicaElsewhere()
+        && running.stream().anyMatch(it -> it.node().equals(Optional.of(node)))
+        && running.stream()
+            .allMatch(
+                it -> it.node().filter(at -> at.equals(node) || drained.contains(at)).isPresent());
   }
 
   boolean isUpdating() {
@@ -210,7 +237,7 @@ record ServiceWatch(
   }
 
   private boolean mayComplete() {
-    return move.watch() == Watch.COMPLETES || move.watch() == Watch.UNSTABLE || service.maySleep();
+    return move.watch() == Watch.COMPLETES || move.watch() == Watch.UNSTABLE;
   }
 
   /** Returns what is left to do after the drain. The end of a surge may keep unwatched tasks. */
@@ -294,7 +321,7 @@ record ServiceWatch(
             task ->
                 task.isRunning()
                     ? !afterWatch || isProven(task)
-                    : (task.isAsleep() && isSleepingJob()) || hasEndedAsUsual(task))
+                    : isPreparedRun(task) || hasEndedAsUsual(task))
         .map(Task::slot)
         .distinct()
         .count();

@@ -8,6 +8,7 @@ import dev.apiarist.cluster.Pool;
 import dev.apiarist.cluster.Removal;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -41,6 +42,10 @@ public record UnneededNodes(ClusterClients clients, List<Node> nodes) {
                           .isPresent())
               .sorted(comparing(node -> Removal.of(node).orElseThrow().step()))
               .toList();
+      if (!leaving.isEmpty()) {
+        NodeRecheck recheck = new NodeRecheck(clients.swarm().state());
+        leaving = leaving.stream().filter(node -> recheck.risk(node).isEmpty()).toList();
+      }
       // The desired capacity does not include a surplus, and an increase gets that first anyway.
       return new UnneededNodes(
           clients, leaving.subList(0, Math.max(0, leaving.size() - pool.surplus())));

@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Relief;
 import dev.apiarist.cluster.Removal.Cause;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UnfinishedWork;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.node.RemovalOrder;
@@ -187,11 +188,13 @@ public record WorkerChooser(ClusterClients clients) {
             state.usePolicy(),
             count,
             clients.now());
+    Map<NodeId, UnfinishedWork> runs = UnfinishedWork.distantRuns(swarm, clients.now());
     Predicate<Node> mustWait =
         it ->
             it.state() == Node.State.UNKNOWN
+                || runs.containsKey(it.id())
                 || LeavingNodes.wouldComeBack(
-                    swarm,
+                    it.isHeld() ? swarm.with(Node.Availability.ACTIVE, Node::isHeld) : swarm,
                     it.id(),
                     task -> !cause.addsNodes() || mayGet(it, task, swarm),
                     clients.now());
@@ -210,7 +213,7 @@ public record WorkerChooser(ClusterClients clients) {
     List<String> blocked = choice.blocked();
     String why =
         blocked.isEmpty()
-            ? order.obstacle().orElse("it has no other worker")
+            ? state.awaitedRun(members).or(order::obstacle).orElse("it has no other worker")
             : ScaleDownJournal.join(blocked);
     if (chosen.isEmpty() && count > 0) {
       new ScaleDownJournal(clients).refuse(locked.group(), count, why, choice.concerns());

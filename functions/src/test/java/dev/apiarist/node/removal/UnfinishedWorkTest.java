@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmClient.NodeChange;
@@ -137,11 +138,16 @@ class UnfinishedWorkTest {
     }
 
     @Test
-    void keepsItsDrainedNodeUntilItsNextRun() {
+    void keepsItsNodeActiveUntilItsNextRunIsNear() {
       sleepOnTheFirstNode();
       cluster.asg.setDesiredCapacity(cluster.web, 1);
-      cluster.run(Duration.ofMinutes(27));
+      cluster.run(Duration.ofMinutes(17));
 
+      assertThat(cluster.swarm.node(node).isSchedulable()).isTrue();
+
+      cluster.run(Duration.ofMinutes(10));
+
+      assertThat(cluster.swarm.node(node).availability()).isEqualTo(Node.Availability.PAUSE);
       assertThat(report()).contains("\"waits\":\"the next run of job is due at ");
 
       cluster.run(Duration.ofMinutes(3));
