@@ -95,6 +95,11 @@ public final class FakeNode {
         && reserved.memoryBytes() <= resources.memoryBytes();
   }
 
+  boolean supports(List<Platform> images) {
+    return images.isEmpty()
+        || platform.filter(own -> images.stream().anyMatch(it -> it.runsOn(own))).isPresent();
+  }
+
   boolean hasVolumeDriver(String name) {
     return plugins.map(it -> Node.Plugin.has(it, Node.Plugin.VOLUME, name)).orElse(true);
   }

@@ -3,6 +3,8 @@ package dev.apiarist.fake;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UpdateConfig;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +17,7 @@ final class FakeService {
   Service previous;
 
   ServiceSettings settings = ServiceSettings.INSTANT;
+  UpdateConfig rollbackConfig = new UpdateConfig(1, Duration.ZERO, Duration.ZERO, 0);
   long specVersion;
   int login;
   int rollbacks;

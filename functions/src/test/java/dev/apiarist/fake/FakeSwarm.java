@@ -17,6 +17,7 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmClient;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.snapshot.SwarmReader;
@@ -54,6 +55,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Every change increases the version.
  *   <li>Only the address of a live manager answers.
  * </ul>
+ *
+ * <p>Each new rule needs a scenario that real engines pass too: see {@code SwarmScenarios}.
  */
 public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   private static final int ATTEMPTS = 5;
@@ -652,6 +655,11 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
 
   public void configure(ServiceId id, ServiceSettings settings) {
     existing(id).settings = settings;
+  }
+
+  /** Sets the {@code rollback_config} of a service. Its monitor is that of the settings. */
+  public void configureRollback(ServiceId id, UpdateConfig config) {
+    existing(id).rollbackConfig = config;
   }
 
   /** Starts the tasks of a job, in place of those that it had. */

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -14,12 +15,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Assigns pending tasks to nodes, after moby/swarmkit {@code manager/scheduler}. Of Apiarist's own
- * simulation of that scheduler it uses only the constraints, so that it is a second opinion.
+ * simulation of that scheduler it uses only the matching of nodes, so that it is a second opinion.
  */
 final class Placement {
   /** A node comes last for a service whose tasks failed there this often within so many ticks. */
@@ -78,13 +80,13 @@ final class Placement {
     Function<FakeNode, Stream<Task>> active =
         node -> assigned.getOrDefault(node.id, List.of()).stream().filter(Task::isActive);
     ServiceId service = task.view().service();
+    ToLongFunction<FakeNode> replicas =
+        node -> active.apply(node).filter(it -> it.service().equals(service)).count();
     Optional<FakeNode> best =
-        candidates(task.view(), assigned).stream()
+        preferred(task.view(), candidates(task.view(), assigned), replicas).stream()
             .min(
                 Comparator.comparingLong((FakeNode node) -> failures(task, node))
-                    .thenComparingLong(
-                        node ->
-                            active.apply(node).filter(it -> it.service().equals(service)).count())
+                    .thenComparingLong(replicas)
                     .thenComparingLong(node -> active.apply(node).count())
                     .thenComparingLong(node -> chance(task.number, node.id.hashCode())));
     if (best.isPresent()) {
@@ -97,6 +99,25 @@ final class Placement {
     } else {
       task.report(Task.State.PENDING, "no suitable node", store.now());
     }
+  }
+
+  /** Each spread preference keeps the nodes with the label's value that has the fewest replicas. */
+  private List<FakeNode> preferred(
+      Task task, List<FakeNode> candidates, ToLongFunction<FakeNode> replicas) {
+    Collection<FakeNode> branch = store.nodes.values();
+    List<FakeNode> left = candidates;
+    for (TaskTemplate.SpreadPreference preference : task.revision().template().preferences()) {
+      branch =
+          branch.stream()
+              .collect(Collectors.groupingBy(node -> preference.value(node.view())))
+              .values()
+              .stream()
+              .filter(nodes -> !Collections.disjoint(nodes, candidates))
+              .min(Comparator.comparingLong(nodes -> nodes.stream().mapToLong(replicas).sum()))
+              .orElse(List.of());
+      left = left.stream().filter(branch::contains).toList();
+    }
+    return left;
   }
 
   private boolean isFromOlderSpecification(FakeTask task) {
@@ -124,6 +145,8 @@ final class Placement {
         others.stream().filter(it -> it.isActive() && it.service().equals(task.service())).count();
     return node.schedulable()
         && node.holds(needed)
+        && hasGenericResources(task, node, others)
+        && node.supports(template.requirements().platforms())
         && (template.maxReplicas() == 0 || replicas < template.maxReplicas())
         && others.stream()
             .allMatch(
@@ -132,6 +155,23 @@ final class Placement {
                         it.revision().template().hostPorts(), template.hostPorts()))
         && template.requirements().volumeDrivers().stream().allMatch(node::hasVolumeDriver)
         && node.meets(template.requirements().constraints());
+  }
+
+  private static boolean hasGenericResources(Task task, FakeNode node, List<Task> others) {
+    for (Resources.Generic wanted : task.reservation().generic()) {
+      long taken = others.stream().mapToLong(it -> amount(it.reservation(), wanted.kind())).sum();
+      if (taken + wanted.amount() > amount(node.resources, wanted.kind())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static long amount(Resources resources, String kind) {
+    return resources.generic().stream()
+        .filter(it -> it.kind().equals(kind))
+        .mapToLong(Resources.Generic::amount)
+        .sum();
   }
 
   /** Depends only on the seed and its arguments, so that a shorter story makes the same choices. */

@@ -2,19 +2,25 @@ package dev.apiarist.fake;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
-import java.util.ArrayList;
+import dev.apiarist.cluster.UpdateConfig;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Replaces the outdated tasks of a service, one slot at a time. It waits for each new task without
- * a limit (moby/swarmkit {@code manager/orchestrator/update/updater.go}).
+ * Replaces the outdated tasks of a service, in the order of their slots. It waits for each new task
+ * without a limit (moby/swarmkit {@code manager/orchestrator/update/updater.go}). A rollback has
+ * its own pace, and stops the old task first, as by default.
  */
 final class RollingUpdate {
   private final SwarmStore store;
   private final FakeService service;
   final boolean isRollback;
-  private final List<FakeTask> created = new ArrayList<>();
+  private final Map<FakeService.Slot, FakeTask> created = new HashMap<>();
+
+  /** How many slots it had to update at its start. */
+  private long outdated;
 
   RollingUpdate(SwarmStore store, FakeService service, boolean isRollback) {
     this.store = store;
@@ -36,17 +42,31 @@ final class RollingUpdate {
   }
 
   void step(List<List<FakeTask>> slots) {
-    if (service.view.updateStatus() == Service.UpdateStatus.PAUSED) {
-      service.update = Optional.empty();
-    } else if (created.stream().noneMatch(this::hasFailed)) {
-      if (created.isEmpty() || created.getLast().state().compareTo(Task.State.RUNNING) >= 0) {
-        replaceNext(slots);
+    if (created.isEmpty()) {
+      outdated = slots.stream().filter(this::needsUpdate).count();
+    }
+    for (List<FakeTask> slot : slots) {
+      FakeTask task = created.get(service.slotOf(slot.getFirst()));
+      if (task != null && task.view().isRunning()) {
+        stopOthers(slot, task);
       }
+    }
+    long failures = created.values().stream().filter(this::hasFailed).count();
+    if (service.view.updateStatus() == Service.UpdateStatus.PAUSED) {
+      // It finishes the slots that it has begun.
+      service.update = service.update.filter(_ -> busy(0) > 0);
+    } else if (failures == 0
+        || (float) failures / (float) outdated <= config().toleratedFailures()) {
+      replaceNext(slots);
     } else if (service.settings.rollsBack() && !isRollback) {
       rollBack(store, service);
     } else {
-      finish(Service.UpdateStatus.PAUSED);
+      store.setStatus(service, Service.UpdateStatus.PAUSED);
     }
+  }
+
+  private UpdateConfig config() {
+    return isRollback ? service.rollbackConfig : service.view.updateConfig();
   }
 
   /** Any end counts, also one by a drain. */
@@ -55,49 +75,51 @@ final class RollingUpdate {
   }
 
   private void replaceNext(List<List<FakeTask>> slots) {
-    long delay = service.view.updateConfig().delay().toSeconds();
+    long delay = config().delay().toSeconds();
     for (List<FakeTask> slot : slots) {
-      if (slot.size() > 1 || isOutdated(slot.getFirst())) {
+      if (needsUpdate(slot) && !created.containsKey(service.slotOf(slot.getFirst()))) {
         store.setStatus(service, Service.UpdateStatus.IN_PROGRESS);
-        Optional<FakeTask> current = slot.stream().filter(it -> !isOutdated(it)).findFirst();
-        if (current.isEmpty()) {
-          if (delay == 0 || hasWaited(delay)) {
-            replace(slot);
-          } else {
-            store.needsOrchestrator = true;
-          }
+        if (config().parallelism() > 0 && busy(delay) >= config().parallelism()) {
+          store.needsOrchestrator |= busy(delay) > busy(0);
           return;
         }
-        store.stop(slot.stream().filter(it -> !it.equals(current.get())).toList());
+        slot.stream()
+            .filter(task -> !store.isOutdated(service, task))
+            .findFirst()
+            .ifPresentOrElse(task -> stopOthers(slot, task), () -> replace(slot));
       }
     }
-    if (hasWaited(delay + Math.max(service.settings.monitor(), delay))) {
-      finish(Service.UpdateStatus.COMPLETED);
+    if (busy(delay + Math.max(service.settings.monitor(), delay)) == 0) {
+      store.setStatus(service, Service.UpdateStatus.COMPLETED);
+      service.update = Optional.empty();
     } else {
-      store.needsOrchestrator = true;
+      store.needsOrchestrator |= busy(0) == 0;
     }
   }
 
-  private boolean hasWaited(long ticks) {
-    return created.isEmpty() || store.tick - ticks >= created.getLast().runningSince;
+  private boolean needsUpdate(List<FakeTask> slot) {
+    return slot.size() > 1 || store.isOutdated(service, slot.getFirst());
+  }
+
+  /** Counts the new tasks that had neither started nor ended so many ticks ago. */
+  private long busy(long ticks) {
+    return created.values().stream()
+        .mapToLong(it -> Math.min(it.runningSince, it.hasEnded() ? it.reportedAt : Long.MAX_VALUE))
+        .filter(since -> since > store.tick - ticks)
+        .count();
   }
 
   private void replace(List<FakeTask> slot) {
     FakeTask task = store.createSuccessor(service, slot.getFirst(), 0);
-    created.add(task);
-    if (service.view.startsFirst()) {
+    created.put(service.slotOf(task), task);
+    if (service.view.startsFirst() && !isRollback) {
       store.desire(task, Task.State.RUNNING);
     } else {
       store.stop(slot);
     }
   }
 
-  private void finish(Service.UpdateStatus status) {
-    store.setStatus(service, status);
-    service.update = Optional.empty();
-  }
-
-  private boolean isOutdated(FakeTask task) {
-    return store.isOutdated(service, task);
+  private void stopOthers(List<FakeTask> slot, FakeTask kept) {
+    store.stop(slot.stream().filter(task -> !task.equals(kept)).toList());
   }
 }

@@ -1,0 +1,257 @@
+package dev.apiarist.fake.scenario;
+
+import static dev.apiarist.cluster.Node.Availability.ACTIVE;
+import static dev.apiarist.cluster.Node.Availability.DRAIN;
+import static dev.apiarist.cluster.Node.Availability.PAUSE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SwarmClient.NodeChange;
+import dev.apiarist.cluster.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The scenarios that change nodes, and need the swarm for themselves. */
+final class NodeScenarios extends Script {
+  private static final int SLEEP = 7;
+
+  NodeScenarios(Stage stage) {
+    super(stage);
+  }
+
+  // ---- Writes to nodes
+
+  public void aWriteThatLeavesANodeActiveStopsTheOldTasksOfUnfinishedReleases() {
+    App proxy = app().global().updates(1, 1);
+    App shop = app().replicas(3).startsFirst();
+    ServiceId shopId = stage.deploy(shop);
+    ServiceId proxyId = start(proxy, 3);
+    awaitRunning(shopId, 3);
+    stage.deploy(proxy.broken());
+    stage.deploy(shop.on("none"));
+    awaitUpdate(proxyId, Service.UpdateStatus.PAUSED);
+    List<String> old =
+        Stage.WORKERS.stream()
+            .map(Stage.Worker::name)
+            .filter(name -> !tasks(proxyId, isOn(name).and(Task::isRunning)).isEmpty())
+            .toList();
+    assertThat(old).hasSize(2);
+
+    set(PAUSE, old.getFirst());
+    label(old.getFirst());
+    label(old.getLast());
+    awaitRunning(proxyId, 1);
+    rest();
+    assertThat(running(proxyId)).hasSize(1);
+    assertThat(running(shopId)).hasSize(2);
+
+    set(ACTIVE, old.getFirst());
+    awaitRunning(proxyId, 0);
+    awaitRunning(shopId, 1);
+  }
+
+  public void aTaskIsRejectedWhenItsNodeLosesALabelAndItsContainerStopsInItsOwnTime() {
+    label("a");
+    ServiceId id = start(app().constraint("node.labels.note==x").stopsIn(6), 1);
+
+    swarm.changeNode(node("a").id(), NodeChange.withoutLabel("note"));
+
+    Task rejected = awaitTask(id, task -> task.state() == Task.State.REJECTED);
+    assertThat(rejected.error()).isEqualTo("assigned node no longer meets constraints");
+    stage.pass(Duration.ofSeconds(1));
+    assertThat(stage.containers(id)).containsExactly(rejected.id());
+  }
+
+  public void aDemotionRejectsTheTasksThatNeedAManager() {
+    swarm.changeNode(node("c").id(), NodeChange.role(Node.Role.MANAGER));
+    eventually(() -> assertThat(node("c").manager()).isPresent());
+    ServiceId id = start(app().constraint("node.role==manager"), 1);
+
+    swarm.changeNode(node("c").id(), NodeChange.role(Node.Role.WORKER));
+
+    awaitTask(id, task -> task.state() == Task.State.REJECTED);
+    eventually(() -> assertThat(node("c").manager()).isEmpty());
+  }
+
+  public void aWriteToAnOverbookedNodeRejectsATask() {
+    long mostOfANode = node("a").resources().memoryBytes() / 3 * 2;
+    ServiceId first = start(app().on("a").reserves(mostOfANode), 1);
+    ServiceId global = stage.deploy(app().global().on("a").reserves(mostOfANode));
+    awaitTask(global, Task::isPendingOnItsNode);
+
+    label("a");
+
+    eventually(
+        () ->
+            assertThat(swarm.tasksOn(node("a").id()))
+                .filteredOn(task -> List.of(first, global).contains(task.service()))
+                .filteredOn(task -> task.state() == Task.State.REJECTED)
+                .hasSize(1));
+  }
+
+  public void anUpdateLeavesOutTheGlobalTaskOfAPausedNodeUnlessItBreaksAConstraint() {
+    App proxy = app().global().updates(0, 0);
+    ServiceId id = start(proxy, 3);
+    List<String> before = running(id);
+    set(PAUSE, "a");
+
+    stage.deploy(proxy.released());
+    eventually(() -> assertThat(running(id)).hasSize(3).filteredOn(before::contains).hasSize(1));
+    assertThat(tasks(id, isOn("a"))).singleElement().matches(Task::isRunning);
+    stage.deploy(proxy.constraint("engine.labels.zone==west"));
+
+    eventually(() -> assertThat(tasks(id, isOn("a"))).singleElement().matches(Task::hasEnded));
+  }
+
+  public void aNewLeaderChecksAllNodesAndDeletesDeadSlots() {
+    App shop = app().startsFirst();
+    App worker = app().stopsIn(60);
+    ServiceId shopId = stage.deploy(shop);
+    ServiceId workerId = start(worker, 1);
+    awaitRunning(shopId, 1);
+    stage.deploy(shop.on("none"));
+    stage.deploy(worker.replicas(0));
+    awaitTask(shopId, Task::hasNoSuitableNode);
+    Task stopping = awaitTask(workerId, Script::isStopping);
+
+    stage.electLeader();
+
+    awaitTask(shopId, task -> task.state() == Task.State.REJECTED);
+    eventually(() -> assertThat(listed(workerId)).isEmpty());
+    assertThat(stage.containers(workerId)).containsExactly(stopping.id());
+  }
+
+  // ---- Limited restarts
+
+  public void aSlotWithoutAttemptsStaysDeadAfterItsWindowUntilAnUpdateIsForced() {
+    set(PAUSE, "b", "c");
+    App app = app().worksOnlyOn("a").attempts(2, 4);
+    ServiceId id = start(app, 1);
+    set(ACTIVE, "b");
+    set(DRAIN, "a");
+    eventually(() -> assertThat(swarm.tasksOf(id)).hasSize(3).noneMatch(Task::isActive));
+    set(PAUSE, "b");
+    set(ACTIVE, "a");
+    stage.pass(Duration.ofSeconds(4));
+    stage.deploy(app.relabelled());
+    rest();
+    assertThat(swarm.tasksOf(id)).hasSize(3).noneMatch(Task::isActive);
+
+    swarm.forceUpdate(id);
+
+    awaitRunning(id, 1);
+  }
+
+  /** The window of the second drain ends when the task started, and later when it stopped. */
+  public void aMissingSlotIsFilledOnlyWhenItsServiceIsWritten() {
+    set(PAUSE, "b", "c");
+    App app = app().attempts(1, 5);
+    ServiceId id = start(app, 1);
+    set(ACTIVE, "b");
+    set(DRAIN, "a");
+    awaitTask(id, isOn("b").and(Task::isRunning));
+    stage.pass(Duration.ofSeconds(5));
+    set(ACTIVE, "c");
+    set(DRAIN, "b");
+    eventually(() -> assertThat(swarm.tasksOf(id)).allMatch(Task::hasEnded));
+    rest();
+    assertThat(swarm.tasksOf(id)).noneMatch(Task::isActive);
+
+    stage.deploy(app.relabelled());
+
+    awaitRunning(id, 1);
+  }
+
+  // ---- A job that sleeps in its restart delay
+
+  public void aDrainMovesASleepingJobWhenItWakesAndItRunsOnTime() {
+    Task asleep = drainSleepingJob();
+    rest();
+    assertThat(ids(asleep.service(), Task::isActive)).containsExactly(asleep.id());
+
+    assertThat(nextRun(asleep)).isBetween(sleeps(1), sleeps(2).minusSeconds(1));
+  }
+
+  public void removingTheDrainedNodeOfASleepingJobCostsItOneRun() {
+    Task asleep = drainSleepingJob();
+
+    swarm.removeNode(node("c").id(), true);
+
+    assertThat(nextRun(asleep)).isBetween(sleeps(2), sleeps(3).minusSeconds(1));
+  }
+
+  private Task drainSleepingJob() {
+    set(PAUSE, "a", "b");
+    ServiceId id = stage.deploy(app().exits(0, 0).restartDelay(SLEEP));
+    Task asleep = awaitTask(id, task -> task.state() == Task.State.READY && isWaiting(task));
+    set(ACTIVE, "a");
+    set(DRAIN, "c");
+    return asleep;
+  }
+
+  /** Returns how long after the creation of a sleeping task its job runs on another node. */
+  private Duration nextRun(Task asleep) {
+    Task run = awaitTask(asleep.service(), isOn("a").and(it -> it.state() == Task.State.COMPLETE));
+    assertThat(stage.started(asleep.service())).hasSize(2).doesNotContain(asleep.id());
+    return between(asleep, run);
+  }
+
+  public void aSleepingJobStartsOneDelayAfterItsTaskWasCreated() {
+    ServiceId id = stage.deploy(app().exits(0, 0).restartDelay(SLEEP));
+    Task asleep = awaitTask(id, task -> task.state() == Task.State.READY && isWaiting(task));
+
+    Task run = awaitTask(id, task -> task.id().equals(asleep.id()) && task.hasEnded());
+
+    assertThat(between(asleep, run)).isBetween(sleeps(1), sleeps(2).minusSeconds(1));
+  }
+
+  private static Duration between(Task asleep, Task run) {
+    Instant created = asleep.createdAt().orElseThrow();
+    return Duration.between(created, run.statusUpdatedAt().orElseThrow());
+  }
+
+  private static Duration sleeps(int times) {
+    return Duration.ofSeconds(SLEEP).multipliedBy(times);
+  }
+
+  private static boolean isWaiting(Task task) {
+    return task.desiredState() == Task.State.READY;
+  }
+
+  // ---- Moving a task
+
+  public void endingASurgeRightAfterADrainRemovesOnlyTheReplacement() {
+    App app = app().replicas(3).stopsIn(8);
+    ServiceId id = start(app, 3);
+    Predicate<Task> leaves = isOn("a");
+    List<String> old = ids(id, leaves);
+    set(PAUSE, "a");
+    assertThat(swarm.beginSurge(service(id), 1, stage.now().plusSeconds(300))).isTrue();
+    awaitRunning(id, 4);
+    List<String> staying = ids(id, leaves.negate());
+
+    set(DRAIN, "a");
+    Task replacement = awaitTask(id, task -> isWaiting(task) && task.holdsResources());
+    assertThat(swarm.endSurge(service(id))).isTrue();
+
+    eventually(() -> assertThat(listed(id)).doesNotContain(replacement.id()));
+    assertThat(running(id)).isEqualTo(staying);
+    assertThat(ids(id, Script::isStopping)).isEqualTo(old);
+    assertThat(stage.started(id)).hasSize(4).doesNotContain(replacement.id());
+  }
+
+  private void set(Node.Availability availability, String... workers) {
+    for (String worker : workers) {
+      swarm.changeNode(node(worker).id(), NodeChange.availability(availability));
+    }
+  }
+
+  private void label(String worker) {
+    swarm.changeNode(node(worker).id(), NodeChange.labels(Map.of("note", "x")));
+  }
+}
