@@ -102,6 +102,8 @@ enum Excuse {
   OPERATOR("rescheduling.md#when-a-node-comes-back"),
   /** A node stays with a task that a paused or failing release might not replace. */
   FAILED_RELEASE("planning.md#nodes-that-stay"),
+  /** Managers are not replaced or taken over while a release has stalled. */
+  MANAGER_WAITS("rules.md#stalled-releases"),
   /** A group may exceed its maximum by one node while its nodes are replaced. */
   ONE_MORE("upgrade.md#what-happens"),
   MUST_STAY("planning.md#nodes-that-stay"),

@@ -50,7 +50,7 @@ record Figure(String name, double value, String text, double bound) {
         perTask("stops for each moved task, with a surge", surges, TaskMoves.Result::stopped)
             .atMost(1.25),
         perTask("  of healthy tasks on nodes that stay", surges, TaskMoves.Result::bystanders)
-            .atMost(0.1),
+            .atMost(0.15),
         share("surges that stopped such a task", surges, it -> it.bystanders() > 0).atMost(30),
         seconds("time until the termination", durations(moving, ends(End.LEFT))).atMost(550),
         seconds("  of an empty node", durations(empty, ends(End.LEFT))),

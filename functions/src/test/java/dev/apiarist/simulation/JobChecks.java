@@ -1,5 +1,6 @@
 package dev.apiarist.simulation;
 
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.store.Decision;
@@ -31,7 +32,7 @@ final class JobChecks {
   /** The instances for which the journal says that their jobs are cut short. */
   private final Set<String> cutShort = new HashSet<>();
 
-  /** When a pass last saw each task with a running container, by its ID. */
+  /** When a pass last saw each long job, or running task of a leaving node, by its ID. */
   private final Map<String, Long> seenAt = new HashMap<>();
 
   /** The containers that were stopping when their node was removed. */
@@ -45,6 +46,10 @@ final class JobChecks {
   void read() {
     world.swarm.tasks().stream()
         .filter(it -> it.state() == Task.State.RUNNING)
+        .filter(
+            it ->
+                it.revision().stopsSlowly()
+                    || !world.machines.of(it.node().orElseThrow()).is(Node.Availability.ACTIVE))
         .forEach(it -> seenAt.put(it.id(), world.now));
   }
 
@@ -113,6 +118,11 @@ final class JobChecks {
   }
 
   void drained(Machine machine, ServiceChecks.Before before) {
+    world.violations.arm(
+        Invariant.RUN_MISSED,
+        machine.leavesByChoice(world.now)
+            && world.swarm.tasks().stream()
+                .anyMatch(it -> machine.has(it) && world.workloads.of(it.service()).sleeps()));
     for (Task task : before.tasks()) {
       Workload workload = world.workloads.of(task.service());
       if (!workload.sleeps()
@@ -122,7 +132,6 @@ final class JobChecks {
           || !machine.leavesByChoice(world.now)) {
         continue;
       }
-      world.violations.arm(Invariant.RUN_MISSED);
       Optional.ofNullable(nextRuns.get(new Slot(workload, task.slot())))
           .ifPresent(it -> it.drained.add(machine));
       if (task.isRunning()) {

@@ -235,6 +235,8 @@ record RestChecks(World world) {
       isDownForLong(machine),
       Excuse.CAME_BACK.when(hasStopped && anyCameBack && machine.ranFaultyAt >= since),
       Excuse.FAILED_RELEASE.when(hasStopped && machine.ranFailedReleaseAt >= since),
+      Excuse.MANAGER_WAITS.when(
+          hasStopped && machine.isRaftMember() && world.workloads.stalledAt >= since),
       Excuse.OPERATOR.when(machine.chosenByOperator.isPresent()),
       Excuse.WOULD_OVERLOAD.when(
           hasStopped

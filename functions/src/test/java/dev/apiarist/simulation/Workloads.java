@@ -17,6 +17,9 @@ final class Workloads implements Agent {
   /** How long an engine waits for its volume driver. */
   private static final int MOUNT_TIMEOUT = 100;
 
+  /** When an update was last paused, or could not get its next task to run. */
+  long stalledAt = -1;
+
   private final World world;
   private final Map<ServiceId, Workload> all = new LinkedHashMap<>();
 
@@ -63,6 +66,12 @@ final class Workloads implements Agent {
       workload.demand.ifPresent(demand -> demand.step(workload));
       if (workload.service().updateStatus() == Service.UpdateStatus.IN_PROGRESS) {
         workload.updatingAt = world.now;
+      }
+      if (workload.service().isUpdating()
+          && (workload.service().updateStatus() == Service.UpdateStatus.PAUSED
+              || workload.startsNowhere()
+              || workload.tasks().stream().anyMatch(Task::hasNoSuitableNode))) {
+        stalledAt = world.now;
       }
       if (world.swarm.rollbacks(workload.id) > workload.rollbacks) {
         workload.rollbacks++;
