@@ -60,7 +60,7 @@ class UntidyApplicationsTest {
   private static final String GROUP = "apiarist-small-web";
   private static final Duration LONGEST_START = Duration.ofMinutes(40);
 
-  /** Lasts until the upgrade has launched a node and drained another, also on a busy machine. */
+  /** Lasts until the upgrade has launched a node and paused another, also on a busy machine. */
   private static final Duration SLEEP = Duration.ofSeconds(100);
 
   private static final String CREATE =
@@ -158,7 +158,7 @@ class UntidyApplicationsTest {
 
     assertThat(workers()).noneMatch(UntidyApplicationsTest::hasDataLabel);
     assertThat(watched.runningTasks("shop")).hasSize(2).isEqualTo(shop);
-    assertThat(watched.problems("proxy")).anyMatch(it -> it.contains("are not relabelled"));
+    assertThat(watched.problems("nodes")).anyMatch(it -> it.contains("could stop tasks of proxy"));
 
     run("docker service rm shop");
     watched.await("a label", () -> hasDataLabel(withProxy.equals(home) ? busy : home));
@@ -188,7 +188,7 @@ class UntidyApplicationsTest {
     assertThat(watched.node(home).isHeld()).isTrue();
     assertThat(watched.runningTasks("shop")).isEqualTo(before);
     assertThat(watched.problems(home.value()))
-        .anyMatch(it -> it.contains("its tasks of shop, whose release has stalled"));
+        .anyMatch(it -> it.contains("tasks of shop, whose release has stalled"));
 
     List<Long> replicas =
         cloud.countReplicasDuring(
@@ -326,7 +326,7 @@ class UntidyApplicationsTest {
 
   @Test
   @Order(8)
-  void anUpgradeWaitsForTheLongJobAndForTheNextRunOfASleepingJob() {
+  void anUpgradeWaitsForTheNextRunOfASleepingJobAndForTheLongJob() {
     String leaving = instance(busy);
     onlyOn(
         busy,
@@ -343,26 +343,21 @@ class UntidyApplicationsTest {
     watched.await("the drain", () -> watched.node(busy).availability() == Node.Availability.DRAIN);
     watched.awaitPasses();
 
+    assertThat(watched.journal(leaving, nextRun))
+        .extracting(Decision::reason)
+        .contains("its node is drained");
+    assertThat(watched.tasks("cron", it -> it.state() == Task.State.COMPLETE))
+        .extracting(it -> it.statusUpdatedAt().orElseThrow())
+        .anySatisfy(ended -> assertThat(ended).isBetween(nextRun, nextRun.plus(SLEEP)));
+    assertThat(watched.problems("cron")).isEmpty();
     assertThat(watched.statusOf(busy, "removal", "waits")).contains("job is finishing its work");
     assertThat(isJobRunning()).isTrue();
-    assertThat(watched.problems("cron")).isEmpty();
 
     on(busy, "touch /srv/done");
-    watched.await(
-        "the wait for the next run",
-        () -> watched.statusOf(busy, "removal", "waits").endsWith("cron is due at " + nextRun));
     watched.await("the end of the upgrade", upgrade::isDone);
     upgrade.join();
 
     assertThat(cloud.workers()).doesNotContain(leaving);
-    assertThat(watched.journal(leaving, nextRun))
-        .extracting(Decision::reason)
-        .contains("it is terminated: it is out of date");
-    // Had the node left earlier, the whole delay would have begun again.
-    assertThat(watched.tasks("cron", it -> it.state() == Task.State.COMPLETE))
-        .filteredOn(it -> !it.node().equals(Optional.of(busy)))
-        .extracting(it -> it.statusUpdatedAt().orElseThrow())
-        .anySatisfy(ended -> assertThat(ended).isBetween(nextRun, nextRun.plus(SLEEP)));
   }
 
   /** Its first new task finds no node, so the update neither goes on nor pauses. */
