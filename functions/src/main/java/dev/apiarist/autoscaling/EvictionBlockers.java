@@ -319,7 +319,8 @@ final class EvictionBlockers {
   /** Without a surge, the drain stops all tasks of a service on the node at once. */
   private Optional<Blocker> lastReplicas(Task task, Service service) {
     return Optional.of(service)
-        .filter(it -> task.isRunning() && it.needsReplicaElsewhere())
+        .filter(it -> task.isRunning() && it.replicas().orElse(0) > 1)
+        .filter(it -> !it.allowsAdditionalTasks() && !it.maySleep())
         .filter(
             it ->
                 tasksByService.getOrDefault(it.id(), List.of()).stream()

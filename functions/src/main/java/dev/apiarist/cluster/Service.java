@@ -190,14 +190,6 @@ public record Service(
   }
 
   /**
-   * Whether it has several replicas that move without a surge, so that one must run on another
-   * node.
-   */
-  public boolean needsReplicaElsewhere() {
-    return replicas.orElse(0) > 1 && !allowsAdditionalTasks() && !maySleep();
-  }
-
-  /**
    * Returns why a {@link Surge} would harm the service. The additional tasks get new slots, and
    * Swarm may keep these in place of the old ones (moby/swarmkit {@code
    * manager/orchestrator/replicated/services.go}).

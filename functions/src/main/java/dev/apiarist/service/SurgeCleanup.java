@@ -118,8 +118,12 @@ public record SurgeCleanup(ClusterClients clients) {
     String failure = progress + ": " + noRoom.orElse("tasks did not move in time");
     // If no task is known to work, those that run at the moment are all that the service has.
     boolean sparesAll = running == 0 || !isOverdue;
-    // A slot without attempts cannot start to run, so it loses its ties with the tasks that do.
-    Predicate<Task> isDead = it -> !it.isActive() && surge.get().tasks() <= SORTED_STABLY;
+    // A task that does not run loses its ties. One that is far from running cannot win them
+    // meanwhile.
+    Predicate<Task> isDead =
+        it ->
+            surge.get().tasks() <= SORTED_STABLY
+                && (!it.isActive() || (isOverdue && it.desiredState() == Task.State.READY));
     if (!keeps(tasks, surge.get(), works, works.or(isDead))
         || (sparesAll && !keeps(tasks, surge.get(), Task::isRunning, _ -> false))
         || (!isOverdue && noRoom.isPresent() && mayBeDisplaced(state, service, tasks))) {

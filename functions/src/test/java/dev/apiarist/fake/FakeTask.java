@@ -36,6 +36,9 @@ final class FakeTask {
 
   @Nullable FakeTask predecessor;
 
+  /** Whether Swarm will replace it after its delay, even if its node has come back by then. */
+  boolean wasEvicted;
+
   private Task view;
 
   FakeTask(int number, long slot, long specVersion, int login, Task view) {

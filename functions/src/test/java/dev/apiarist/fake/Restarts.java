@@ -67,7 +67,8 @@ final class Restarts {
     // A task keeps its slot until its own delay has passed, whatever happens to it or its node.
     boolean waits = task.desired() == Task.State.READY && !(isGlobal && isEvicted);
     boolean isDone = service.view.isJob() && task.state() == Task.State.COMPLETE;
-    if (waits || isDone || !(task.hasEnded() || isEvicted)) {
+    task.wasEvicted |= isEvicted;
+    if (waits || isDone || !(task.hasEnded() || task.wasEvicted)) {
       return;
     }
     boolean hasPlace = !isGlobal || node.filter(service::belongsOn).isPresent();

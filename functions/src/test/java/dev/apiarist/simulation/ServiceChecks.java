@@ -104,7 +104,9 @@ final class ServiceChecks {
               Invariant.NEEDLESS_RESTART,
               change,
               workload.describe(task),
-              Excuse.END_OF_SURGE.when(stopped.size() <= extra && !workload.staysWithItsData()),
+              Excuse.END_OF_SURGE.when(
+                  stopped.size() <= extra
+                      && (!workload.staysWithItsData() || change.equals("removeSurplusTasks"))),
               Excuse.UPDATE_GOES_ON.when(
                   change.equals("remove")
                       && machine.filter(it -> updateWaited(workload, it, before)).isPresent()));

@@ -190,7 +190,8 @@ record ServiceWatch(
   /** Whether a drain of the node would stop all its running replicas. */
   boolean runsOnlyOn(NodeId node, Set<NodeId> drained) {
     List<Task> running = history.stream().filter(Task::isRunning).toList();
-    return service.needsReplicaElsewhere()
+    return service.replicas().orElse(0) > 1
+        && !movesAsJob()
         && running.stream().anyMatch(it -> it.node().equals(Optional.of(node)))
         && running.stream()
             .allMatch(

@@ -132,9 +132,14 @@ final class TaskReturn {
     // Its tasks may never run for the whole watch, so only a failure is a reason to wait for them.
     boolean endsAsUsual =
         move.watch() == Removal.Watch.COMPLETES && ended(move, removal.since()).isEmpty();
-    // The update of a relief has caused the failure, and may stay paused.
-    if (found.filter(it -> !it.isUpdating() || removal.cause() == Removal.Cause.RELIEF).isEmpty()
-        || endsAsUsual) {
+    // The update of a relief has caused the failure, or that of a restart may fail too.
+    boolean isOwnUpdate =
+        removal.cause() == Removal.Cause.RELIEF
+            || found
+                .filter(Service::limitsRestarts)
+                .flatMap(it -> Rollback.failureOf(it, List.of(home), clients.now()))
+                .isPresent();
+    if (found.filter(it -> !it.isUpdating() || isOwnUpdate).isEmpty() || endsAsUsual) {
       return;
     }
     Service service = found.get();

@@ -185,6 +185,15 @@ final class NodeScenarios extends Script {
     assertThat(nextRun(asleep)).isBetween(sleeps(2), sleeps(3).minusSeconds(1));
   }
 
+  public void endingTheDrainOfASleepingJobCostsItOneRunToo() {
+    Task asleep = drainSleepingJob();
+    rest();
+
+    set(PAUSE, "c");
+
+    assertThat(nextRun(asleep)).isBetween(sleeps(2), sleeps(3).minusSeconds(1));
+  }
+
   private Task drainSleepingJob() {
     set(PAUSE, "a", "b");
     ServiceId id = stage.deploy(app().exits(0, 0).restartDelay(SLEEP));

@@ -483,8 +483,7 @@ class NodeRemovalTest {
       group.cluster.swarm.setUpdateStatus(group.service, Service.UpdateStatus.PAUSED);
       assertThat(blocker()).isPresent();
 
-      group.cluster.swarm.change(
-          group.service, it -> it.labels(Map.of(LabelKeys.EVACUATE, "false")));
+      group.cluster.swarm.change(group.service, it -> it.replicas(1));
       assertThat(blocker()).isEmpty();
     }
 
