@@ -76,6 +76,11 @@ public record UnfinishedWork(Task task, String service, Instant until) {
     return !task.isAsleep() && task.revision().stopsSlowly();
   }
 
+  public String describeWaitOf(Node node) {
+    return "%s waits, because %s: see docs/rules.md#sleeping-jobs"
+        .formatted(node.name(), describe());
+  }
+
   public String describeLoss() {
     return "Swarm skips the next run of " + service;
   }

@@ -280,7 +280,7 @@ public final class ClusterState {
     return leaving.stream()
         .flatMap(it -> nodeOf(it.instance()).map(node -> runs.get(node.id())).stream())
         .min(Comparator.comparing(UnfinishedWork::until))
-        .map(UnfinishedWork::describe);
+        .map(it -> it.describeWaitOf(it.task().node().flatMap(this::node).orElseThrow()));
   }
 
   public void readNodesAgain() {

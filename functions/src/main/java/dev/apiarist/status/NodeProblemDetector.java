@@ -108,14 +108,21 @@ final class NodeProblemDetector {
   private void checkStalledReleases() {
     NodeRecheck recheck = new NodeRecheck(swarm.state());
     BiConsumer<String, String> report =
-        (subject, what) -> swarm.see(subject, what, "fix that; ", "docs/rules.md#stalled-releases");
+        (subject, what) ->
+            swarm.see(
+                subject,
+                what,
+                "deploy a corrected version, or roll it back; ",
+                "docs/rules.md#stalled-releases");
     for (Node node : swarm.state().nodes().stream().filter(Node::isHeld).toList()) {
       String what = "it is paused for up to an hour. When it becomes active, Swarm may stop ";
       recheck.risk(node).ifPresent(risk -> report.accept(node.id().value(), what + risk));
     }
     recheck.endangered(swarm.now()).values().stream()
         .distinct()
-        .map("labels, reliefs and changes of managers wait: a change of a node could stop "::concat)
+        .map(
+            "a change of a node could stop %s. So some labels, reliefs and removals wait"
+                ::formatted)
         .forEach(what -> report.accept("nodes", what));
   }
 

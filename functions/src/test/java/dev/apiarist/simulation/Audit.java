@@ -234,6 +234,7 @@ record Audit(World world) implements Call.Interceptor {
       world.violations.report(Invariant.EXCEPTION, "", decision.reason());
     }
     world.services.recorded(decision);
+    world.calls.recorded(decision);
     world.jobs.recorded(decision);
     world.capacity.recorded(decision);
     world.gate.recorded(decision);

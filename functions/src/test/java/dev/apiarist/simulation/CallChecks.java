@@ -2,7 +2,10 @@ package dev.apiarist.simulation;
 
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.store.Decision;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Checks the calls that cannot be undone, just before they take effect. An unsafe one seldom does
@@ -18,6 +21,7 @@ final class CallChecks {
   long nodesReadAt;
 
   private final World world;
+  private final Set<String> chosen = new HashSet<>();
 
   CallChecks(World world) {
     this.world = world;
@@ -65,6 +69,13 @@ final class CallChecks {
                     || it.node.orElseThrow().reachable);
   }
 
+  /** An upgrade or a scale-down takes a dead node first, which is no repair. */
+  void recorded(Decision decision) {
+    if (decision.reason().startsWith("it is chosen")) {
+      chosen.add(decision.subject().name());
+    }
+  }
+
   /** The controller terminates an instance that is in service. */
   void terminating(Machine machine) {
     if (machine.isOff || machine.node.isEmpty() || !machine.isInService()) {
@@ -93,6 +104,7 @@ final class CallChecks {
     if (failed.size() > 1
         && 5 * failed.size() > nodes.size()
         && world.now < machine.downSince + OUTAGE_LASTS
+        && !chosen.contains(machine.id().value())
         && !machine.node.orElseThrow().nodeLabels.containsKey(LabelKeys.REMOVAL)) {
       report("repair", machine + " is replaced while " + failed + " are Down");
     }

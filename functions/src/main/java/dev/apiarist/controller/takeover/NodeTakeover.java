@@ -256,7 +256,7 @@ public record NodeTakeover(ClusterClients clients, NodeDrainer drainer) {
                   Optional.ofNullable(
                           UnfinishedWork.distantRuns(state.swarmState(), clients.now())
                               .get(node.id()))
-                      .map(it -> name(node) + " waits: " + it.describe()))
+                      .map(it -> it.describeWaitOf(node)))
           .or(() -> begin(state, node));
     }
     if (removal.filter(it -> it.step() != Removal.Step.TERMINATE).isPresent()) {

@@ -355,7 +355,7 @@ public record NodeUpgrader(ClusterClients clients) {
           .removeOutOfDate(state, group, outOfDate, count)
           .ifPresent(it -> skip(group, it.why(), it.isBlocked()));
       List<Group.Member> old = group.members().stream().filter(outOfDate::contains).toList();
-      return "removing old nodes" + state.awaitedRun(old).map("; "::concat).orElse("");
+      return state.awaitedRun(old).orElse("removing old nodes");
     }
   }
 }
