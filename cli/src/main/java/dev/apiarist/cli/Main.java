@@ -29,6 +29,7 @@ import dev.apiarist.cli.report.PlanCommand;
 import dev.apiarist.cli.report.SnapshotCommand;
 import dev.apiarist.cli.report.StatusCommand;
 import dev.apiarist.cli.report.VolumesCommand;
+import dev.apiarist.cli.stack.StackCommands;
 import dev.apiarist.cli.trial.TrialCommand;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Version;
@@ -140,6 +141,7 @@ public final class Main {
         CommandGroup.of(
             "Deploy services",
             new ConnectCommand(),
+            new StackCommands(),
             new StackCommand.Router(),
             new StackCommand.Monitoring(),
             new StackCommand.Example()),

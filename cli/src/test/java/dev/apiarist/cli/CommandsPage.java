@@ -39,6 +39,12 @@ final class CommandsPage {
       for (CommandLine command : group.commands()) {
         lines.addAll(
             section(Objects.requireNonNull(all.getSubcommands().get(command.getCommandName()))));
+        Objects.requireNonNull(all.getSubcommands().get(command.getCommandName()))
+            .getSubcommands()
+            .values()
+            .stream()
+            .distinct()
+            .forEach(it -> lines.addAll(section(it)));
       }
     }
     return String.join("\n", lines) + "\n";
@@ -48,7 +54,9 @@ final class CommandsPage {
     CommandSpec spec = command.getCommandSpec();
     Help help = new Help(spec, Help.defaultColorScheme(Help.Ansi.OFF));
     String synopsis = help.synopsis(0).replace(" [-h]", "").replaceAll("\\s+", " ").strip();
-    List<String> lines = new ArrayList<>(List.of("", "### " + spec.name()));
+    String name = spec.qualifiedName().replace("./apiarist ", "");
+    String heading = (name.contains(" ") ? "#### " : "### ") + name;
+    List<String> lines = new ArrayList<>(List.of("", heading));
     lines.addAll(List.of(spec.usageMessage().header()));
     lines.addAll(List.of("```text", synopsis.replace('=', ' '), "```"));
     List<String> paragraphs = List.of(spec.usageMessage().description());
@@ -78,7 +86,8 @@ final class CommandsPage {
   private static void addRow(CommandSpec spec, ArgSpec argument, String name, List<String> rows) {
     boolean isShared =
         name.equals("--config FILE")
-            || spec.mixins().values().stream().anyMatch(mixin -> mixin.args().contains(argument));
+            || (spec.parent().parent() == null
+                && spec.mixins().values().stream().anyMatch(it -> it.args().contains(argument)));
     if (!argument.hidden() && !argument.inherited() && !isShared) {
       String meaning = withLinks(String.join(" ", argument.description()));
       rows.add("| `" + name.replace("|", "\\|") + "` | " + meaning + " |");

@@ -43,7 +43,9 @@ class HelpTest {
 
   @ParameterizedTest
   @CsvSource({
-    "./apiarist sta, status",
+    "./apiarist stat, status",
+    "./apiarist stack dep, deploy",
+    "./apiarist stack deploy --no, --no-rollback",
     "apiarist prep, prepare",
     "./apiarist he, help",
     "./apiarist ser, ''",

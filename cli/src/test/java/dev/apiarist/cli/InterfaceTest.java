@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Lists the commands with their options. */
 class InterfaceTest {
@@ -24,6 +25,17 @@ class InterfaceTest {
                   .getCommandSpec()
                   .options()
                   .forEach(option -> found.add(name + " " + option.longestName()));
+              command.getSubcommands().values().stream()
+                  .map(CommandLine::getCommandSpec)
+                  .forEach(
+                      nested -> {
+                        found.add(name + " " + nested.name());
+                        nested
+                            .options()
+                            .forEach(
+                                it ->
+                                    found.add(name + " " + nested.name() + " " + it.longestName()));
+                      });
               for (String synopsis : command.getCommandSpec().usageMessage().customSynopsis()) {
                 OPTION
                     .matcher(synopsis)

@@ -59,7 +59,7 @@ class ManualTest {
         .filteredOn(
             line -> {
               String command = line.split(" ", 2)[0];
-              String word = line.substring(line.indexOf(' ') + 1);
+              String word = line.substring(line.lastIndexOf(' ') + 1);
               return !introduction.contains(word + "`")
                   && sections.stream()
                       .noneMatch(it -> it.startsWith(command + "\n") && names(it, word));

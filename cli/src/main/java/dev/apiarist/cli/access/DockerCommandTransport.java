@@ -13,13 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads from the Docker Engine API with {@code docker system dial-stdio}, which respects {@code
- * DOCKER_HOST} and Docker contexts and returns the API's complete JSON. It never changes anything:
- * requests other than {@code GET} are refused.
+ * DOCKER_HOST} and Docker contexts and returns the API's complete JSON. Requests other than {@code
+ * GET} are refused, unless it is created by {@link #writing}.
  *
  * <p>All requests share one connection, because each new one over {@code ssh://} is a login, which
  * may ask for a password.
@@ -49,6 +50,7 @@ public final class DockerCommandTransport implements DockerHttpClient {
 
   private final List<String> docker;
   private @Nullable Process connection;
+  private boolean mayWrite;
 
   DockerCommandTransport() {
     this(List.of("docker", "system", "dial-stdio"));
@@ -59,6 +61,13 @@ public final class DockerCommandTransport implements DockerHttpClient {
    */
   public DockerCommandTransport(List<String> docker) {
     this.docker = List.copyOf(docker);
+  }
+
+  /** Returns a transport that also sends changes. */
+  public static DockerCommandTransport writing(List<String> docker) {
+    DockerCommandTransport transport = new DockerCommandTransport(docker);
+    transport.mayWrite = true;
+    return transport;
   }
 
   /** Connects to the swarm that docker is connected to, and says which it is. */
@@ -97,12 +106,12 @@ public final class DockerCommandTransport implements DockerHttpClient {
    */
   @Override
   public synchronized Response execute(Request request) {
-    if (!request.method().equals("GET")) {
+    if (!mayWrite && !request.method().equals("GET")) {
       throw new UnsupportedOperationException(request.method());
     }
     if (connection != null) {
       try {
-        return checked(exchange(connection, request.path()));
+        return checked(exchange(connection, request));
       } catch (IOException endedWhileIdle) {
         close();
       }
@@ -111,7 +120,7 @@ public final class DockerCommandTransport implements DockerHttpClient {
       Process process = new ProcessBuilder(docker).start();
       connection = process;
       try {
-        return checked(exchange(process, request.path()));
+        return checked(exchange(process, request));
       } catch (IOException ended) {
         throw new CommandException(dockerError(process), ended);
       }
@@ -121,12 +130,16 @@ public final class DockerCommandTransport implements DockerHttpClient {
   }
 
   /** Reads the whole response, so that the connection is free for the next request. */
-  private static DockerResponse exchange(Process process, String path) throws IOException {
+  private static DockerResponse exchange(Process process, Request request) throws IOException {
     OutputStream out = process.getOutputStream();
     try {
-      out.write(
-          ("GET " + path + " HTTP/1.1\r\nHost: docker\r\n\r\n")
-              .getBytes(StandardCharsets.US_ASCII));
+      StringBuilder head = new StringBuilder(request.method() + " " + request.path());
+      head.append(" HTTP/1.1\r\nHost: docker\r\n");
+      request.headers().forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
+      byte[] body = Objects.requireNonNullElse(request.bodyBytes(), new byte[0]);
+      head.append(body.length == 0 ? "\r\n" : "Content-Length: " + body.length + "\r\n\r\n");
+      out.write(head.toString().getBytes(StandardCharsets.US_ASCII));
+      out.write(body);
       out.flush();
       return DockerResponse.read(process.getInputStream());
     } catch (IOException | NumberFormatException broken) {
@@ -136,12 +149,44 @@ public final class DockerCommandTransport implements DockerHttpClient {
     }
   }
 
-  private static String line(InputStream in) throws IOException {
+  /** Reads a line of an HTTP message. */
+  public static String line(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
     for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
       line.append((char) next);
     }
     return line.toString().strip();
+  }
+
+  /** Reads the headers of an HTTP message. Their names have no letter case. */
+  public static Map<String, String> headers(InputStream in) throws IOException {
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (String line = line(in); !line.isEmpty(); line = line(in)) {
+      String[] header = line.split(":", 2);
+      headers.put(header[0], header.length > 1 ? header[1].strip() : "");
+    }
+    return headers;
+  }
+
+  /** Reads the body that the headers announce. */
+  public static byte[] body(InputStream in, Map<String, String> headers) throws IOException {
+    if (!headers.containsKey("Transfer-Encoding")) {
+      return bytes(in, Integer.parseInt(headers.getOrDefault("Content-Length", "0")));
+    }
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    int size;
+    do {
+      size = Integer.parseInt(line(in), 16);
+      body.write(bytes(in, size));
+      line(in);
+    } while (size > 0);
+    return body.toByteArray();
+  }
+
+  private static byte[] bytes(InputStream in, int count) throws IOException {
+    byte[] bytes = new byte[count];
+    new DataInputStream(in).readFully(bytes);
+    return bytes;
   }
 
   private static String dockerError(Process process) throws IOException {
@@ -179,31 +224,14 @@ public final class DockerCommandTransport implements DockerHttpClient {
     /** Finds the end of the body as in https://www.rfc-editor.org/rfc/rfc9112#section-6.3. */
     static DockerResponse read(InputStream in) throws IOException {
       int status = Integer.parseInt(line(in).replaceFirst("^HTTP/\\S+ (\\d{3}).*", "$1"));
-      Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-      for (String line = line(in); !line.isEmpty(); line = line(in)) {
-        String[] header = line.split(":", 2);
-        headers.put(header[0], header.length > 1 ? header[1].strip() : "");
-      }
+      Map<String, String> headers = DockerCommandTransport.headers(in);
+      boolean hasLength =
+          status == 204
+              || headers.containsKey("Transfer-Encoding")
+              || headers.containsKey("Content-Length");
       ByteArrayOutputStream body = new ByteArrayOutputStream();
-      if (headers.containsKey("Transfer-Encoding")) {
-        int size;
-        do {
-          size = Integer.parseInt(line(in), 16);
-          body.write(bytes(in, size));
-          line(in);
-        } while (size > 0);
-      } else if (headers.containsKey("Content-Length")) {
-        body.write(bytes(in, Integer.parseInt(headers.get("Content-Length"))));
-      } else {
-        in.transferTo(body);
-      }
+      body.write(hasLength ? DockerCommandTransport.body(in, headers) : in.readAllBytes());
       return new DockerResponse(status, headers, body);
-    }
-
-    private static byte[] bytes(InputStream in, int count) throws IOException {
-      byte[] bytes = new byte[count];
-      new DataInputStream(in).readFully(bytes);
-      return bytes;
     }
 
     @Override

@@ -1,0 +1,124 @@
+package dev.apiarist.cli.stack;
+
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.stack.Releases.Release;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.json.Json;
+import dev.apiarist.snapshot.SwarmReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** Restores the services of an earlier release. It removes nothing, and spares data. */
+record Restoration(Engine engine, String stack, Terminal out, StackCommands.Waiting options) {
+  /**
+   * Restores the newest release that is not running.
+   *
+   * @param chosen the services to restore, whatever they are; empty for all that are safe
+   */
+  void rollBack(List<String> chosen) {
+    Map<String, Object> services = engine.named("services", stack);
+    if (services.isEmpty()) {
+      throw new CommandException("this swarm has no stack " + stack);
+    }
+    List<String> names =
+        chosen.stream().map(it -> services.containsKey(it) ? it : stack + "_" + it).toList();
+    if (!services.keySet().containsAll(names)) {
+      throw new CommandException(
+          "--service must be one of " + String.join(", ", services.keySet()));
+    }
+    Set<String> present = Set.copyOf(services.keySet());
+    services.keySet().removeIf(it -> !names.isEmpty() && !names.contains(it));
+    Releases releases = new Releases(engine, stack);
+    List<Release> all = releases.all();
+    // After a failed deployment, Swarm itself may have restored the newest release.
+    boolean isUnfinished = names.isEmpty() && releases.isUnfinished();
+    Release target =
+        all.stream()
+            .filter(it -> isUnfinished || !it.isRunBy(services))
+            .findFirst()
+            .orElseThrow(
+                () -> new CommandException("no earlier release of " + stack + " is saved"));
+    target.specs().keySet().stream()
+        .filter(it -> !present.contains(it))
+        .forEach(it -> out.line(it + " was removed. To restore it, deploy its stack file"));
+    if (!options.isDryRun && names.isEmpty()) {
+      // From here on, another attempt has the same target.
+      releases.begin();
+      all.stream()
+          .filter(it -> it.number() > target.number())
+          .forEach(it -> releases.remove(it.number()));
+    }
+    restore(target, services, !names.isEmpty());
+    if (!options.isDryRun && names.isEmpty()) {
+      releases.finish();
+    }
+  }
+
+  /**
+   * Returns whether it has skipped no service.
+   *
+   * @param services those to restore, each with the replicas that it should have
+   */
+  boolean restore(Release target, Map<String, Object> services, boolean isForced) {
+    Rollout rollout = new Rollout(engine, stack, out, options);
+    Map<String, Object> present = engine.named("services", stack);
+    List<String> skipped = new ArrayList<>();
+    present.keySet().retainAll(services.keySet());
+    present.forEach(
+        (name, live) -> {
+          if (!target.specs().containsKey(name)) {
+            skipped.add(
+                name + " stays, because it is new. To remove it: docker service rm " + name);
+            return;
+          }
+          OptionalInt replicas = SwarmReader.readService(services.get(name)).replicas();
+          Object saved = Specs.withReplicas(Json.objectAt(target.specs(), name), replicas);
+          Object spec = Json.objectAt(live, "Spec");
+          Set<String> changes = Specs.changes(Specs.next(saved, live), spec);
+          Optional<String> risk = risk(saved).or(() -> risk(spec)).filter(_ -> !isForced);
+          if (risk.isPresent() && !Specs.matches(saved, live)) {
+            skipped.add(
+                "%1$s stays, because %2$s. To restore it: ./apiarist stack rollback --service %1$s %3$s"
+                    .formatted(name, risk.get(), stack));
+          } else if (risk.isEmpty() && !changes.isEmpty()) {
+            out.line(name + " is restored: " + Deployment.describe(changes));
+            if (!options.isDryRun) {
+              rollout.write(name, saved, "");
+            }
+          } else if (risk.isEmpty() && SwarmReader.readService(live).isUpdating()) {
+            rollout.watch(name, live);
+          }
+        });
+    skipped.forEach(out::line);
+    if (!options.isDryRun) {
+      rollout.await();
+      out.success(
+          stack
+              + " is rolled back"
+              + (skipped.isEmpty() ? "" : ", except for the services that stay"));
+    }
+    return skipped.isEmpty();
+  }
+
+  /** Says why an older version of a service could harm data. */
+  static Optional<String> risk(Object spec) {
+    Service service = Specs.read(spec);
+    if (service.isJob()
+        || service.maySleep()
+        || (!service.restartsTasks() && service.mayFinish())) {
+      return Optional.of("it is a job");
+    }
+    boolean hasVolume =
+        Json.listAt(spec, "TaskTemplate", "ContainerSpec", "Mounts").stream()
+            .filter(it -> Json.textAt(it, "", "Type").matches("volume|cluster"))
+            .filter(it -> !Json.textAt(it, "", "Source").isEmpty())
+            .anyMatch(it -> !Boolean.TRUE.equals(Json.at(it, "ReadOnly")));
+    return Optional.of("it has a writable volume")
+        .filter(_ -> hasVolume || !service.writableBinds().isEmpty());
+  }
+}

@@ -1,0 +1,132 @@
+package dev.apiarist.cli.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.json.Json;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProgressTest {
+  private static final Instant NOW = Instant.parse("2026-01-31T12:00:00Z");
+
+  private final List<@Nullable Object> tasks = new ArrayList<>();
+  private Map<String, @Nullable Object> live = service("");
+  private boolean isUpdate = true;
+
+  private static Map<String, @Nullable Object> service(String template) {
+    return SpecsTest.live(SpecsTest.spec(1, "", template));
+  }
+
+  /** Adds a task of the present version, which has had its state for some seconds. */
+  private Map<String, @Nullable Object> task(String state, String desired, int age, String error) {
+    var task =
+        SpecsTest.json(
+            """
+            {'ID':'t%d','ServiceID':'web','Slot':1,'NodeID':'n1','DesiredState':'%s',
+             'CreatedAt':'%s','Status':{'State':'%s','Timestamp':'%3$s','Err':'%s'}}
+            """
+                .formatted(tasks.size(), desired, NOW.minusSeconds(age), state, error));
+    task.put("Spec", Json.at(live, "Spec", "TaskTemplate"));
+    tasks.add(task);
+    return task;
+  }
+
+  private String progress(String... earlier) {
+    Progress it = Progress.of(live, tasks, Set.of(earlier), isUpdate, Duration.ofSeconds(30), NOW);
+    return it.state() + " " + it.text();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"29, WAITING", "30, DONE"})
+  void watchesANewTask(int age, String state) {
+    task("running", "running", age, "");
+
+    assertThat(progress()).startsWith(state);
+  }
+
+  @Test
+  void countsOldTasksOnlyIfJustThePlacementHasChanged() {
+    task("running", "running", 900, "");
+
+    live = service("'ContainerSpec':{'Image':'web:2'}");
+    assertThat(progress()).startsWith("WAITING 0 of 1");
+    live = service("'Placement':{'Constraints':['node.role==worker']}");
+    assertThat(progress()).startsWith("DONE");
+  }
+
+  @Test
+  void failsAnUpdateForOneCrashButNotForAnEarlierOne() {
+    task("failed", "shutdown", 50, "exit (3)");
+    task("running", "running", 40, "");
+
+    assertThat(progress()).isEqualTo("FAILED a new task is failed: exit (3)");
+    assertThat(progress("t0")).startsWith("DONE");
+  }
+
+  @Test
+  void givesANewServiceThreeAttempts() {
+    isUpdate = false;
+    task("running", "running", 1, "");
+    task("failed", "shutdown", 20, "no database");
+    task("failed", "shutdown", 10, "no database");
+    assertThat(progress()).startsWith("WAITING");
+
+    task("failed", "shutdown", 5, "no database");
+    assertThat(progress()).startsWith("FAILED");
+  }
+
+  @Test
+  void failsAfterSwarmsOwnRollback() {
+    task("running", "running", 900, "");
+    task("rejected", "shutdown", 9, "No such image").put("Spec", Map.of("ForceUpdate", 1));
+    live.put("UpdateStatus", Map.of("State", "rollback_completed", "Message", "rolled back"));
+
+    assertThat(progress()).startsWith("FAILED").contains("No such image", "rolled back");
+  }
+
+  @Test
+  void failsForAServerThatExitsWithZero() {
+    task("complete", "shutdown", 1, "");
+
+    assertThat(progress()).startsWith("FAILED").contains("health check");
+  }
+
+  @Test
+  void acceptsTheQuickRunOfASleepingJob() {
+    live = service("'RestartPolicy':{'Delay':86400000000000}");
+    live.put("UpdateStatus", Map.of("State", "paused"));
+    task("complete", "shutdown", 1, "");
+    task("ready", "ready", 1, "");
+
+    assertThat(progress()).startsWith("DONE");
+  }
+
+  @Test
+  void waitsUntilThePresentRunOfAJobHasCompleted() {
+    Json.objectAt(live, "Spec").put("Mode", Map.of("ReplicatedJob", Map.of()));
+    live.put("JobStatus", Map.of("JobIteration", Map.of("Index", 1)));
+    task("complete", "complete", 900, "");
+    var run = task("running", "complete", 100, "");
+    run.put("JobIteration", Map.of("Index", 1));
+    assertThat(progress()).startsWith("WAITING");
+
+    Json.objectAt(run, "Status").put("State", "complete");
+    assertThat(progress()).startsWith("DONE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pending, no suitable node, no suitable node", "new, '', no address"})
+  void saysWhyATaskIsPending(String state, String error, String reason) {
+    task(state, "ready", 100, error);
+
+    assertThat(progress()).startsWith("WAITING").contains(reason);
+  }
+}

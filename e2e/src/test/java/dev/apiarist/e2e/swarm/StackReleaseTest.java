@@ -1,0 +1,224 @@
+package dev.apiarist.e2e.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cli.access.FakeAws;
+import dev.apiarist.json.Json;
+import dev.apiarist.local.aws.HttpAnswer;
+import dev.apiarist.local.engine.Command;
+import dev.apiarist.local.engine.NodeImage;
+import dev.apiarist.local.engine.Polling;
+import dev.apiarist.local.engine.TestSwarm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code stack deploy} and {@code stack rollback} on a real engine, under load. */
+@Tag("integration")
+class StackReleaseTest {
+  private static final String NODE = "i-0000000000000ab01";
+
+  /** The image borrows the node's programs. Its registry refuses connections at once. */
+  private static final String IMAGE =
+      "mkdir /tmp/r; cp -P /bin /lib* /tmp/r; tar -C /tmp/r -c . | docker import - 127.0.0.1:9/base";
+
+  private static final String STACK =
+      """
+      x-base: &base
+        image: 127.0.0.1:9/base
+        volumes: [/usr:/usr:ro]
+        stop_grace_period: 2s
+      services:
+        web:
+          <<: *base
+          command: [python3, -u, /web.py]
+          configs: [{source: web, target: /web.py}]
+          secrets: [db]
+          healthcheck: {test: [CMD, bash, -c, '</dev/tcp/127.0.0.1/80'], interval: 1s, retries: 30}
+          deploy:
+            replicas: 2
+            endpoint_mode: dnsrr
+            update_config: {order: start-first, parallelism: 0, monitor: 1s}
+            labels: {apiarist.scaleMin: "2", apiarist.scaleMax: "9", apiarist.cpu: 70%}
+        load:
+          <<: *base
+          command: [python3, -u, /load.py]
+          configs: [{source: load, target: /load.py}]
+          deploy: {endpoint_mode: dnsrr}
+        migrate:
+          <<: *base
+          command: [bash, -c, 'echo $$HOME']
+          secrets: [db]
+          deploy: {mode: replicated-job, endpoint_mode: dnsrr, restart_policy: {condition: none}}
+        nightly:
+          <<: *base
+          command: [sleep, "${NIGHTLY:-1000}"]
+          deploy:
+            replicas: 0
+            endpoint_mode: dnsrr
+            restart_policy: {condition: none}
+            labels: {apiarist.cron: 0 3 * * *}
+      configs:
+        web: {file: web.py}
+        load: {file: load.py}
+      secrets:
+        db: {labels: {apiarist.from: "/shop/db#password"}}
+      """;
+
+  private static final String WEB =
+      """
+      import os, signal, socket, threading
+      version, password = "%s", open("/run/secrets/db").read()
+      def crash():
+          print("the database refuses " + password)
+          os._exit(3)
+      if version == "broken": threading.Timer(12, crash).start()
+      signal.signal(signal.SIGTERM, lambda *_: threading.Timer(1, os._exit, [0]).start())
+      server = socket.create_server(("", 80))
+      while True:
+          with server.accept()[0] as client:
+              try: client.sendall((version + " " + password).encode())
+              except OSError: pass
+      """;
+
+  /** Prints each answer, and never repeats a request. It begins once the service answers. */
+  private static final String LOAD =
+      """
+      import socket, time
+      begun = False
+      while True:
+          try:
+              with socket.create_connection(("web", 80), 10) as web: print(web.recv(99).decode() or "lost")
+              begun = True
+          except OSError as error:
+              if begun: print("lost", error)
+          time.sleep(0.05)
+      """;
+
+  private final TestSwarm swarm = TestSwarm.of(NodeImage.TRIXIE);
+  private final FakeAws aws = new FakeAws();
+  private final Map<String, String> shell = new HashMap<>(aws.shell());
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void start() throws IOException {
+    shell.put("DOCKER_HOST", "tcp://" + swarm.init(NODE) + ":2376");
+    shell.putAll(Map.of("DOCKER_TLS_VERIFY", "1", "DOCKER_CERT_PATH", folder.toString()));
+    shell.put("AWS_EC2_METADATA_DISABLED", "true");
+    swarm.on(NODE, IMAGE);
+    Files.writeString(folder.resolve("ca.pem"), swarm.credentials().caCertificate());
+    Files.writeString(folder.resolve("cert.pem"), swarm.credentials().certificate());
+    Files.writeString(folder.resolve("key.pem"), swarm.credentials().key());
+    Files.writeString(folder.resolve("stack.yml"), STACK);
+    Files.writeString(folder.resolve("load.py"), LOAD);
+  }
+
+  @AfterEach
+  void stop() {
+    aws.close();
+    swarm.close();
+  }
+
+  @Test
+  void shipsAnApplicationUnderLoad() throws IOException {
+    assertThat(deploy("--dry-run").error()).contains("cannot read /shop/db");
+    prepare("one", "first-password");
+    assertThat(succeed(deploy("--dry-run"))).contains("shop_web is created");
+    assertThat(docker("config ls -q; docker secret ls -q; docker service ls -q")).isEmpty();
+    succeed(deploy("--watch=1s"));
+
+    // As the controller does: it scales a service, and starts a scheduled run.
+    docker("service scale --detach shop_web=3 shop_nightly=1");
+    assertThat(Polling.until(Duration.ofMinutes(1), () -> running("web") == 3)).isTrue();
+    String tasks = docker("stack ps --quiet shop | sort");
+    succeed(deploy("--watch=1s"));
+    assertThat(docker("stack ps --quiet shop | sort")).as("after the same file").isEqualTo(tasks);
+
+    prepare("two", "second-password");
+    assertThat(succeed(deploy("--watch=1s"))).contains("shop_web restarts: Configs, Secrets");
+    assertServes("two second-password", 3);
+    assertThat(answers()).contains("one first-password").noneMatch(it -> it.startsWith("lost"));
+
+    prepare("broken", "second-password");
+    Command.Result broken = deploy();
+    assertThat(broken.status()).as(broken.toString()).isEqualTo(1);
+    assertThat(broken.error()).contains("shop_web", "non-zero exit (3)", "It is rolled back");
+    assertThat(broken.output()).contains("the database refuses ***");
+    assertServes("two second-password", 3);
+
+    docker("service scale --detach shop_web=4");
+    assertThat(succeed(apiarist(List.of("rollback", "--watch=1s"))))
+        .contains("shop_migrate stays, because it is a job");
+    assertServes("one first-password", 4);
+
+    shell.put("NIGHTLY", "999");
+    assertThat(deploy("--timeout=1s").error()).contains("run of shop_nightly has not ended");
+    assertThat(docker("service ps --quiet shop_nightly").lines()).hasSize(1);
+    assertThat(running("nightly")).isOne();
+
+    shell.remove("NIGHTLY");
+    prepare("one", "first-password");
+    succeed(deploy("--watch=1s"));
+    assertThat(docker("config ls --quiet --filter name=shop_web").lines()).hasSize(1);
+  }
+
+  private void prepare(String version, String password) throws IOException {
+    Files.writeString(folder.resolve("web.py"), WEB.formatted(version));
+    String value = Json.write(Map.of("password", password));
+    String answer = Json.write(Map.of("Parameter", Map.of("Value", value)));
+    aws.on("POST /", _ -> HttpAnswer.text(200, "application/x-amz-json-1.1", answer));
+  }
+
+  private void assertServes(String answer, int replicas) {
+    assertThat(running("web")).isEqualTo(replicas);
+    assertThat(answers().reversed().subList(0, 10)).containsOnly(answer);
+  }
+
+  private List<String> answers() {
+    return docker("logs $(docker ps --quiet --filter name=shop_load)").lines().toList();
+  }
+
+  private long running(String service) {
+    String format = "service ps --filter desired-state=running --format '{{.CurrentState}}' shop_";
+    return docker(format + service).lines().filter(it -> it.startsWith("Running")).count();
+  }
+
+  private String docker(String arguments) {
+    return swarm.on(NODE, "docker " + arguments);
+  }
+
+  private static String succeed(Command.Result result) {
+    assertThat(result.status()).as(result.toString()).isZero();
+    return result.output();
+  }
+
+  private Command.Result deploy(String... options) {
+    List<String> arguments = new ArrayList<>(List.of("deploy", "--resolve-image=never"));
+    arguments.addAll(List.of("-c", folder.resolve("stack.yml").toString()));
+    arguments.addAll(List.of(options));
+    return apiarist(arguments);
+  }
+
+  private Command.Result apiarist(List<String> arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(List.of("dev.apiarist.cli.Main", "stack"));
+    command.addAll(arguments);
+    command.add("shop");
+    Command.Result result = Command.run(Duration.ofMinutes(3), shell, command);
+    System.out.println(arguments + "\n" + result.output() + "\n" + result.error());
+    assertThat(result.output() + result.error()).doesNotContain("-password");
+    return result;
+  }
+}
