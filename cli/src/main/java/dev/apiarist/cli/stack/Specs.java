@@ -111,7 +111,8 @@ final class Specs {
     int written = target.replicas().orElse(1);
     int min = labels.min().orElse(0);
     // Without replicas, a service that cannot scale to zero is switched off.
-    if ((labels.min().isEmpty() && labels.max().isEmpty()) || (written == 0 && min > 0)) {
+    boolean hasBounds = labels.min().isPresent() || labels.max().isPresent();
+    if (!hasBounds || !target.isOn("autoscale", true) || (written == 0 && min > 0)) {
       return written;
     }
     int now = present.map(it -> it.replicas().orElse(written)).orElse(written);

@@ -77,6 +77,7 @@ final class Checks {
             List.of(manager()),
             lane("monitoring", monitoring()),
             lane("example", List.of(example())),
+            lane("release", List.of(release())),
             end())
         .flatMap(List::stream)
         .toList();
@@ -288,6 +289,15 @@ final class Checks {
                 MonitoringChecks::removeStacks,
                 "Nodes may leave again once the stacks with local volumes are removed.")
             .after(DOCKER));
+  }
+
+  private static Check release() {
+    return check(
+            "release",
+            8,
+            ReleaseCheck::run,
+            "An application is deployed, updated and rolled back with ./apiarist stack.")
+        .after(DOCKER);
   }
 
   private static Check example() {

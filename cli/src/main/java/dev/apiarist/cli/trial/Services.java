@@ -56,12 +56,16 @@ final class Services implements AutoCloseable {
 
   /** Creates a service that runs a script. It may be created again with the same name. */
   void create(String name, String options, String script) {
+    create(name, "--entrypoint sh " + options, busybox(), "-c", script);
+  }
+
+  String busybox() {
     if (busybox.isEmpty()) {
       busybox =
           Optional.of(
               cluster.local().map(it -> it.registry() + "/whoami:1").orElse("busybox:1.37"));
     }
-    create(name, "--entrypoint sh " + options, busybox.get(), "-c", script);
+    return busybox.get();
   }
 
   void create(String name, String options, String image, String... arguments) {

@@ -42,7 +42,10 @@ class SpecsTest {
   }
 
   @Test
-  void takesTheReplicasOfAServiceWithoutBoundsFromItsFile() {
+  void takesTheReplicasFromTheFileIfApiaristDoesNotScale() {
+    Object held = spec(3, BOUNDS + ",'apiarist.autoscale':'false'", "");
+
+    assertThat(replicas(Specs.next(held, live(spec(5, BOUNDS, ""))))).isEqualTo(3);
     assertThat(replicas(Specs.next(spec(2, "", ""), live(spec(5, "", ""))))).isEqualTo(2);
   }
 
