@@ -217,6 +217,17 @@ public record Service(
     return mode == Mode.REPLICATED_JOB || mode == Mode.GLOBAL_JOB;
   }
 
+  /**
+   * Whether it has the label {@code cron}, and the form of a scheduled job. It then has one replica
+   * during a run, and none between runs.
+   */
+  public boolean isScheduled() {
+    return !restartsTasks()
+        && replicas.orElse(2) <= 1
+        && !label("cron").orElse("").isBlank()
+        && label("scaleMin").or(() -> label("scaleMax")).isEmpty();
+  }
+
   public boolean isGlobal() {
     return mode == Mode.GLOBAL || mode == Mode.GLOBAL_JOB;
   }

@@ -1,6 +1,7 @@
 package dev.apiarist.notification;
 
 import dev.apiarist.store.Decision;
+import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import java.util.List;
 import java.util.Set;
@@ -27,8 +28,13 @@ public record NotificationFilter(Set<NotificationResult> results, Set<String> ki
   public boolean matches(Decision decision) {
     boolean kindMatches =
         kinds.isEmpty()
-            ? ROUTINE.stream().noneMatch(decision::is)
+            ? ROUTINE.stream().noneMatch(decision::is) && !isOrdinaryRun(decision)
             : kinds.contains(decision.kind());
     return kindMatches && results.contains(NotificationResult.of(decision));
+  }
+
+  private static boolean isOrdinaryRun(Decision decision) {
+    return decision.is(DecisionKind.JOB)
+        && Set.of(Outcome.WAITING, Outcome.DONE).contains(decision.outcome());
   }
 }

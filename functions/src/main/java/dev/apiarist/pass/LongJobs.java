@@ -62,12 +62,16 @@ public final class LongJobs {
     return deleted;
   }
 
+  /** Whether only a note still has this task. */
+  public static boolean isDeleted(Task task) {
+    return task.revision().number() == DELETED;
+  }
+
   /** Notes the running tasks too, because they can be stopped and deleted between two passes. */
   public static void record(ClusterState state, Instant now) {
     Map<String, Map<String, String>> notes = new HashMap<>();
     for (Task task : state.tasks()) {
-      if (needsNote(task, state)
-          && !(task.revision().number() == DELETED && hasEnded(task, state, now))) {
+      if (needsNote(task, state) && !(isDeleted(task) && hasEnded(task, state, now))) {
         notes
             .computeIfAbsent(task.node().orElseThrow().value(), _ -> new HashMap<>())
             .put(task.id(), note(task));

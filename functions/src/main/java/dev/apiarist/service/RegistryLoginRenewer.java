@@ -44,6 +44,7 @@ public record RegistryLoginRenewer(
     for (Service service : state.services()) {
       if (service.isImageInEcr()
           && !service.isJob()
+          && !service.isScheduled()
           && service.updateStatus() != UpdateStatus.IN_PROGRESS
           && !state.tasksOf(service).stream().allMatch(Task::isRunning)) {
         guard.run(Subject.of(service), () -> renew(state.swarm(), service));
@@ -69,6 +70,23 @@ public record RegistryLoginRenewer(
               "its login to Amazon ECR is renewed: nodes could not pull its image",
               Map.of("image", service.image()));
     }
+  }
+
+  /**
+   * A scheduled run has only one attempt, so its login must be fresh. Returns whether the service
+   * has changed.
+   */
+  public boolean renewBeforeRun(SwarmClient swarm, Service service) {
+    String renewed = "registry-login#" + service.id() + "#run";
+    if (!service.isImageInEcr() || leases.claimedUntil(renewed, clock.instant()).isPresent()) {
+      return false;
+    }
+    RegistryLogin login = logins.get();
+    boolean isOurs = service.image().startsWith(login.registry() + "/");
+    if (!isOurs || swarm.renewRegistryLogin(service, login)) {
+      leases.claim(renewed, clock.instant(), RECENTLY);
+    }
+    return isOurs;
   }
 
   /** While an update is paused, this must be the error of all its failed tasks. */

@@ -134,7 +134,7 @@ public record Schedule(Set<DayOfWeek> days, Duration from, Duration to, ZoneId z
     return time;
   }
 
-  private static ZoneId readZone(String word) {
+  static ZoneId readZone(String word) {
     Optional<ZoneId> zone = findZone(word);
     if (zone.isPresent()) {
       return zone.get();

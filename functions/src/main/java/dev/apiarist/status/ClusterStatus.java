@@ -25,6 +25,7 @@ import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
 import dev.apiarist.controller.capacity.MemoryUse;
 import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.controller.ingress.PublishedPorts;
+import dev.apiarist.controller.job.JobRecord;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.controller.upgrade.AutoUpgrade;
@@ -66,6 +67,7 @@ import java.util.stream.Collectors;
  * @param volumes the block volumes of services, by {@link VolumeNote#subject}
  * @param spotOnly the names of the services that only Spot instances can run
  * @param scaling why services that scale by their labels have their replicas
+ * @param jobs the last runs of scheduled jobs
  * @param operations the progress of an {@code upgrade} and a {@code takeover} that are running
  * @param autoUpgrades what the automatic upgrade of each pool waits for
  * @param pause the operator's pause, if it is in force
@@ -84,6 +86,7 @@ public record ClusterStatus(
     List<Problem> problems,
     List<String> spotOnly,
     Map<ServiceId, String> scaling,
+    Map<ServiceId, JobRecord> jobs,
     Map<String, String> operations,
     Map<String, String> autoUpgrades,
     Optional<Pause> pause,
@@ -128,6 +131,7 @@ public record ClusterStatus(
   public boolean hasFinished(Service service) {
     return (service.isJob() || service.replicas().orElse(0) > 0)
         && service.mayFinish()
+        && !service.isScheduled()
         && swarm.tasks().stream()
             .filter(task -> task.service().equals(service.id()))
             .noneMatch(task -> task.isActive() && !task.hasEnded())
@@ -164,6 +168,7 @@ public record ClusterStatus(
     List<Problem> problems = new ArrayList<>();
     List<String> spotOnly = List.of();
     Map<ServiceId, String> scaling = Map.of();
+    Map<ServiceId, JobRecord> jobs = new HashMap<>();
     Map<String, String> operations = new TreeMap<>();
     Map<String, String> autoUpgrades = Map.of();
     Map<String, String> errors = new HashMap<>();
@@ -216,6 +221,18 @@ public record ClusterStatus(
         for (Service service : state.services()) {
           ServiceAutoscaler.unread(service, facts.memory(), clients.now())
               .ifPresent(why -> problems.add(unreadLoad(service, why)));
+          facts
+              .memory()
+              .get(JobRecord.JOB, service.id().value())
+              .ifPresent(
+                  it -> {
+                    jobs.put(service.id(), it);
+                    if (!it.problem().isEmpty()) {
+                      problems.add(
+                          Problem.see(
+                              service.name(), it.problem(), "", "docs/jobs.md#when-a-run-fails"));
+                    }
+                  });
         }
       }
     } catch (DependencyException failed) {
@@ -240,6 +257,7 @@ public record ClusterStatus(
         problems,
         spotOnly,
         scaling,
+        jobs,
         operations,
         autoUpgrades,
         pause,
@@ -300,6 +318,7 @@ public record ClusterStatus(
         Map.of(),
         problems,
         List.of(),
+        Map.of(),
         Map.of(),
         Map.of(),
         Map.of(),

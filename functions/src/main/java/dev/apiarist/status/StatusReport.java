@@ -22,6 +22,8 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
+import dev.apiarist.controller.job.CronLabel;
+import dev.apiarist.controller.job.JobRecord;
 import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
@@ -80,7 +82,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
     report.put(
         "services",
         cluster.swarm().services().stream()
-            .map(service -> service(service, incomplete.contains(service.id()), cluster))
+            .map(service -> service(service, incomplete.contains(service.id()), cluster, now))
             .toList());
     report.put(
         "volumes",
@@ -279,7 +281,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
   }
 
   private Map<String, @Nullable Object> service(
-      Service service, boolean incomplete, ClusterStatus cluster) {
+      Service service, boolean incomplete, ClusterStatus cluster, Instant now) {
     Map<String, @Nullable Object> shown =
         Json.object(
             "service", service.name(),
@@ -292,7 +294,12 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
         .filter(task -> service.maySleep() && !incomplete && task.service().equals(service.id()))
         .flatMap(task -> task.wakesAt().stream())
         .min(Instant::compareTo)
+        .or(() -> CronLabel.read(service).flatMap(it -> it.after(now).findFirst()))
         .ifPresent(at -> shown.put("nextRun", at.truncatedTo(ChronoUnit.SECONDS).toString()));
+    Optional.ofNullable(cluster.jobs().get(service.id()))
+        .map(JobRecord::lastRun)
+        .filter(it -> !it.isEmpty())
+        .ifPresent(it -> shown.put("lastRun", it));
     Optional.ofNullable(cluster.scaling().get(service.id()))
         .ifPresent(why -> shown.put("scaling", why));
     if (service.labels().containsKey(Service.PREVIOUS_IMAGE)) {

@@ -14,6 +14,7 @@ public enum DecisionKind {
   ENROLL,
   EVENT,
   INGRESS,
+  JOB,
   JOIN,
   JOIN_TOKEN,
   LEAVE,

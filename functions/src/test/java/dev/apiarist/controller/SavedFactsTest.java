@@ -61,6 +61,11 @@ class SavedFactsTest {
           "{\"since\": \"2026-12-30T10:00:00Z\"}",
           "BUSY_TASKS",
           "{\"task1\": \"0.14\"}",
+          "JOB",
+          """
+          {"cron": "0 3 * * *", "handled": "2026-12-30T03:00:00Z", "state": "FAILED",
+           "startedAt": "2026-12-30T03:00:20Z", "version": 17, "problem": "it has failed"}
+          """,
           "MEMORY_EFFECT",
           """
           {"tasks": 3, "mean": 89128960, "at": "2026-12-30T10:00:00Z", "finding": "NOT_LOWERED",

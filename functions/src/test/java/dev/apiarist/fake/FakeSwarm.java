@@ -598,6 +598,10 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     store.activeTasks(service).forEach(task -> store.report(task, Task.State.COMPLETE, ""));
   }
 
+  public void fail(ServiceId service, String error) {
+    store.activeTasks(service).forEach(task -> store.report(task, Task.State.FAILED, error));
+  }
+
   /** Makes Swarm refuse to start additional tasks of a service. */
   public void refuseChangesOf(ServiceId service) {
     unchangeable.add(service);

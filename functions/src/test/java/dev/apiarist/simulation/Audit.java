@@ -137,7 +137,7 @@ record Audit(World world) implements Call.Interceptor {
     if (result instanceof Service before) {
       Workload workload = world.workloads.of(before.id());
       int from = before.replicas().orElse(0);
-      if (workload.service().replicas().orElse(0) < from) {
+      if (workload.service().replicas().orElse(0) < from && workload.runs.isEmpty()) {
         world.gate.shrank(workload);
       }
       if (workload.demand.isPresent()) {
@@ -236,6 +236,7 @@ record Audit(World world) implements Call.Interceptor {
     world.services.recorded(decision);
     world.calls.recorded(decision);
     world.jobs.recorded(decision);
+    world.workloads.list().forEach(it -> it.runs.ifPresent(runs -> runs.recorded(decision)));
     world.capacity.recorded(decision);
     world.gate.recorded(decision);
     world.relief.recorded(decision);

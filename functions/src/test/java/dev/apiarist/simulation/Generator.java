@@ -61,7 +61,13 @@ final class Generator {
     if (special.chance(40)) {
       special.application(generator.anyGroup());
     }
-    Story story = Story.parse(generator.text.toString() + untidy.text + scaled.text + special.text);
+    Generator cron = new Generator(Long.rotateLeft(seed, 8) ^ 0xc707);
+    if (cron.chance(12)) {
+      cron.scheduledJob(generator.anyGroup());
+    }
+    Story story =
+        Story.parse(
+            generator.text.toString() + untidy.text + scaled.text + special.text + cron.text);
     Generator used = new Generator(Long.rotateLeft(seed, 16) ^ 0x05ed);
     story = used.chance(15) ? used.withUse(story, hours) : story;
     story = HotServices.add(story, seed);
@@ -162,6 +168,16 @@ final class Generator {
       }
       default -> text.append(" protect");
     }
+  }
+
+  private void scheduledJob(String group) {
+    line("service name=nightly cron=%d job=%d".formatted(pick(2, 10, 30), pick(5, 90, 900)));
+    maybe(80, "cpu=" + pick(250, 1500) + " memory=512");
+    maybe(50, "group=" + group);
+    maybe(15, "crashes=30");
+    maybe(30, "\ndeploy service=nightly at=" + random.nextInt(2000));
+    maybe(30, "\nkill at=" + pick(0, 600, 1800) + " write=" + between(0, 8));
+    maybe(15, "\namnesia at=" + random.nextInt(2000));
   }
 
   /** A release stalls before or during the move. A new local volume may then call for labels. */

@@ -40,6 +40,10 @@ enum Invariant {
   JOB_CUT_SHORT,
   /** No voluntary removal stops a run of a sleeping job, or delays the next one. */
   RUN_MISSED,
+  /**
+   * A due time starts one run of a scheduled job, unless a skip is reported. Runs do not overlap.
+   */
+  SCHEDULED_RUN,
   /** Apiarist terminates an instance that it chose only after its node is drained. */
   TERMINATED_FIRST,
   /** No node is drained while the load balancer sends connections to it. */

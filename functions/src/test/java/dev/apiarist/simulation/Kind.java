@@ -57,6 +57,9 @@ enum Kind {
    * is long enough, and at least ten seconds. So {@code stop=900} is a long job, and {@code
    * completes=30 restartDelay=1800} one that sleeps.
    *
+   * <p>A {@code job} with {@code cron} is a scheduled one. It is due at 0, and then every so many
+   * minutes within the first 35.
+   *
    * <p>Its labels may let it {@code scaleBy} its {@code cpu}, its {@code memory}, a {@code queue},
    * a {@code metric} or a {@code schedule}, between {@code min} and {@code max}. Its {@code load}
    * is the number of tasks that it needs; with a schedule, {@code from} one second of the history
@@ -73,7 +76,7 @@ enum Kind {
   SERVICE(
       "name replicas global job cpu memory group perNode port local block reschedule evacuate startFirst"
           + " rollback monitor delay start stop crashes completes bind onManagers pin node scaleBy min max load from until useCpu useMemory"
-          + " protect flush restartDelay onFailure maxAttempts window grace"
+          + " cron protect flush restartDelay onFailure maxAttempts window grace"
           + " cpuLimit memoryLimit cpuTarget memoryTarget useCache numbered wrongLabel"),
   /** What must be true {@code at} a time, or else at the end. See {@link Expectations}. */
   EXPECT(

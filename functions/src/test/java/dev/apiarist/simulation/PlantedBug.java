@@ -97,6 +97,15 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
                             Task.State.SHUTDOWN)
                         : it)),
         plant(
+            Invariant.SCHEDULED_RUN,
+            "a stopping run counts as gone",
+            "cluster managers=1; group name=web min=1; service name=job job=3000 cron=5 stop=60 grace=60; deploy at=350 service=job",
+            call ->
+                call.name().equals("tasksOf")
+                    ? ((List<?>) Objects.requireNonNull(call.proceed()))
+                        .stream().filter(it -> ((Task) it).isActive()).toList()
+                    : call.proceed()),
+        plant(
             Invariant.LAST_REPLICA,
             "starting tasks count as running",
             "cluster managers=1; group name=web min=1; service name=app replicas=2 start=200; upgrade at=0",

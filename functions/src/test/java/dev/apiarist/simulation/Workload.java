@@ -37,6 +37,9 @@ final class Workload {
   /** Empty unless it scales by its labels. */
   final Optional<Demand> demand;
 
+  /** Empty unless it is a scheduled job. */
+  final Optional<ScheduledRuns> runs;
+
   /** How long a task runs before it fails, or before it ends with status 0. */
   final int crashesAfter;
 
@@ -97,7 +100,7 @@ final class Workload {
     this.world = world;
     this.line = line;
     id = new ServiceId(line.text("name"));
-    wanted = line.number("replicas", 1);
+    wanted = line.number("replicas", line.has("cron") ? 0 : 1);
     crashesAfter = line.number("crashes", Integer.MAX_VALUE);
     completesAfter = line.number("job", line.number("completes", Integer.MAX_VALUE));
     use = constant(line.number("useCpu", 0), line.number("useMemory", 0));
@@ -105,6 +108,7 @@ final class Workload {
         Resources.ofMilliAndMib(
             line.number("cpuLimit", Integer.MAX_VALUE),
             line.number("memoryLimit", Integer.MAX_VALUE));
+    runs = line.has("cron") ? Optional.of(new ScheduledRuns(world, this)) : Optional.empty();
     ties = new Ties(world, this);
     demand = line.has("scaleBy") ? Optional.of(new Demand(world, this)) : Optional.empty();
   }
@@ -136,7 +140,9 @@ final class Workload {
               ? Service.RestartPolicy.LIMITED_IN_WINDOW
               : Service.RestartPolicy.LIMITED);
     }
-    if (line.has("job")) {
+    if (runs.isPresent()) {
+      draft.replicas(0).restarts(Service.RestartPolicy.NEVER);
+    } else if (line.has("job")) {
       draft.mode(Service.Mode.REPLICATED_JOB);
     } else if (line.has("global")) {
       draft.mode(Service.Mode.GLOBAL);
@@ -180,6 +186,7 @@ final class Workload {
 
   private Map<String, String> labelsInStackFile() {
     Map<String, String> labels = new HashMap<>(demand.map(Demand::labels).orElse(Map.of()));
+    runs.ifPresent(it -> labels.put("apiarist.cron", it.label()));
     if (line.has("wrongLabel")) {
       labels.putAll(wrongLabels());
     }
@@ -265,7 +272,7 @@ final class Workload {
   }
 
   void deploy(int replicas) {
-    if (isReplicated()) {
+    if (isReplicated() || runs.isPresent()) {
       noteIfLowered(replicas);
       want(replicas);
       world.swarm.edit(
@@ -317,7 +324,7 @@ final class Workload {
   }
 
   private void runIfJob() {
-    if (line.has("job")) {
+    if (line.has("job") && runs.isEmpty()) {
       world.swarm.runJob(id, wanted);
     }
   }

@@ -64,6 +64,7 @@ final class Workloads implements Agent {
       }
       workload.ties.step();
       workload.demand.ifPresent(Demand::step);
+      workload.runs.ifPresent(ScheduledRuns::step);
       if (workload.service().updateStatus() == Service.UpdateStatus.IN_PROGRESS) {
         workload.updatingAt = world.now;
       }

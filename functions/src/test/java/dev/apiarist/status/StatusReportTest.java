@@ -94,6 +94,7 @@ class StatusReportTest {
             Map.of(),
             Map.of(),
             Map.of(),
+            Map.of(),
             Optional.empty(),
             Map.of());
     return new StatusReport("", "", List.of()).write(cluster, Instant.EPOCH);

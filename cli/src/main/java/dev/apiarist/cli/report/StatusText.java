@@ -248,7 +248,9 @@ public final class StatusText {
       List<String> row = cells(service, uncounted, "service", "mode", "running", "desired");
       if (Boolean.TRUE.equals(Json.at(service, "finished"))) {
         row.set(2, "finished");
-      } else if (Json.at(service, "nextRun") != null && Json.longAt(service, 0, "running") == 0) {
+      } else if (Json.at(service, "nextRun") != null
+          && Json.longAt(service, 0, "running") == 0
+          && !Json.textAt(service, "", "lastRun", "state").endsWith("ing")) {
         row.set(2, "sleeps until " + Json.textAt(service, "", "nextRun"));
       }
       addIf(

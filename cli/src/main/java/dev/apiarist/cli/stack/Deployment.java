@@ -7,11 +7,13 @@ import dev.apiarist.cli.stack.SpecRecorder.Wanted;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.UpdateStatus;
+import dev.apiarist.controller.job.CronLabel;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,6 +47,7 @@ record Deployment(Engine engine, String stack, Terminal out, StackCommands.Deplo
             stack);
     Map<String, Wanted> wanted = recorder.record(files, versions.overrides, flags, out);
 
+    wanted.values().forEach(it -> checkSchedule(Specs.read(it.spec())));
     Releases releases = new Releases(engine, stack);
     Rollout rollout = new Rollout(engine, stack, out, waiting);
     Map<String, Object> before = engine.named("services", stack);
@@ -106,6 +109,15 @@ record Deployment(Engine engine, String stack, Terminal out, StackCommands.Deplo
     releases.finish();
     releases.removeUnused(out);
     out.success(stack + " is deployed");
+  }
+
+  /** Such a service would run now, or never. */
+  private static void checkSchedule(Service service) {
+    Optional<String> problem =
+        Rollout.hasRun(service) ? Optional.of(CronLabel.FORM) : CronLabel.problem(service);
+    if (problem.isPresent()) {
+      throw new CommandException(service.name() + ": its label apiarist.cron " + problem.get());
+    }
   }
 
   /** Says what happens to a service, and returns whether it needs a write. */

@@ -50,7 +50,7 @@ record Progress(State state, String text, String task) {
     reader.accept("services", live);
     history.forEach(it -> reader.accept("tasks", it));
     Service service = SwarmReader.readService(live);
-    if (Specs.isScheduled(service)) {
+    if (service.isScheduled()) {
       return new Progress(State.DONE, "runs on its schedule", "");
     }
     List<Task> all = reader.state().tasks();

@@ -103,7 +103,7 @@ final class Rollout {
   }
 
   static boolean hasRun(Service service) {
-    return Specs.isScheduled(service) && service.replicas().orElse(0) > 0;
+    return service.isScheduled() && service.replicas().orElse(0) > 0;
   }
 
   Progress progress(Object live) {

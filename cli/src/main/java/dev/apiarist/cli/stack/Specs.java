@@ -63,13 +63,6 @@ final class Specs {
     return into;
   }
 
-  /** Whether the controller starts its runs, by raising its replicas. */
-  static boolean isScheduled(Service service) {
-    return !service.label("cron").orElse("").isBlank()
-        && service.mode() == Service.Mode.REPLICATED
-        && !service.restartsTasks();
-  }
-
   /** Returns a copy with other replicas, if it has any. */
   static Map<String, @Nullable Object> withReplicas(Object spec, OptionalInt replicas) {
     Map<String, @Nullable Object> copy = Json.parseObject(Json.write(spec));
@@ -104,8 +97,8 @@ final class Specs {
   }
 
   private static int replicas(Service target, Optional<Service> present) {
-    if (isScheduled(target)) {
-      return present.filter(Specs::isScheduled).map(it -> it.replicas().orElse(0)).orElse(0);
+    if (target.isScheduled()) {
+      return present.filter(Service::isScheduled).map(it -> it.replicas().orElse(0)).orElse(0);
     }
     ScalingLabels labels = ScalingPolicy.ServiceDefaults.STANDARD.labelsOf(target);
     int written = target.replicas().orElse(1);

@@ -130,7 +130,7 @@ final class Versions {
   String redact(String log) {
     return secretLines.stream()
         .filter(it -> it.length() > 3)
-        .sorted(Comparator.comparing(String::length).reversed())
+        .sorted(Comparator.comparingInt(String::length).reversed())
         .reduce(log, (text, secret) -> text.replace(secret, "***"));
   }
 }

@@ -97,7 +97,9 @@ record ServiceView(
     if (isFinished) {
       tally = "finished";
       rests = "It has finished.";
-    } else if (running == 0 && status.has("nextRun")) {
+    } else if (running == 0
+        && status.has("nextRun")
+        && !status.text("lastRun", "state").endsWith("ing")) {
       tally = "sleeps";
       rests = "It sleeps until " + reports.plain(status.text("nextRun")) + ".";
     }
@@ -131,6 +133,10 @@ record ServiceView(
             status.text("scaling")),
         Note.of(
             "image", service.map(Service::image).orElse("").replaceFirst("@sha256:.*", ""),
+            "last run",
+                reports.plain(
+                    join(", ", status.text("lastRun", "at"), status.text("lastRun", "state"))),
+            "next run", reports.plain(status.text("nextRun")),
             "constraints", list(service.stream().flatMap(it -> it.constraints().stream())),
             "each task", when(service.isPresent(), "reserves " + reservation(reserved)),
             "mean use", when(reports.use.has() && running > 0, meanUse(use, running)),

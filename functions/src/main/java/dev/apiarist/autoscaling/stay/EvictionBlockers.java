@@ -300,7 +300,7 @@ public final class EvictionBlockers {
     String name = context.name(service.id());
     BiFunction<String, String, Optional<Blocker>> blocker =
         (why, remedy) -> Optional.of(new Blocker(Kind.NOT_RESTARTED, service, why, remedy));
-    if (service.isJob()) {
+    if (service.isJob() || service.isScheduled()) {
       return blocker.apply("a task of the job " + name + " runs on it", "wait until it has ended");
     }
     if (service.isGlobal()) {

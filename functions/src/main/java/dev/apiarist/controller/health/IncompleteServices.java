@@ -110,7 +110,11 @@ public final class IncompleteServices {
   /** Swarm creates a task of a global service for each suitable node. */
   public static long countDesired(Service service, List<Task> tasks) {
     return switch (service.mode()) {
-      case REPLICATED -> service.replicas().orElse(0);
+      // A run lacks its task only while that finds no node.
+      case REPLICATED ->
+          service.isScheduled()
+              ? tasks.stream().filter(Task::hasNoSuitableNode).count()
+              : service.replicas().orElse(0);
       case GLOBAL -> tasks.stream().filter(Task::isDesired).count();
       case REPLICATED_JOB, GLOBAL_JOB -> 0;
     };

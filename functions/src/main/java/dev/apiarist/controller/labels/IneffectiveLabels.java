@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceLabels;
 import dev.apiarist.cluster.load.LoadTarget;
 import dev.apiarist.cluster.load.ScalingLabels;
+import dev.apiarist.controller.job.CronLabel;
 import dev.apiarist.settings.KeySuggestion;
 import dev.apiarist.settings.Quantities;
 import java.util.List;
@@ -29,7 +30,7 @@ final class IneffectiveLabels {
 
   private static final Pattern SCALING =
       Pattern.compile(
-          "(apiarist|com\\.df)\\.(scale.+|autoscale|cpu|memory|warmUp|queue.*|metric([A-Z.].+)?|requests|schedule.*)");
+          "(apiarist|com\\.df)\\.(scale.+|autoscale|cpu|memory|warmUp|queue.*|metric([A-Z.].+)?|requests|schedule.*|cron)");
 
   private static final Set<String> SWITCHES =
       Set.of("evacuate", "reschedule", "notify", "alertPersistent");
@@ -65,9 +66,11 @@ final class IneffectiveLabels {
             .filter(key -> SCALING.matcher(key).matches() && !service.labels().containsKey(key))
             .sorted()
             .collect(Collectors.joining(", "));
+    String verb = keys.contains("cron") ? "start" : "scale";
     return keys.isEmpty()
         ? Stream.empty()
-        : Stream.of("container labels do not scale it: move " + keys + " to deploy.labels");
+        : Stream.of(
+            "container labels do not %s it: move %s to deploy.labels".formatted(verb, keys));
   }
 
   private static Stream<String> ofEachLabel(Service service) {
@@ -111,6 +114,9 @@ final class IneffectiveLabels {
           ? expected(isValid, "true, false or a duration such as 2h", value)
               .map(it -> it + ". It counts as true")
           : Optional.of("has no effect; did you mean " + LabelKeys.PROTECT + "?");
+    }
+    if (name.equals("cron")) {
+      return CronLabel.problem(service);
     }
     if (name.equals("autoscale")) {
       return expected(

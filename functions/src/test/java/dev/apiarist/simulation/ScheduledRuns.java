@@ -1,0 +1,76 @@
+package dev.apiarist.simulation;
+
+import dev.apiarist.cluster.Task;
+import dev.apiarist.store.Decision;
+import dev.apiarist.store.DecisionKind;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The schedule of a job with {@code cron}, and the check that each due time starts one run. */
+final class ScheduledRuns {
+  private static final int HOUR = 3600;
+
+  private final World world;
+  private final Workload workload;
+  private final int minutes;
+  private final Set<String> seen = new HashSet<>();
+  private final TreeSet<Long> unstarted = new TreeSet<>();
+  private long lastDue = -1;
+  private boolean hasReportedSkip;
+
+  ScheduledRuns(World world, Workload workload) {
+    this.world = world;
+    this.workload = workload;
+    minutes = workload.line.number("cron", 10);
+  }
+
+  /** The world begins on 21 November at 08:00 UTC. */
+  String label() {
+    return "%d-59/%d 9 21 11 * Europe/Berlin".formatted(World.HISTORY / 60, minutes);
+  }
+
+  void recorded(Decision decision) {
+    hasReportedSkip |=
+        decision.is(DecisionKind.JOB)
+            && decision.subject().name().equals(workload.toString())
+            && decision.reason().contains("is skipped");
+  }
+
+  void step() {
+    long since = world.now - World.HISTORY;
+    if (since >= 0 && world.now < HOUR && since % (minutes * 60L) == 0) {
+      lastDue = world.now;
+      unstarted.add(lastDue);
+      world.disturb(workload + " is due");
+    }
+    workload.tasks().stream().filter(it -> seen.add(it.id())).forEach(this::started);
+    if (world.now == lastDue + HOUR + 600) {
+      check(unstarted.isEmpty() || hasReportedSkip, "lost", "no entry says that it has not run");
+    }
+  }
+
+  private void started(Task task) {
+    world.act(workload + " starts a run");
+    world.violations.arm(Invariant.SCHEDULED_RUN);
+    // The controller may have decided just before the latest due time.
+    boolean isDue =
+        unstarted.remove(lastDue)
+            || (world.now < lastDue + 20 && unstarted.remove(lastDue - minutes * 60L));
+    check(isDue && world.now < lastDue + HOUR + 20, "twice", "no run is due");
+    List<Task> others =
+        world.swarm.containers().stream()
+            .filter(it -> it.service().equals(workload.id) && !it.id().equals(task.id()))
+            .filter(it -> it.state() == Task.State.RUNNING)
+            .filter(it -> world.machines.of(it.node().orElseThrow()).isUp(world.now))
+            .toList();
+    check(others.isEmpty(), "overlap", "the run before has not ended");
+  }
+
+  private void check(boolean holds, String kind, String why) {
+    if (!holds) {
+      world.violations.report(Invariant.SCHEDULED_RUN, kind, workload + ": " + why);
+    }
+  }
+}
