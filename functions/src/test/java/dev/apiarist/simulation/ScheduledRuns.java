@@ -1,8 +1,10 @@
 package dev.apiarist.simulation;
 
 import dev.apiarist.cluster.Task;
+import dev.apiarist.fake.MutableClock;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +20,7 @@ final class ScheduledRuns {
   private final Set<String> seen = new HashSet<>();
   private final TreeSet<Long> unstarted = new TreeSet<>();
   private long lastDue = -1;
-  private boolean hasReportedSkip;
+  private final List<String> skips = new ArrayList<>();
 
   ScheduledRuns(World world, Workload workload) {
     this.world = world;
@@ -32,10 +34,11 @@ final class ScheduledRuns {
   }
 
   void recorded(Decision decision) {
-    hasReportedSkip |=
-        decision.is(DecisionKind.JOB)
-            && decision.subject().name().equals(workload.toString())
-            && decision.reason().contains("is skipped");
+    if (decision.is(DecisionKind.JOB)
+        && decision.subject().name().equals(workload.toString())
+        && decision.reason().contains("is skipped")) {
+      skips.add(decision.reason());
+    }
   }
 
   void step() {
@@ -47,7 +50,13 @@ final class ScheduledRuns {
     }
     workload.tasks().stream().filter(it -> seen.add(it.id())).forEach(this::started);
     if (world.now == lastDue + HOUR + 600) {
-      check(unstarted.isEmpty() || hasReportedSkip, "lost", "no entry says that it has not run");
+      // One entry stands for the skips that a later due time has caused.
+      String time = MutableClock.START.plusSeconds(lastDue).toString();
+      boolean isReported =
+          unstarted.contains(lastDue)
+              ? skips.stream().anyMatch(it -> it.contains(time))
+              : unstarted.isEmpty() || !skips.isEmpty();
+      check(isReported, "lost", "no entry says that it has not run");
     }
   }
 

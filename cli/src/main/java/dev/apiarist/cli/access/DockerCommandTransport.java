@@ -114,6 +114,9 @@ public final class DockerCommandTransport implements DockerHttpClient {
         return checked(exchange(connection, request));
       } catch (IOException endedWhileIdle) {
         close();
+        if (!request.method().equals("GET")) {
+          throw new CommandException("the connection to Docker has ended", endedWhileIdle);
+        }
       }
     }
     try {

@@ -250,7 +250,7 @@ public final class StatusText {
         row.set(2, "finished");
       } else if (Json.at(service, "nextRun") != null
           && Json.longAt(service, 0, "running") == 0
-          && !Json.textAt(service, "", "lastRun", "state").endsWith("ing")) {
+          && (Json.at(service, "lastRun") == null || Json.longAt(service, 0, "desired") == 0)) {
         row.set(2, "sleeps until " + Json.textAt(service, "", "nextRun"));
       }
       addIf(

@@ -9,8 +9,12 @@ import dev.apiarist.json.Json;
 import java.util.Base64;
 import java.util.Map;
 
-/** Reads the value that a secret's label {@code apiarist.from} names. */
-record AwsSecrets(AwsAccess aws) {
+/**
+ * Reads the value that a secret's label {@code apiarist.from} names.
+ *
+ * @param host the address of the swarm that gets the value
+ */
+record AwsSecrets(Map<String, String> shell, String host) {
   static final String LABEL = "apiarist.from";
 
   /** Reads {@code PARAMETER}, {@code secretsmanager:NAME} or an ARN, with an optional #KEY. */
@@ -33,6 +37,11 @@ record AwsSecrets(AwsAccess aws) {
   }
 
   private byte[] fetch(String name) {
+    if (shell.getOrDefault("AWS_ENDPOINT_URL", "").endsWith(":4566") && host.startsWith("ssh:")) {
+      throw new CommandException(
+          "AWS_ENDPOINT_URL is the local cloud, but the swarm is not: use another shell");
+    }
+    AwsAccess aws = new AwsAccess(shell);
     String[] arn = name.split(":", 5);
     AwsAccess region = name.startsWith("arn:") && arn.length == 5 ? aws.withRegion(arn[3]) : aws;
     if (!name.matches("(arn:[^:]+:)?secretsmanager:.*")) {

@@ -1,8 +1,10 @@
 package dev.apiarist.cli.stack;
 
-import dev.apiarist.cli.access.AwsAccess;
+import static java.util.Objects.requireNonNull;
+
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.stack.Releases.Release;
 import dev.apiarist.cli.stack.SpecRecorder.Wanted;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Service;
@@ -24,12 +26,25 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of {@code stack deploy}: plan, write, wait, and then clean up or roll back. */
 record Deployment(Engine engine, String stack, Terminal out, StackCommands.Deploy options) {
+  private enum Step {
+    NONE,
+    WATCH,
+    /** Only its registry login is renewed. */
+    LOGIN,
+    RETRY,
+    WRITE;
+
+    boolean writes() {
+      return compareTo(LOGIN) >= 0;
+    }
+  }
+
   void run(Consumer<String> onInterrupt) throws IOException {
     StackCommands.Waiting waiting = options.waiting;
     StackFiles files = new StackFiles(options.files);
     Object model = files.read();
     String swarm = Json.textAt(engine.get("/swarm"), "", "ID");
-    AwsSecrets aws = new AwsSecrets(new AwsAccess(System.getenv()));
+    AwsSecrets aws = new AwsSecrets(System.getenv(), engine.host);
     Versions versions = new Versions(stack, model, kind -> engine.named(kind, stack), swarm, aws);
     SpecRecorder recorder = new SpecRecorder(engine, waiting.isDryRun, new ConcurrentHashMap<>());
     for (Versions.Version version : versions.missing) {
@@ -51,45 +66,51 @@ record Deployment(Engine engine, String stack, Terminal out, StackCommands.Deplo
     Releases releases = new Releases(engine, stack);
     Rollout rollout = new Rollout(engine, stack, out, waiting);
     Map<String, Object> before = engine.named("services", stack);
-    boolean isUnfinished = releases.isUnfinished();
+    boolean isUnfinished = releases.unfinished().isPresent();
+    Map<String, Progress> states = new TreeMap<>();
+    before.forEach((name, live) -> states.put(name, rollout.progress(live)));
     List<String> pruned =
         before.keySet().stream().filter(it -> options.prunes && !wanted.containsKey(it)).toList();
     pruned.forEach(it -> out.line(it + " is removed"));
-    Map<String, Wanted> writes = new TreeMap<>(wanted);
-    writes
-        .entrySet()
-        .removeIf(
-            it ->
-                !plan(it.getKey(), it.getValue(), before.get(it.getKey()), rollout, isUnfinished));
+    Map<String, Step> steps = new TreeMap<>();
+    wanted.forEach(
+        (name, it) ->
+            steps.put(name, plan(name, it, before.get(name), states.get(name), isUnfinished)));
     if (waiting.isDryRun) {
       out.success("this was a dry run: nothing has changed");
       return;
     }
-    Stream.concat(pruned.stream(), writes.keySet().stream()).forEach(rollout::awaitEndOfRun);
-    // Docker's own command may have deployed what is running.
-    boolean isPaused =
-        before.values().stream()
-            .anyMatch(it -> SwarmReader.readService(it).updateStatus() == UpdateStatus.PAUSED);
-    if (!isUnfinished && (!isPaused || releases.all().isEmpty())) {
-      releases.save();
-    }
-    releases.begin();
+    List<String> written =
+        steps.keySet().stream().filter(it -> requireNonNull(steps.get(it)).writes()).toList();
+    Stream.concat(pruned.stream(), written.stream()).forEach(rollout::awaitEndOfRun);
+    saveWhatWorks(releases, before, states, isUnfinished);
+    releases.begin(releases.all().stream().mapToLong(Release::number).max().orElse(0));
+    String halfway =
+        "Only some services may be updated. Deploy again, or run ./apiarist stack rollback "
+            + stack;
     try {
-      onInterrupt.accept(
-          "Only some services may be updated. Deploy again, or run ./apiarist stack rollback "
-              + stack);
+      onInterrupt.accept(halfway);
       // First, as Docker does: a renamed service may need the same port or volume.
       for (String name : pruned) {
         engine.send("DELETE", "/services/" + Json.at(rollout.awaitEndOfRun(name), "ID")).json();
       }
-      writes.forEach((name, it) -> rollout.write(name, it.spec(), it.login()));
+      wanted.forEach(
+          (name, it) -> {
+            Step step = requireNonNull(steps.get(name));
+            if (step.writes()) {
+              rollout.write(name, it.spec(), it.login(), step == Step.RETRY);
+              if (step == Step.LOGIN) {
+                rollout.ignore(name);
+              }
+            } else if (step == Step.WATCH) {
+              rollout.watch(name, requireNonNull(before.get(name)));
+            }
+          });
       if (options.detaches) {
-        releases.finish();
         return;
       }
-      onInterrupt.accept(
-          "Swarm continues the update. Deploy again to wait for it, or run ./apiarist stack rollback "
-              + stack);
+      halfway = "Deploy again to keep waiting, or run ./apiarist stack rollback " + stack;
+      onInterrupt.accept("Swarm continues the update. " + halfway);
       rollout.await();
     } catch (Rollout.Failure failure) {
       out.line(versions.redact(String.valueOf(failure.getMessage())));
@@ -99,16 +120,68 @@ record Deployment(Engine engine, String stack, Terminal out, StackCommands.Deplo
           .forEach(it -> out.line("| " + Excerpt.printable(it)));
       onInterrupt.accept(
           "The release has failed. To roll it back: ./apiarist stack rollback " + stack);
-      String result = rollBack(releases, wanted.keySet(), before);
+      Map<String, Object> touched = engine.named("services", stack);
+      touched.putAll(before);
+      touched
+          .keySet()
+          .removeIf(
+              it ->
+                  !pruned.contains(it)
+                      && steps.getOrDefault(it, Step.NONE) == Step.NONE
+                      && !(isUnfinished && wanted.containsKey(it)));
+      // An old fault must not undo the fix of another service.
+      boolean wasBroken =
+          !isUnfinished
+              && Set.of(Step.WATCH, Step.RETRY)
+                  .contains(steps.getOrDefault(failure.service, Step.NONE));
+      String result =
+          wasBroken
+              ? "That service was unchanged, so nothing is rolled back"
+              : rollBack(releases, touched);
+      if (wasBroken) {
+        releases.finish();
+      }
       throw new CommandException(
           versions.redact("the release has failed: " + failure.getMessage()) + "\n  " + result,
           failure);
+    } catch (CommandException stopped) {
+      throw new CommandException(versions.redact(stopped.getMessage() + "\n  " + halfway), stopped);
     }
     onInterrupt.accept("The release has succeeded. Deploy again to save it for a rollback");
-    releases.save();
+    releases.save(engine.named("services", stack));
     releases.finish();
     releases.removeUnused(out);
     out.success(stack + " is deployed");
+  }
+
+  /**
+   * Docker's own command may have deployed what is running, or Swarm may have finished a release
+   * for which nobody waited. A service that does not work keeps its saved version.
+   */
+  private static void saveWhatWorks(
+      Releases releases,
+      Map<String, Object> live,
+      Map<String, Progress> states,
+      boolean isUnfinished) {
+    Map<String, @Nullable Object> saved =
+        releases.all().stream().findFirst().map(Release::specs).orElse(Map.of());
+    Map<String, Object> good = new TreeMap<>(live);
+    for (var entry : live.entrySet()) {
+      String name = entry.getKey();
+      Service service = SwarmReader.readService(entry.getValue());
+      if (!requireNonNull(states.get(name)).works()
+          || service.updateStatus() == UpdateStatus.IN_PROGRESS) {
+        if (isUnfinished) {
+          return;
+        } else if (saved.containsKey(name)) {
+          good.put(name, Specs.asService(Json.objectAt(saved, name)));
+        }
+      }
+    }
+    // Mere scaling must not displace the release before.
+    if (!new Release(0, saved).isRunBy(good)) {
+      releases.save(good);
+    }
   }
 
   /** Such a service would run now, or never. */
@@ -120,51 +193,44 @@ record Deployment(Engine engine, String stack, Terminal out, StackCommands.Deplo
     }
   }
 
-  /** Says what happens to a service, and returns whether it needs a write. */
-  private boolean plan(
-      String name, Wanted wanted, @Nullable Object live, Rollout rollout, boolean isUnfinished) {
-    if (live == null) {
+  /** Says what happens to a service. */
+  private Step plan(
+      String name,
+      Wanted wanted,
+      @Nullable Object live,
+      @Nullable Progress progress,
+      boolean isUnfinished) {
+    if (live == null || progress == null) {
       out.line(name + " is created");
-      return true;
+      return Step.WRITE;
     }
+    ServiceTasks tasks = engine.tasks(live);
     Set<String> changes = Specs.changes(Specs.next(wanted.spec(), live), Json.at(live, "Spec"));
     if (!changes.isEmpty()) {
+      // Without a new login, tasks stay on nodes that meet the new constraints.
+      String kept = wanted.login().isEmpty() ? "(?!Placement)" : "";
       boolean restarts =
-          changes.stream()
-              .anyMatch(it -> it.matches("TaskTemplate.(?!Placement).*|EndpointSpec.*"));
+          tasks.service.isJob()
+              || (!tasks.service.isScheduled()
+                  && changes.stream()
+                      .anyMatch(it -> it.matches("TaskTemplate." + kept + ".*|EndpointSpec.*")));
       out.line(name + (restarts ? " restarts: " : " changes: ") + describe(changes));
-      return true;
+      return Step.WRITE;
     }
-    Service service = SwarmReader.readService(live);
-    Progress progress = rollout.progress(live);
+    String text = Excerpt.printable(progress.text());
     if (progress.state() == Progress.State.FAILED) {
-      out.line(name + " is unchanged, and is tried again: " + Excerpt.printable(progress.text()));
-      return true;
+      out.line(name + " is unchanged, and is tried again: " + text);
+      return Step.RETRY;
     }
-    out.line(name + " is unchanged: " + Excerpt.printable(progress.text()));
-    if (isUnfinished || service.isUpdating()) {
-      rollout.watch(name, live);
+    out.line(name + " is unchanged: " + text);
+    if (!progress.works() || isUnfinished || tasks.service.isUpdating()) {
+      return Step.WATCH;
     }
-    return !wanted.login().isEmpty() && mayRenewLogin(service, live);
+    return !wanted.login().isEmpty() && tasks.survivesNewLogin() ? Step.LOGIN : Step.NONE;
   }
 
-  /**
-   * An update without a change runs a job again, and makes a surge look like the user's number. A
-   * new login restarts the tasks that have older constraints.
-   */
-  private boolean mayRenewLogin(Service service, Object live) {
-    Object template = Json.at(live, "Spec", "TaskTemplate");
-    return !service.isJob()
-        && !service.hasSurge()
-        && !service.isUpdating()
-        && !Rollout.hasRun(service)
-        && engine.tasks(live).stream()
-            .filter(it -> Json.textAt(it, "", "DesiredState").matches("ready|running"))
-            .allMatch(it -> Specs.changes(Json.at(it, "Spec"), template).isEmpty());
-  }
-
-  private String rollBack(Releases releases, Set<String> names, Map<String, Object> before) {
-    List<Releases.Release> all = releases.all();
+  private String rollBack(Releases releases, Map<String, Object> services) {
+    List<Release> all = releases.all();
     if (all.isEmpty()) {
       return "There is no earlier release, so its services stay. To remove them: docker stack rm "
           + stack;
@@ -172,9 +238,6 @@ record Deployment(Engine engine, String stack, Terminal out, StackCommands.Deplo
       return "To roll it back: ./apiarist stack rollback " + stack;
     }
     try {
-      Map<String, Object> services = engine.named("services", stack);
-      services.putAll(before);
-      services.keySet().retainAll(names);
       if (new Restoration(engine, stack, out, options.waiting)
           .restore(all.getFirst(), services, false)) {
         releases.finish();

@@ -14,14 +14,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The manager of a Docker context, by its API and by the {@code docker} command. */
 final class Engine implements AutoCloseable {
+  private static final Duration LIMIT = Duration.ofSeconds(15);
+
+  final String context;
+  final String host;
   private final List<String> docker;
   private final DockerCommandTransport transport;
 
@@ -35,8 +41,17 @@ final class Engine implements AutoCloseable {
     }
   }
 
+  /**
+   * Connects to a context, or to the present one. A later {@code docker context use} has no effect.
+   */
   Engine(String context) {
-    docker = context.isEmpty() ? List.of("docker") : List.of("docker", "--context", context);
+    List<String> inspect = new ArrayList<>(List.of("docker", "context", "inspect"));
+    inspect.add("--format={{.Name}} {{.Endpoints.docker.Host}}");
+    Optional.of(context).filter(it -> !it.isEmpty()).ifPresent(inspect::add);
+    String[] words = Command.run(LIMIT, Map.of(), inspect).required("docker").split(" ", 2);
+    this.context = words[0];
+    host = words[1];
+    docker = List.of("docker", "--context", this.context);
     transport = DockerCommandTransport.writing(command("system", "dial-stdio"));
   }
 
@@ -84,13 +99,13 @@ final class Engine implements AutoCloseable {
     return named;
   }
 
-  List<@Nullable Object> tasks(Object service) {
-    return list("tasks", "service", Json.textAt(service, "", "ID"));
+  ServiceTasks tasks(Object service) {
+    return new ServiceTasks(service, list("tasks", "service", Json.textAt(service, "", "ID")));
   }
 
   Command.Result run(String... arguments) {
     try {
-      return Command.run(Duration.ofSeconds(15), Map.of(), command(arguments));
+      return Command.run(LIMIT, Map.of(), command(arguments));
     } catch (EngineException hung) {
       // docker service logs can hang: https://github.com/moby/moby/issues/38640
       return new Command.Result(1, "", String.valueOf(hung.getMessage()));

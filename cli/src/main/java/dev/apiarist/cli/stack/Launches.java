@@ -40,7 +40,8 @@ final class Launches {
 
   private List<Group> groups() {
     String format = "--format={{.Metadata.Description}} {{.Endpoints.docker.Host}}";
-    Matcher context = CONTEXT.matcher(engine.run("context", "inspect", format).output());
+    Matcher context =
+        CONTEXT.matcher(engine.run("context", "inspect", format, engine.context).output());
     if (!context.matches()) {
       return List.of();
     }

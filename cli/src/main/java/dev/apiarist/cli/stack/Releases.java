@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
@@ -30,11 +31,14 @@ import org.jspecify.annotations.Nullable;
 record Releases(Engine engine, String stack) {
   private static final String LABEL = "apiarist.release";
 
-  /** The number of a config that says: a deployment has begun, and has not succeeded. */
+  /**
+   * The number of a config that says: a deployment or rollback has begun, and has not succeeded. It
+   * names the release to which a rollback leads.
+   */
   private static final long UNFINISHED = 0;
 
   record Release(long number, Map<String, @Nullable Object> specs) {
-    /** Whether these services run as in this release. */
+    /** Whether these services run as in this release, with any replicas. */
     boolean isRunBy(Map<String, Object> services) {
       return services.entrySet().stream()
           .allMatch(
@@ -42,23 +46,40 @@ record Releases(Engine engine, String stack) {
                   specs.containsKey(it.getKey())
                       && Specs.matches(Json.objectAt(specs, it.getKey()), it.getValue()));
     }
+
+    /** Whether it also has the same services, and the replicas that Apiarist does not set. */
+    boolean isExactly(Map<String, Object> services) {
+      return specs.keySet().equals(services.keySet())
+          && services.entrySet().stream()
+              .allMatch(
+                  it ->
+                      Specs.changes(
+                              Specs.next(Json.objectAt(specs, it.getKey()), it.getValue()),
+                              Json.at(it.getValue(), "Spec"))
+                          .isEmpty());
+    }
   }
 
   /** Returns the newest first. */
   List<Release> all() {
     return configs().descendingMap().entrySet().stream()
         .filter(it -> it.getKey() != UNFINISHED)
-        .map(it -> new Release(it.getKey(), unpack(Json.textAt(it.getValue(), "", "Spec", "Data"))))
+        .map(it -> new Release(it.getKey(), Json.objectAt(unpack(it.getValue()), "services")))
         .toList();
   }
 
-  boolean isUnfinished() {
-    return configs().containsKey(UNFINISHED);
+  /**
+   * Returns the release before an unfinished deployment, or the target of an unfinished rollback.
+   */
+  Optional<Long> unfinished() {
+    return Optional.ofNullable(configs().get(UNFINISHED))
+        .map(it -> Json.longAt(unpack(it), 0, "target"));
   }
 
-  void begin() {
-    if (!isUnfinished()) {
-      create(UNFINISHED, Map.of());
+  void begin(long target) {
+    if (!unfinished().equals(Optional.of(target))) {
+      finish();
+      create(UNFINISHED, Map.of("target", target));
     }
   }
 
@@ -66,13 +87,13 @@ record Releases(Engine engine, String stack) {
     remove(UNFINISHED);
   }
 
-  /** Saves the running services, unless they are the newest release. */
-  void save() {
-    Map<String, Object> services = engine.named("services", stack);
+  /** Saves these services, unless they are the newest release. */
+  void save(Map<String, Object> services) {
     List<Release> all = all();
-    if (!services.isEmpty() && (all.isEmpty() || !all.getFirst().isRunBy(services))) {
-      services.replaceAll((_, it) -> Json.objectAt(it, "Spec"));
-      create(all.isEmpty() ? 1 : all.getFirst().number() + 1, services);
+    if (!services.isEmpty() && (all.isEmpty() || !all.getFirst().isExactly(services))) {
+      Map<String, Object> specs = new TreeMap<>(services);
+      specs.replaceAll((_, it) -> Json.objectAt(it, "Spec"));
+      create(all.isEmpty() ? 1 : all.getFirst().number() + 1, Map.of("services", specs));
       all.stream().skip(1).forEach(it -> remove(it.number()));
     }
   }
@@ -101,8 +122,8 @@ record Releases(Engine engine, String stack) {
     }
   }
 
-  private TreeMap<Long, Object> configs() {
-    TreeMap<Long, Object> configs = new TreeMap<>();
+  private NavigableMap<Long, Object> configs() {
+    NavigableMap<Long, Object> configs = new TreeMap<>();
     for (Object config : engine.named("configs", stack).values()) {
       String number = Json.textAt(config, "", "Spec", "Labels", LABEL);
       if (number.matches("\\d{1,18}")) {
@@ -113,10 +134,10 @@ record Releases(Engine engine, String stack) {
   }
 
   /** Compresses the data, because a config holds at most 500 KB. */
-  private void create(long number, Map<String, Object> specs) {
+  private void create(long number, Object content) {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream zip = new GZIPOutputStream(Base64.getEncoder().wrap(packed))) {
-      zip.write(Json.write(Map.of("services", specs)).getBytes(UTF_8));
+      zip.write(Json.write(content).getBytes(UTF_8));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
@@ -128,10 +149,11 @@ record Releases(Engine engine, String stack) {
     engine.post("/configs/create", "", spec).json();
   }
 
-  private static Map<String, @Nullable Object> unpack(String data) {
+  private static Map<String, @Nullable Object> unpack(Object config) {
+    String data = Json.textAt(config, "", "Spec", "Data");
     try (InputStream zip =
         new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(data)))) {
-      return Json.objectAt(Json.parseObject(zip), "services");
+      return Json.parseObject(zip);
     } catch (IOException damaged) {
       throw new CommandException(
           "a config with the label " + LABEL + " is damaged: remove it", damaged);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Restores the services of an earlier release. It removes nothing, and spares data. */
 record Restoration(Engine engine, String stack, Terminal out, StackCommands.Waiting options) {
@@ -31,30 +32,42 @@ record Restoration(Engine engine, String stack, Terminal out, StackCommands.Wait
       throw new CommandException(
           "--service must be one of " + String.join(", ", services.keySet()));
     }
-    Set<String> present = Set.copyOf(services.keySet());
-    services.keySet().removeIf(it -> !names.isEmpty() && !names.contains(it));
+    boolean isWhole = names.isEmpty();
+    services.keySet().removeIf(it -> !isWhole && !names.contains(it));
     Releases releases = new Releases(engine, stack);
     List<Release> all = releases.all();
     // After a failed deployment, Swarm itself may have restored the newest release.
-    boolean isUnfinished = names.isEmpty() && releases.isUnfinished();
+    Optional<Long> unfinished = releases.unfinished().filter(_ -> isWhole);
     Release target =
         all.stream()
-            .filter(it -> isUnfinished || !it.isRunBy(services))
+            .skip(
+                unfinished.isEmpty() && !all.isEmpty() && all.getFirst().isRunBy(services) ? 1 : 0)
+            .filter(it -> unfinished.map(number -> number == it.number()).orElse(true))
             .findFirst()
             .orElseThrow(
                 () -> new CommandException("no earlier release of " + stack + " is saved"));
-    target.specs().keySet().stream()
-        .filter(it -> !present.contains(it))
-        .forEach(it -> out.line(it + " was removed. To restore it, deploy its stack file"));
-    if (!options.isDryRun && names.isEmpty()) {
-      // From here on, another attempt has the same target.
-      releases.begin();
-      all.stream()
-          .filter(it -> it.number() > target.number())
-          .forEach(it -> releases.remove(it.number()));
+    Map<String, Object> sized = new TreeMap<>(services);
+    for (String name : target.specs().keySet()) {
+      // Replicas that a release has changed go back too.
+      Object saved = Json.objectAt(target.specs(), name);
+      Object newest = Json.at(all.getFirst().specs(), name);
+      if (isWhole
+          && (newest == null
+              || !Specs.read(saved).replicas().equals(Specs.read(newest).replicas())
+              || !sized.containsKey(name))) {
+        sized.put(name, Specs.asService(saved));
+      }
     }
-    restore(target, services, !names.isEmpty());
-    if (!options.isDryRun && names.isEmpty()) {
+    boolean isRecorded = isWhole && !options.isDryRun;
+    if (isRecorded) {
+      releases.begin(target.number());
+    }
+    restore(target, sized, !isWhole);
+    if (isRecorded) {
+      all.stream()
+          .map(Release::number)
+          .filter(it -> it > target.number())
+          .forEach(releases::remove);
       releases.finish();
     }
   }
@@ -68,19 +81,27 @@ record Restoration(Engine engine, String stack, Terminal out, StackCommands.Wait
     Rollout rollout = new Rollout(engine, stack, out, options);
     Map<String, Object> present = engine.named("services", stack);
     List<String> skipped = new ArrayList<>();
-    present.keySet().retainAll(services.keySet());
-    present.forEach(
-        (name, live) -> {
-          if (!target.specs().containsKey(name)) {
+    services.forEach(
+        (name, sized) -> {
+          Object live = present.get(name);
+          if (live == null) {
+            skipped.add(name + " was removed. To restore it, deploy its stack file");
+            return;
+          } else if (!target.specs().containsKey(name)) {
             skipped.add(
                 name + " stays, because it is new. To remove it: docker service rm " + name);
             return;
           }
-          OptionalInt replicas = SwarmReader.readService(services.get(name)).replicas();
+          OptionalInt replicas = SwarmReader.readService(sized).replicas();
           Object saved = Specs.withReplicas(Json.objectAt(target.specs(), name), replicas);
           Object spec = Json.objectAt(live, "Spec");
           Set<String> changes = Specs.changes(Specs.next(saved, live), spec);
-          Optional<String> risk = risk(saved).or(() -> risk(spec)).filter(_ -> !isForced);
+          Optional<String> risk =
+              Optional.of("it is a job")
+                  .filter(_ -> engine.tasks(live).isJob())
+                  .or(() -> risk(saved))
+                  .or(() -> risk(spec))
+                  .filter(_ -> !isForced);
           if (risk.isPresent() && !Specs.matches(saved, live)) {
             skipped.add(
                 "%1$s stays, because %2$s. To restore it: ./apiarist stack rollback --service %1$s %3$s"
@@ -88,7 +109,7 @@ record Restoration(Engine engine, String stack, Terminal out, StackCommands.Wait
           } else if (risk.isEmpty() && !changes.isEmpty()) {
             out.line(name + " is restored: " + Deployment.describe(changes));
             if (!options.isDryRun) {
-              rollout.write(name, saved, "");
+              rollout.write(name, saved, "", false);
             }
           } else if (risk.isEmpty() && SwarmReader.readService(live).isUpdating()) {
             rollout.watch(name, live);
@@ -98,9 +119,7 @@ record Restoration(Engine engine, String stack, Terminal out, StackCommands.Wait
     if (!options.isDryRun) {
       rollout.await();
       out.success(
-          stack
-              + " is rolled back"
-              + (skipped.isEmpty() ? "" : ", except for the services that stay"));
+          stack + " is rolled back" + (skipped.isEmpty() ? "" : ", except for the services above"));
     }
     return skipped.isEmpty();
   }
@@ -108,11 +127,6 @@ record Restoration(Engine engine, String stack, Terminal out, StackCommands.Wait
   /** Says why an older version of a service could harm data. */
   static Optional<String> risk(Object spec) {
     Service service = Specs.read(spec);
-    if (service.isJob()
-        || service.maySleep()
-        || (!service.restartsTasks() && service.mayFinish())) {
-      return Optional.of("it is a job");
-    }
     boolean hasVolume =
         Json.listAt(spec, "TaskTemplate", "ContainerSpec", "Mounts").stream()
             .filter(it -> Json.textAt(it, "", "Type").matches("volume|cluster"))

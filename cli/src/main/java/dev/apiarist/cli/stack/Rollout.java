@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.Engine.Answer;
+import dev.apiarist.cli.stack.ServiceTasks.Change;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
@@ -20,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes services, and waits until they work. A deployment and a rollback both do this. */
 final class Rollout {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final int ATTEMPTS = 10;
+  private static final String NO_ANSWER = "the manager does not answer";
 
   private final Engine engine;
   private final String stack;
@@ -40,7 +41,7 @@ final class Rollout {
   private final Map<String, Watched> watched = new TreeMap<>();
   private final Map<String, String> shown = new HashMap<>();
 
-  private record Watched(Object template, Set<String> earlier, boolean isUpdate) {}
+  private record Watched(Object template, Set<String> earlier, Change change) {}
 
   Rollout(Engine engine, String stack, Terminal out, StackCommands.Waiting options) {
     this.engine = engine;
@@ -52,42 +53,65 @@ final class Rollout {
     this.clockOffset = Duration.between(Instant.now(), there);
   }
 
-  /** Creates or updates a service. It keeps the stored login, unless there is another. */
-  void write(String name, Object wanted, String login) {
+  /**
+   * Creates or updates a service. It keeps the stored login, unless there is another.
+   *
+   * @param isRetry whether its tasks must start again, although nothing has changed
+   */
+  void write(String name, Object wanted, String login, boolean isRetry) {
+    Object live = awaitEndOfRun(name);
     for (int attempt = 1; ; attempt++) {
-      Object live = awaitEndOfRun(name);
-      Object spec = Specs.next(wanted, live);
-      Set<String> earlier = live == null ? Set.of() : endedTasks(live);
-      String path =
-          live == null
-              ? "/services/create"
-              : "/services/%s/update?registryAuthFrom=spec&version=%d"
-                  .formatted(Json.at(live, "ID"), Json.longAt(live, 0, "Version", "Index"));
-      Answer answer = engine.post(path, login, spec);
-      if (answer.status() < 300) {
-        Json.textsAt(answer.json(), "Warnings").forEach(out::line);
-        Object template = Json.objectAt(engine.get("/services/" + name), "Spec", "TaskTemplate");
-        boolean isUpdate = live != null && !Specs.matches(wanted, live);
-        watched.put(name, new Watched(template, earlier, isUpdate));
+      Map<String, @Nullable Object> spec = Specs.next(wanted, live);
+      long forced = Json.longAt(spec, 0, "TaskTemplate", "ForceUpdate") + (isRetry ? 1 : 0);
+      Json.objectAt(spec, "TaskTemplate").put("ForceUpdate", forced);
+      Set<String> earlier = live == null ? Set.of() : engine.tasks(live).ended();
+      Change change = live == null || Specs.matches(wanted, live) ? Change.START : Change.UPDATE;
+      String error = send(live, spec, login);
+      boolean isUnknown = error.equals(NO_ANSWER);
+      live = error.isEmpty() ? engine.get("/services/" + name) : awaitEndOfRun(name);
+      Object template = Json.objectAt(live, "Spec", "TaskTemplate");
+      // A second write would run a job again.
+      if (error.isEmpty()
+          || (isUnknown
+              && Specs.changes(spec, Json.at(live, "Spec")).isEmpty()
+              && Json.longAt(template, 0, "ForceUpdate") == forced)) {
+        watched.put(name, new Watched(template, earlier, change));
         return;
-      } else if (!answer.body().contains("update out of sequence") || attempt == ATTEMPTS) {
-        String error = Json.textAt(Json.parseOrNull(answer.body()), answer.body(), "message");
-        throw new Failure(name + ": " + error.replaceFirst("^rpc error: .*? desc = ", ""), "");
+      } else if (!(isUnknown || error.contains("update out of sequence")) || attempt == ATTEMPTS) {
+        throw new Failure(name, error, "");
       }
     }
+  }
+
+  /** Returns Swarm's error, or nothing. */
+  private String send(@Nullable Object live, Object spec, String login) {
+    String path =
+        live == null
+            ? "/services/create"
+            : "/services/%s/update?registryAuthFrom=spec&version=%d"
+                .formatted(Json.at(live, "ID"), Json.longAt(live, 0, "Version", "Index"));
+    Answer answer;
+    try {
+      answer = engine.post(path, login, spec);
+    } catch (CommandException lost) {
+      return NO_ANSWER;
+    }
+    Object body = Json.parseOrNull(answer.body());
+    Json.textsAt(body, "Warnings").forEach(out::line);
+    return answer.status() < 300
+        ? ""
+        : Json.textAt(body, "HTTP " + answer.status(), "message")
+            .replaceFirst("^rpc error: .*? desc = ", "");
+  }
+
+  void ignore(String name) {
+    watched.remove(name);
   }
 
   /** Waits for a service that needs no write. */
   void watch(String name, Object live) {
     Object template = Json.objectAt(live, "Spec", "TaskTemplate");
-    watched.put(name, new Watched(template, endedTasks(live), false));
-  }
-
-  private Set<String> endedTasks(Object live) {
-    return engine.tasks(live).stream()
-        .filter(it -> Json.textAt(it, "", "Status", "State").matches("complete|failed|rejected"))
-        .map(it -> Json.textAt(it, "", "ID"))
-        .collect(Collectors.toSet());
+    watched.put(name, new Watched(template, engine.tasks(live).ended(), Change.NONE));
   }
 
   /** Returns the service, or null. Any update could stop a scheduled job, or run it again. */
@@ -106,13 +130,18 @@ final class Rollout {
     return service.isScheduled() && service.replicas().orElse(0) > 0;
   }
 
+  /** Judges a service as it is, before any write. */
   Progress progress(Object live) {
-    return progress(live, new Watched(live, endedTasks(live), false));
+    ServiceTasks tasks = engine.tasks(live);
+    return tasks.progress(Change.NONE, tasks.ended(), options.watch, now());
   }
 
   private Progress progress(Object live, Watched it) {
-    Instant now = Instant.now().plus(clockOffset);
-    return Progress.of(live, engine.tasks(live), it.earlier(), it.isUpdate(), options.watch, now);
+    return engine.tasks(live).progress(it.change(), it.earlier(), options.watch, now());
+  }
+
+  private Instant now() {
+    return Instant.now().plus(clockOffset);
   }
 
   /**
@@ -142,7 +171,7 @@ final class Rollout {
           (name, it) -> {
             Progress progress = all.get(name);
             if (progress != null && progress.state() == Progress.State.FAILED) {
-              throw new Failure(name + ": " + progress.text(), progress.task());
+              throw new Failure(name, progress.text(), progress.task());
             }
             Object template = Json.at(services, name, "Spec", "TaskTemplate");
             if (progress == null
@@ -181,10 +210,12 @@ final class Rollout {
   /** Swarm has refused a service, or its tasks fail. */
   static final class Failure extends CommandException {
     private static final long serialVersionUID = 1L;
+    final String service;
     private final String task;
 
-    Failure(String message, String task) {
-      super(message);
+    Failure(String service, String message, String task) {
+      super(service + ": " + message);
+      this.service = service;
       this.task = task;
     }
 

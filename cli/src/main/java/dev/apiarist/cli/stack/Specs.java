@@ -1,6 +1,5 @@
 package dev.apiarist.cli.stack;
 
-import dev.apiarist.cluster.EvacuationConstraints;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.change.Relief;
@@ -8,6 +7,7 @@ import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.json.Json;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.snapshot.SwarmReader;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,7 +16,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +34,11 @@ final class Specs {
   private Specs() {}
 
   static Service read(Object spec) {
-    return SwarmReader.readService(Map.of("ID", "planned", "Spec", spec));
+    return SwarmReader.readService(asService(spec));
+  }
+
+  static Object asService(Object spec) {
+    return Map.of("ID", "planned", "Spec", spec);
   }
 
   /** Returns the paths of the fields that differ, without their values, which may be secret. */
@@ -93,7 +96,31 @@ final class Specs {
         .ifPresent(it -> labels.put(Relief.Last.LABEL, it));
     long forced = Json.longAt(live, 0, "Spec", "TaskTemplate", "ForceUpdate");
     Json.objectAt(spec, "TaskTemplate").put("ForceUpdate", forced);
+    keepEquivalents(spec, Json.objectAt(live, "Spec", "TaskTemplate"));
     return spec;
+  }
+
+  /** Removes differences without a meaning, because a write restarts tasks or runs a job again. */
+  private static void keepEquivalents(Object spec, Object live) {
+    // The engine adds these.
+    Map<String, @Nullable Object> job = Json.objectAt(spec, "Mode", "ReplicatedJob");
+    job.putIfAbsent("MaxConcurrent", 1);
+    job.putIfAbsent("TotalCompletions", job.get("MaxConcurrent"));
+    // Docker leaves them out if it has not asked the registry.
+    Map<String, @Nullable Object> container = Json.objectAt(spec, "TaskTemplate", "ContainerSpec");
+    if (Objects.equals(container.get("Image"), Json.at(live, "ContainerSpec", "Image"))) {
+      Optional.ofNullable(Json.at(live, "Placement", "Platforms"))
+          .ifPresent(
+              it -> Json.objectAt(spec, "TaskTemplate", "Placement").putIfAbsent("Platforms", it));
+    }
+    // Docker orders several targets of one secret at random.
+    for (String kind : List.of("Secrets", "Configs")) {
+      List<@Nullable Object> present = Json.listAt(live, "ContainerSpec", kind);
+      if (!present.isEmpty()
+          && new HashSet<>(present).equals(new HashSet<>(Json.listAt(container, kind)))) {
+        container.put(kind, present);
+      }
+    }
   }
 
   private static int replicas(Service target, Optional<Service> present) {
@@ -118,19 +145,6 @@ final class Specs {
   static boolean matches(Object saved, Object live) {
     return changes(next(saved, live), Json.at(live, "Spec")).stream()
         .allMatch(
-            it ->
-                it.equals("Mode.Replicated.Replicas")
-                    || it.equals("Labels." + Surge.LABEL)
-                    || isOwnConstraint(it, saved, live));
-  }
-
-  private static boolean isOwnConstraint(String path, Object saved, Object live) {
-    Function<Service, List<String>> users =
-        service ->
-            service.constraints().stream()
-                .filter(it -> !it.equals(EvacuationConstraints.EVERYWHERE))
-                .toList();
-    return path.startsWith("TaskTemplate.Placement.Constraints")
-        && users.apply(read(saved)).equals(users.apply(SwarmReader.readService(live)));
+            it -> it.equals("Mode.Replicated.Replicas") || it.equals("Labels." + Surge.LABEL));
   }
 }

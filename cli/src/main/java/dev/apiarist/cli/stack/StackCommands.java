@@ -65,9 +65,8 @@ public final class StackCommands {
       Thread hook = new Thread(() -> System.err.println("apiarist: interrupted. " + state.get()));
       Runtime.getRuntime().addShutdownHook(hook);
       try (Engine engine = new Engine(context)) {
-        String format = "--format={{.Name}} ({{.Endpoints.docker.Host}})";
-        String name = engine.run("context", "inspect", format).required("docker");
-        System.err.println("apiarist: using the Docker context " + name);
+        System.err.printf(
+            "apiarist: using the Docker context %s (%s)%n", engine.context, engine.host);
         action.run(engine, new Terminal(System.out, InstantSource.system()), state::set);
         return 0;
       } finally {

@@ -68,6 +68,10 @@ final class Versions {
           }
           continue;
         }
+        // Another stack may use it by its plain name.
+        if (from.isBlank() && !isUsed(model, kind, key)) {
+          continue;
+        }
         byte[] value = from.isBlank() ? read(kind + "." + key, entry) : aws.read(from);
         String data = Base64.getEncoder().encodeToString(value);
         String driver = Json.textAt(entry, "", "template_driver");
@@ -97,6 +101,12 @@ final class Versions {
         overrides.put(kind, names);
       }
     }
+  }
+
+  private static boolean isUsed(Object model, String kind, String key) {
+    return Json.objectAt(model, "services").values().stream()
+        .flatMap(service -> Json.listAt(service, kind).stream())
+        .anyMatch(it -> key.equals(Json.at(it, "source")));
   }
 
   private static byte[] read(String what, Object entry) {

@@ -97,9 +97,7 @@ record ServiceView(
     if (isFinished) {
       tally = "finished";
       rests = "It has finished.";
-    } else if (running == 0
-        && status.has("nextRun")
-        && !status.text("lastRun", "state").endsWith("ing")) {
+    } else if (running == 0 && status.has("nextRun") && !(status.has("lastRun") && desired > 0)) {
       tally = "sleeps";
       rests = "It sleeps until " + reports.plain(status.text("nextRun")) + ".";
     }

@@ -2,6 +2,7 @@ package dev.apiarist.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.stack.ServiceTasks.Change;
 import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,7 @@ class ProgressTest {
 
   private final List<@Nullable Object> tasks = new ArrayList<>();
   private Map<String, @Nullable Object> live = service("");
-  private boolean isUpdate = true;
+  private Change change = Change.UPDATE;
 
   private static Map<String, @Nullable Object> service(String template) {
     return SpecsTest.live(SpecsTest.spec(1, "", template));
@@ -40,7 +41,9 @@ class ProgressTest {
   }
 
   private String progress(String... earlier) {
-    Progress it = Progress.of(live, tasks, Set.of(earlier), isUpdate, Duration.ofSeconds(30), NOW);
+    Progress it =
+        new ServiceTasks(live, tasks)
+            .progress(change, Set.of(earlier), Duration.ofSeconds(30), NOW);
     return it.state() + " " + it.text();
   }
 
@@ -67,13 +70,13 @@ class ProgressTest {
     task("failed", "shutdown", 50, "exit (3)");
     task("running", "running", 40, "");
 
-    assertThat(progress()).isEqualTo("FAILED a new task is failed: exit (3)");
+    assertThat(progress()).isEqualTo("FAILED a task has failed: exit (3)");
     assertThat(progress("t0")).startsWith("DONE");
   }
 
   @Test
   void givesANewServiceThreeAttempts() {
-    isUpdate = false;
+    change = Change.START;
     task("running", "running", 1, "");
     task("failed", "shutdown", 20, "no database");
     task("failed", "shutdown", 10, "no database");
@@ -97,6 +100,43 @@ class ProgressTest {
     task("complete", "shutdown", 1, "");
 
     assertThat(progress()).startsWith("FAILED").contains("health check");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shutdown, FAILED, false", "complete, DONE, true"})
+  void tellsAServerFromAMigrationByItsEarlierTask(String earlier, String result, boolean isJob) {
+    task(earlier, "shutdown", 900, "");
+    live = service("'RestartPolicy':{'Condition':'on-failure'}");
+    task("complete", "shutdown", 1, "");
+
+    assertThat(progress("t0")).startsWith(result);
+    assertThat(new ServiceTasks(live, tasks).isJob()).isEqualTo(isJob);
+  }
+
+  @Test
+  void findsThatSwarmHasGivenUpBeforeTheRelease() {
+    change = Change.NONE;
+    task("failed", "shutdown", 900, "no database");
+
+    assertThat(progress("t0")).startsWith("FAILED");
+  }
+
+  @Test
+  void failsForAGlobalServiceThatSwarmHasGivenUp() {
+    change = Change.START;
+    Json.objectAt(live, "Spec").put("Mode", Map.of("Global", Map.of()));
+    task("failed", "shutdown", 5, "exit (1)");
+
+    assertThat(progress()).startsWith("FAILED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"running, running, true", "complete, shutdown, false"})
+  void renewsALoginOnlyIfNoTaskWouldRunAgain(String state, String desired, boolean isSafe) {
+    live = service("'RestartPolicy':{'Condition':'none'}");
+    task(state, desired, 900, "");
+
+    assertThat(new ServiceTasks(live, tasks).survivesNewLogin()).isEqualTo(isSafe);
   }
 
   @Test

@@ -79,6 +79,21 @@ class SpecsTest {
   }
 
   @Test
+  void keepsWhatTheEngineAndTheRegistryHaveAdded() {
+    String spec =
+        "{'Name':'s_job','Mode':{'ReplicatedJob':{%s}},'TaskTemplate':{'Placement':{%s},'ContainerSpec':{'Image':'job@sha256:1','Secrets':[%s]}}}";
+    Object present =
+        json(
+            spec.formatted(
+                "'MaxConcurrent':1,'TotalCompletions':1",
+                "'Platforms':[{'OS':'linux'}]",
+                "{'File':{'Name':'a'}},{'File':{'Name':'b'}}"));
+    Object wanted = json(spec.formatted("", "", "{'File':{'Name':'b'}},{'File':{'Name':'a'}}"));
+
+    assertThat(Specs.changes(Specs.next(wanted, live(present)), present)).isEmpty();
+  }
+
+  @Test
   void ignoresDefaultsButNoZeroAndNoLabel() {
     Object plain = spec(1, "", "");
     Object defaults = spec(1, "", "'Runtime':'container','Resources':{},'Networks':null");

@@ -3,7 +3,6 @@ package dev.apiarist.cli.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.FakeAws;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.HttpAnswer;
@@ -27,13 +26,15 @@ class VersionsTest {
   }
 
   private Versions versions(String model) {
-    AwsSecrets secrets = new AwsSecrets(new AwsAccess(aws.shell()));
+    AwsSecrets secrets = new AwsSecrets(aws.shell(), "");
     return new Versions("s", SpecsTest.json(model), _ -> existing, "swarm", secrets);
   }
 
   private Object config(String content, String format) throws IOException {
     Path file = Files.writeString(folder.resolve("conf"), content);
-    String model = "{'version':'%s','configs':{'c':{'file':'%s'}}}".formatted(format, file);
+    String model =
+        "{'version':'%s','configs':{'c':{'file':'%s'}},'services':{'web':{'configs':[{'source':'c'}]}}}"
+            .formatted(format, file);
     return Json.objectAt(versions(model).overrides, "configs", "c");
   }
 
@@ -53,8 +54,10 @@ class VersionsTest {
   }
 
   @Test
-  void leavesOwnNamesAlone() {
-    assertThat(versions("{'configs':{'c':{'name':'own','file':'/missing'}}}").overrides)
+  void leavesOwnNamesAndUnusedEntriesAlone() {
+    assertThat(
+            versions("{'configs':{'c':{'name':'own','file':'/missing'},'d':{'file':'/missing'}}}")
+                .overrides)
         .containsOnlyKeys("version");
   }
 

@@ -78,7 +78,7 @@ class StackReleaseTest {
   private static final String WEB =
       """
       import os, signal, socket, threading
-      version, password = "%s", open("/run/secrets/db").read()
+      version, password = "VERSION", open("/run/secrets/db").read()
       def crash():
           print("the database refuses " + password)
           os._exit(3)
@@ -103,6 +103,42 @@ class StackReleaseTest {
           except OSError as error:
               if begun: print("lost", error)
           time.sleep(0.05)
+      """;
+
+  /** The second file comes from standard input. */
+  private static final String UNTIDY =
+      """
+      version: "3.8"
+      x-base: &base
+        image: 127.0.0.1:9/base
+        env_file: app.env
+        stop_signal: KILL
+      services:
+        db:
+          <<: *base
+          command: [sleep, "1000"]
+          volumes: [data:/data, /usr:/usr:ro]
+          ports: [{target: 443, published: 8443, mode: host}, {target: 443, published: 8443, mode: host, protocol: udp}]
+          deploy: {endpoint_mode: dnsrr, labels: {apiarist.scaleMax: "1"}}
+        seed:
+          <<: *base
+          command: [bash, -c, 'echo $$RELEASE']
+          volumes: [/usr:/usr:ro]
+          deploy: {endpoint_mode: dnsrr, restart_policy: {condition: on-failure}}
+        api:
+          <<: *base
+          command: [bash, -c, '[ $$RELEASE != broken ] && exec sleep 1000']
+          volumes: [/usr:/usr:ro]
+          deploy: {endpoint_mode: dnsrr}
+      volumes: {data: }
+      """;
+
+  private static final String MORE =
+      """
+      version: "3.8"
+      services:
+        api: {environment: [PRICE=$$5]}
+        extra: {image: 127.0.0.1:9/base, command: none, deploy: {replicas: 0, endpoint_mode: dnsrr}}
       """;
 
   private final TestSwarm swarm = TestSwarm.of(NodeImage.TRIXIE);
@@ -172,8 +208,42 @@ class StackReleaseTest {
     assertThat(docker("config ls --quiet --filter name=shop_web").lines()).hasSize(1);
   }
 
+  @Test
+  void sparesDataAndMigrationsOfAStackThatDockerHasDeployed() throws IOException {
+    Files.writeString(folder.resolve("stack.yml"), UNTIDY);
+    Files.writeString(folder.resolve("more.yml"), MORE);
+    Files.writeString(folder.resolve("app.env"), "RELEASE=one");
+    succeed(inShell("docker stack deploy --resolve-image=never -c stack.yml -c more.yml shop"));
+    assertThat(Polling.until(Duration.ofMinutes(1), () -> running("api") + running("db") == 2))
+        .isTrue();
+    String specs = "service inspect --format '{{json .Spec}}' $(docker service ls --quiet)";
+    String before = docker(specs);
+
+    succeed(
+        inShell("\"$@\" deploy --resolve-image=never --watch=1s -c stack.yml -c - shop <more.yml"));
+    assertThat(docker(specs)).as("after the same files").isEqualTo(before);
+
+    Files.writeString(folder.resolve("app.env"), "RELEASE=broken");
+    assertThat(deploy("--no-rollback", "--prune").error()).contains("To roll it back");
+    assertThat(succeed(apiarist(List.of("rollback", "--watch=1s"))))
+        .contains("shop_db stays, because it has a writable volume")
+        .contains("shop_seed stays, because it is a job", "shop_extra was removed");
+    assertThat(environmentOf("api")).containsExactlyInAnyOrder("PRICE=$5", "RELEASE=one");
+    assertThat(environmentOf("db")).containsExactly("RELEASE=broken");
+
+    succeed(apiarist(List.of("rollback", "--watch=1s", "--service=db")));
+    assertThat(environmentOf("db")).containsExactly("RELEASE=one");
+    assertThat(environmentOf("seed")).containsExactly("RELEASE=broken");
+  }
+
+  private List<String> environmentOf(String service) {
+    String format =
+        "service inspect --format '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' shop_";
+    return Json.textsAt(Json.parse(docker(format + service)));
+  }
+
   private void prepare(String version, String password) throws IOException {
-    Files.writeString(folder.resolve("web.py"), WEB.formatted(version));
+    Files.writeString(folder.resolve("web.py"), WEB.replace("VERSION", version));
     String value = Json.write(Map.of("password", password));
     String answer = Json.write(Map.of("Parameter", Map.of("Value", value)));
     aws.on("POST /", _ -> HttpAnswer.text(200, "application/x-amz-json-1.1", answer));
@@ -204,20 +274,25 @@ class StackReleaseTest {
 
   private Command.Result deploy(String... options) {
     List<String> arguments = new ArrayList<>(List.of("deploy", "--resolve-image=never"));
-    arguments.addAll(List.of("-c", folder.resolve("stack.yml").toString()));
+    arguments.addAll(List.of("-c", "stack.yml"));
     arguments.addAll(List.of(options));
     return apiarist(arguments);
   }
 
   private Command.Result apiarist(List<String> arguments) {
-    List<String> command = new ArrayList<>();
+    return inShell("\"$@\" " + String.join(" ", arguments) + " shop");
+  }
+
+  /** Runs a script in the application's folder. Its arguments are {@code ./apiarist stack}. */
+  private Command.Result inShell(String script) {
+    List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && " + script));
+    command.add(folder.toString());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(
+        List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
     command.addAll(List.of("dev.apiarist.cli.Main", "stack"));
-    command.addAll(arguments);
-    command.add("shop");
     Command.Result result = Command.run(Duration.ofMinutes(3), shell, command);
-    System.out.println(arguments + "\n" + result.output() + "\n" + result.error());
+    System.out.println(script + "\n" + result.output() + "\n" + result.error());
     assertThat(result.output() + result.error()).doesNotContain("-password");
     return result;
   }

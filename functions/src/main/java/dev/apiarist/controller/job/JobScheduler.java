@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,7 +46,7 @@ public record JobScheduler(
       return;
     }
     List<Task> deleted = state.tasksOf(service).stream().filter(LongJobs::isDeleted).toList();
-    JobStep step =
+    JobStep.Result step =
         JobStep.decide(
             service,
             cron,
@@ -53,28 +54,40 @@ public record JobScheduler(
             Stream.concat(state.swarm().tasksOf(service.id()).stream(), deleted.stream()).toList(),
             EngineCompatibility.whyNoEdits(state.nodes()),
             clock.instant());
-    step.entries.forEach(
-        it -> journal.recordOnce(Subject.of(service), it.outcome(), it.reason(), Map.of()));
-    if (step.action == JobStep.Action.START && logins.renewBeforeRun(state.swarm(), service)) {
+    step.entries()
+        .forEach(
+            it -> journal.recordOnce(Subject.of(service), it.outcome(), it.reason(), Map.of()));
+    if (step.action() == JobStep.Action.START && logins.renewBeforeRun(state.swarm(), service)) {
       // The renewal has changed the service, so the next pass starts the run.
-      state.memory().put(JOB, id, step.record.unstarted());
+      state.memory().put(JOB, id, step.record().unstarted());
     } else {
-      state.memory().put(JOB, id, step.record);
-      carryOut(state.swarm(), service, step.action);
+      state.memory().put(JOB, id, step.record());
+      if (!carryOut(state.swarm(), service, step.action())
+          && step.action() == JobStep.Action.START) {
+        state.memory().put(JOB, id, step.record().unstarted());
+      }
     }
-    if (step.action != JobStep.Action.NONE) {
-      state.inProgress().put(service.name(), "a run begins or ends: " + step.record.lastRun());
+    if (step.action() != JobStep.Action.NONE) {
+      state.inProgress().put(service.name(), "a run begins or ends: " + step.record().lastRun());
     }
   }
 
-  private static void carryOut(SwarmClient swarm, Service seen, JobStep.Action action) {
-    int replicas = action == JobStep.Action.START ? 1 : 0;
+  /** Returns whether it has sent a change of the replicas, which Swarm may have refused. */
+  private static boolean carryOut(SwarmClient swarm, Service seen, JobStep.Action action) {
+    AtomicBoolean isSent = new AtomicBoolean();
     if (action == JobStep.Action.CLEAR && seen.replicas().orElse(0) == 0) {
       swarm.removeSurplusTasks(seen);
     } else if (action == JobStep.Action.START || action == JobStep.Action.CLEAR) {
       swarm.changeReplicas(
           seen.id().value(),
-          now -> now.version() == seen.version() ? OptionalInt.of(replicas) : OptionalInt.empty());
+          now -> {
+            if (now.version() != seen.version()) {
+              return OptionalInt.empty();
+            }
+            isSent.set(true);
+            return OptionalInt.of(action == JobStep.Action.START ? 1 : 0);
+          });
     }
+    return isSent.get();
   }
 }

@@ -37,12 +37,12 @@ final class JobStep {
 
   record Entry(Outcome outcome, String reason) {}
 
-  /** To store before the action, after the entries are in the journal. */
-  JobRecord record;
+  /** The entries go into the journal first, then the record is stored, and the action is last. */
+  record Result(List<Entry> entries, JobRecord record, Action action) {}
 
-  Action action = Action.NONE;
-  final List<Entry> entries = new ArrayList<>();
-
+  private final List<Entry> entries = new ArrayList<>();
+  private JobRecord record;
+  private Action action = Action.NONE;
   private final Service service;
   private final Cron cron;
   private final List<Task> tasks;
@@ -70,7 +70,7 @@ final class JobStep {
    * @param tasks also those that have ended, and those that Swarm has deleted while they stop
    * @param obstacle why the service cannot be changed now
    */
-  static JobStep decide(
+  static Result decide(
       Service service,
       Cron cron,
       JobRecord record,
@@ -85,7 +85,7 @@ final class JobStep {
       step.followRun();
     }
     step.handleDueTimes(obstacle);
-    return step;
+    return new Result(step.entries, step.record, step.action);
   }
 
   /**

@@ -125,6 +125,17 @@ class JobSchedulerTest {
   }
 
   @Test
+  void startsARunAlthoughADeploymentComesJustBefore() {
+    cluster.interruptions.before(
+        "changeReplicas", () -> cluster.swarm.edit(JOB, ServiceDraft::newRevision));
+
+    at(Duration.ZERO);
+
+    assertThat(runs).hasSize(1);
+    assertThat(notifications()).isEmpty();
+  }
+
+  @Test
   void skipsARunInDoubtAfterTheLossOfItsRecord() {
     at(Duration.ZERO);
     cluster.swarm.complete(JOB);
