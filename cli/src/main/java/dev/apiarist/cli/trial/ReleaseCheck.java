@@ -11,11 +11,11 @@ final class ReleaseCheck {
       """
       services:
         app:
-          image: %s
+          image: IMAGE
           entrypoint: [sh, -c, "cat /page; exec sleep 86400"]
           stop_signal: KILL
           configs: [page]
-          deploy: {endpoint_mode: dnsrr, placement: {constraints: [node.labels.apiarist.group==%s]}}
+          deploy: {endpoint_mode: dnsrr, placement: {constraints: [node.labels.apiarist.group==GROUP]}}
       configs:
         page: {file: page}
       """;
@@ -24,7 +24,8 @@ final class ReleaseCheck {
 
   static void run(TrialCluster cluster) {
     Path file = cluster.trial().folder().resolve("release/stack.yml");
-    Checkout.writePrivately(file, STACK.formatted(cluster.services().busybox(), Checks.FRONT));
+    Checkout.writePrivately(
+        file, STACK.replace("GROUP", Checks.FRONT).replace("IMAGE", cluster.services().busybox()));
     for (String version : List.of("one", "two")) {
       Checkout.writePrivately(file.resolveSibling("page"), version + "\n");
       stack(cluster, version, "deploy", "--resolve-image=never", "--compose-file=" + file);
