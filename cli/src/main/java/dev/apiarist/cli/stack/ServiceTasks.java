@@ -221,7 +221,7 @@ final class ServiceTasks {
         isComplete(task)
             ? "has exited with status 0, or failed its health check"
             : (task.state() == Task.State.REJECTED ? "was rejected: " : "has failed: ")
-                + task.error();
+                + task.error().replaceFirst("^task: ", "");
     return new Progress(State.FAILED, "a task " + what + more, task.id(), false);
   }
 

@@ -167,6 +167,7 @@ class StackReleaseTest {
 
   @Test
   void shipsAnApplicationUnderLoad() throws IOException {
+    Files.writeString(folder.resolve("web.py"), WEB);
     assertThat(deploy("--dry-run").error()).contains("cannot read /shop/db");
     prepare("one", "first-password");
     assertThat(succeed(deploy("--dry-run"))).contains("shop_web is created");
