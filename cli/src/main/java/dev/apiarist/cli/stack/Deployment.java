@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One run of {@code stack deploy}: plan, write, wait, and then clean up or roll back. */
-record Deployment(Engine engine, String stack, Terminal out, StackCommands.Deploy options) {
+record Deployment(Engine engine, String stack, Terminal out, StackCommands.Deploying options) {
   private enum Step {
     NONE,
     WATCH,

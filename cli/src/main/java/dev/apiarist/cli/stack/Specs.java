@@ -27,7 +27,7 @@ final class Specs {
   private static final Pattern DEFAULT =
       Pattern.compile(
           "(?!.*(Labels|Options|Opts|Sysctls)\\.).*(\\.(Isolation=default|Runtime=container"
-              + "|Condition=any|MaxAttempts=0|Order=stop-first|FailureAction=pause|Protocol=tcp"
+              + "|Condition=any|MaxAttempts=0|Order=(stop-first)?|FailureAction=pause|Protocol=tcp"
               + "|PublishMode=ingress|NoNewPrivileges=false|Consistency=.*)"
               + "|EndpointSpec.Mode=vip|ForceUpdate=\\d+)");
 

@@ -75,28 +75,8 @@ public final class StackCommands {
     }
   }
 
-  interface Action {
-    void run(Engine engine, Terminal out, Consumer<String> onInterrupt) throws IOException;
-  }
-
-  static final class Time implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      return Quantities.DURATION
-          .read(text)
-          .filter(it -> !it.isNegative() && it.toDays() < 30)
-          .orElseThrow(
-              () -> new TypeConversionException(text + " is not a time such as 90s or 10m"));
-    }
-  }
-
-  @Command(
-      name = "deploy",
-      aliases = "up",
-      header = "Deploy a stack, wait until it works, and roll it back if it fails.",
-      description =
-          "Like `docker stack deploy`, but it keeps the replicas that Apiarist has set, and updates configs and secrets. See docs/releases.md.")
-  static final class Deploy implements Callable<Integer> {
+  /** The arguments of {@code stack deploy}. */
+  static final class Deploying {
     @Mixin Waiting waiting = new Waiting();
 
     @Option(
@@ -127,12 +107,38 @@ public final class StackCommands {
 
     @Option(names = "--no-rollback", description = "Leave a failed release as it is.")
     boolean keepsFailure;
+  }
+
+  interface Action {
+    void run(Engine engine, Terminal out, Consumer<String> onInterrupt) throws IOException;
+  }
+
+  static final class Time implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return Quantities.DURATION
+          .read(text)
+          .filter(it -> !it.isNegative() && it.toDays() < 30)
+          .orElseThrow(
+              () -> new TypeConversionException(text + " is not a time such as 90s or 10m"));
+    }
+  }
+
+  @Command(
+      name = "deploy",
+      aliases = "up",
+      header = "Deploy a stack, wait until it works, and roll it back if it fails.",
+      description =
+          "Like `docker stack deploy`, but it keeps the replicas that Apiarist has set, and updates configs and secrets. See docs/releases.md.")
+  static final class Deploy implements Callable<Integer> {
+    @Mixin Deploying options = new Deploying();
 
     @Override
     public Integer call() throws IOException {
-      return waiting.run(
+      return options.waiting.run(
           "No service has changed",
-          (engine, out, state) -> new Deployment(engine, waiting.stack, out, this).run(state));
+          (engine, out, state) ->
+              new Deployment(engine, options.waiting.stack, out, options).run(state));
     }
   }
 

@@ -79,7 +79,7 @@ final class Versions {
         String name = name(plain, driver + " " + data, swarm, isSecret);
         if (isSecret) {
           new String(value, UTF_8).lines().map(String::strip).forEach(secretLines::add);
-        } else if (!present.containsKey(name)
+        } else if ((!present.containsKey(name) || isMounted(existing.apply("services"), plain))
             && data.equals(Json.at(present, plain, "Spec", "Data"))
             && driver.equals(Json.textAt(present, "", plain, "Spec", "Templating", "Name"))) {
           name = plain;
@@ -101,6 +101,12 @@ final class Versions {
         overrides.put(kind, names);
       }
     }
+  }
+
+  private static boolean isMounted(Map<String, Object> services, String config) {
+    return services.values().stream()
+        .flatMap(it -> Json.listAt(it, "Spec", "TaskTemplate", "ContainerSpec", "Configs").stream())
+        .anyMatch(it -> config.equals(Json.at(it, "ConfigName")));
   }
 
   private static boolean isUsed(Object model, String kind, String key) {

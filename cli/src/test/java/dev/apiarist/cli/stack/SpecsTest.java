@@ -100,6 +100,11 @@ class SpecsTest {
     Object other = spec(1, "'a.Protocol':'tcp'", "'RestartPolicy':{'Delay':0}");
 
     assertThat(Specs.changes(plain, defaults)).isEmpty();
+    assertThat(
+            Specs.changes(
+                json("{'UpdateConfig':{'Order':''}}"),
+                json("{'UpdateConfig':{'Order':'stop-first'}}")))
+        .isEmpty();
     assertThat(Specs.changes(plain, other))
         .containsExactly("Labels.a.Protocol", "TaskTemplate.RestartPolicy.Delay");
   }
