@@ -98,13 +98,9 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
                         : it)),
         plant(
             Invariant.SCHEDULED_RUN,
-            "a stopping run counts as gone",
-            "cluster managers=1; group name=web min=1; service name=job job=3000 cron=5 stop=60 grace=60; deploy at=350 service=job",
-            call ->
-                call.name().equals("tasksOf")
-                    ? ((List<?>) Objects.requireNonNull(call.proceed()))
-                        .stream().filter(it -> ((Task) it).isActive()).toList()
-                    : call.proceed()),
+            "a schedule is due every minute",
+            "cluster managers=1; group name=web min=1; service name=job job=200 cron=5; deploy at=350 service=job",
+            misread(Service.class, it -> with(it, "labels", Map.of("apiarist.cron", "* * * * *")))),
         plant(
             Invariant.LAST_REPLICA,
             "starting tasks count as running",
