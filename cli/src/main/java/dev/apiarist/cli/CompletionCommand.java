@@ -29,7 +29,8 @@ final class CompletionCommand implements Callable<Integer> {
     out.print(
         AutoComplete.bash("apiarist", all)
             .replaceAll(
-                "if CompWordsContainsArray (\"\\S+\");", "if [ \"\\${COMP_WORDS[1]}\" = $1 ];")
+                "if CompWordsContainsArray \"\\$\\{(\\w+)\\[@]}\";",
+                "if [ \"\\${COMP_WORDS[*]:1:\\${#$1[@]}}\" = \"\\${$1[*]}\" ];")
             // It would also end the completion of all aliases in zsh.
             .replace("  setopt COMPLETE_ALIASES\n", ""));
     out.flush();
