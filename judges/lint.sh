@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints the judges, their tests, the JavaScript of other tests and the workflows, and checks the types of the judges.
+# Lints the judges, their tests, the JavaScript of other tests, the program for roles and the workflows, and checks the types of the judges.
 set -euo pipefail
 cd "$(dirname "$0")"
 ./install.sh
@@ -8,6 +8,11 @@ PATH="$PWD/target/python/bin:$PWD/node_modules/.bin:$PATH"
 ruff check
 ruff format --check
 mypy
+# The program for roles runs on nodes, whose Python may be old.
+roles=../functions/src/main/resources/dev/apiarist/bootstrap/roles.py
+ruff check --config pyproject.toml --target-version py39 "$roles"
+ruff format --check --config pyproject.toml --target-version py39 "$roles"
+mypy "$roles"
 (cd .. && eslint --config judges/eslint.config.js --max-warnings 0 judges e2e/src)
 tsc
 (cd .. && actionlint .github/workflows/*.yml)

@@ -83,13 +83,21 @@ export class Account {
   }
 
   /**
-   * Returns the policy of a key, a bucket or a queue, if the stack gives it one.
+   * Returns the trust policy of a role, or the policy of a key, a bucket or a queue, if the stack gives it one.
    *
    * @param {string} arn
    */
   resourcePolicy(arn) {
     const [, , service, , , name] = arn.split(':');
     switch (service) {
+      case 'iam':
+        // Of the user's own role, only the nodes' side can be judged.
+        return (
+          this.#ofType('IAM::Role').find(it => name === `role/${it.ref}`)?.properties.AssumeRolePolicyDocument ?? {
+            Version: '2012-10-17',
+            Statement: [{ Effect: 'Allow', Principal: { AWS: `arn:aws:iam::${arn.split(':')[4]}:root` }, Action: 'sts:AssumeRole' }],
+          }
+        );
       case 'kms':
         return this.#ofType('KMS::Key').find(it => name === `key/${it.ref}`)?.properties.KeyPolicy;
       case 's3':

@@ -37,11 +37,13 @@ export async function requests(record) {
   const different = new Map();
   /** @type {Set<string>} */
   const unknown = new Set();
+  // The roles of containers have the user's own policies.
+  const assumed = record.flatMap(it => (it.kind === 'call' && it.operation === 'AssumeRole' ? [it.input.RoleArn.split('/').pop()] : []));
   for (const entry of record.filter(it => it.kind !== 'resource')) {
     // The administrator, whom tests and the CLI use, has no role.
     const name = entry.caller.match(/:assumed-role\/([^/]+)\//)?.[1];
     try {
-      for (const check of name ? await checks(entry, account) : []) {
+      for (const check of name && !assumed.includes(name) ? await checks(entry, account) : []) {
         different.set(JSON.stringify([name, check]), request(account, `${name}`, check));
       }
     } catch (error) {
@@ -65,6 +67,7 @@ function request(account, name, check) {
   const keys = {
     ...check.keys,
     'aws:SecureTransport': 'true',
+    'aws:PrincipalArn': `arn:aws:iam::${ACCOUNT}:role/${name}`,
     ...(role.functionName && { 'lambda:SourceFunctionArn': `arn:aws:lambda:${REGION}:${ACCOUNT}:function:${role.functionName}` }),
   };
   return { ...check, keys, role: name, kind: role.kind, policies: role.policies, resourcePolicy: account.resourcePolicy(check.resource) };

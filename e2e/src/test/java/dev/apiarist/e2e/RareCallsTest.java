@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.aws.AwsClients;
+import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.StackHistory;
 import dev.apiarist.cli.deploy.SynthesisedCheckout;
 import dev.apiarist.cluster.BlockVolumes;
@@ -75,6 +76,7 @@ class RareCallsTest {
       groups:
         web: {min: 1, max: 4, warm: 1}
       ingress: {group: web, domain: example.com, certificate: "%s", publish: %d-%<d}
+      roles: {orders: {}, tools: {groups: [managers]}, billing: {arn: "arn:aws:iam::000000000000:role/billing"}}
       storage: {volumes: true}
       services: {queues: [orders], cloudWatch: true}
       notify: {topic: "%s"}
@@ -257,6 +259,26 @@ class RareCallsTest {
       String table = CloudWithFakeMachines.variable(cloud, function, "APIARIST_USAGE_TABLE");
       await(() -> as(function).usageReports(table).read().keySet().equals(Set.of(worker)));
     }
+  }
+
+  @Test
+  void aNodeAssumesOnlyTheRolesOfItsGroup() {
+    Credentials node =
+        cloud.services().identities().assume("apiarist-small-worker-web", worker.value());
+    Map<String, String> shell = new HashMap<>(SmallCloud.administrator(cloud));
+    shell.put("AWS_ACCESS_KEY_ID", node.accessKey());
+    shell.put("AWS_SECRET_ACCESS_KEY", node.secretKey());
+    shell.put("AWS_SESSION_TOKEN", node.sessionToken());
+    AwsAccess aws = new AwsAccess(shell);
+    String roles = "arn:aws:iam::000000000000:role/";
+
+    assertThatNoException().isThrownBy(() -> aws.withRole(roles + "apiarist.small.orders"));
+    assertThatNoException().isThrownBy(() -> aws.withRole(roles + "billing"));
+    assertThatThrownBy(() -> aws.withRole(roles + "apiarist.small.tools"))
+        .hasMessageContaining("is not authorized to perform: sts:AssumeRole");
+    assertThat(cloud.outputs().get("RoleTrustPolicy"))
+        .contains(roles + "apiarist-small-worker-web")
+        .doesNotContain("manager");
   }
 
   private static void report(DynamoDbClient dynamo, String sessionArn) {

@@ -44,6 +44,11 @@ record CallerIdentity(
     }
   }
 
+  /** Returns the start of the ARNs of its account's roles. */
+  String account() {
+    return arn.replaceFirst(":sts::(\\d+):.*", ":iam::$1");
+  }
+
   CallerIdentity with(Optional<IdentityProof> provided) {
     return new CallerIdentity(arn, instance, role, provided);
   }

@@ -6,6 +6,7 @@ import dev.apiarist.bootstrap.pki.SigningRequest;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.group.Group;
@@ -22,6 +23,7 @@ import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ControllerTrigger;
 import dev.apiarist.pass.PendingLifecycleAction;
 import dev.apiarist.settings.CapacitySettings;
+import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -143,7 +145,11 @@ public final class EnrollHandler {
       return new EnrollResponse.Refused(Refusal.WRONG_ROLE, refusal);
     }
     return switch (phase) {
-      case "configure" -> instanceAuthorizer.ifListed(caller, this::configure);
+      case "configure" -> instanceAuthorizer.ifListed(caller, it -> configure(caller, it));
+      case "roles" ->
+          instanceAuthorizer.ifListed(
+              caller,
+              it -> new EnrollResponse.Text("application/json", Map.of(), roles(caller, it)));
       case "certificate" ->
           ifAuthorized(caller, instance -> certify(instance, request.text("csr")));
       case "images" -> instanceAuthorizer.ifListed(caller, this::images);
@@ -166,7 +172,7 @@ public final class EnrollHandler {
           new EnrollResponse.Refused(
               Refusal.MALFORMED,
               "phase must be configure, certificate, images, join, initialised, joined, leave,"
-                  + " wake, backup, volume or failed");
+                  + " wake, backup, volume, roles or failed");
     };
   }
 
@@ -235,7 +241,16 @@ public final class EnrollHandler {
         : new EnrollResponse.Wait(RETRY_LATER, "no backup is due");
   }
 
-  private EnrollResponse configure(JoiningInstance instance) {
+  /** Returns the ARNs of the roles that the containers of a node may have, as JSON. */
+  private String roles(CallerIdentity caller, JoiningInstance instance) {
+    Map<String, String> arns = new TreeMap<>();
+    settings.roles().stream()
+        .filter(it -> it.isFor(instance.group().pool()))
+        .forEach(it -> arns.put(it.name(), it.arnIn(caller.account(), settings.cluster())));
+    return Json.write(arns);
+  }
+
+  private EnrollResponse configure(CallerIdentity caller, JoiningInstance instance) {
     Map<String, String> tags = instance.group().tags();
     TagLabelMapping.Result labelling = settings.labels().apply(tags);
     EnvironmentMapping.Resolved environment = settings.environment().resolve(tags);
@@ -248,6 +263,10 @@ public final class EnrollHandler {
     }
     Map<String, String> labels = new TreeMap<>(labelling.labels());
     labels.putAll(NodeLabels.facts(instance.group(), instance.instance()));
+    boolean hasRoles = ServiceRole.hasProgram(settings.roles(), instance.group().pool());
+    if (hasRoles) {
+      labels.put(LabelKeys.ROLES, "true");
+    }
     String authority = clients.parameters().get(List.of(CA_CERTIFICATE)).get(CA_CERTIFICATE);
     if (authority == null) {
       return new EnrollResponse.Wait(
@@ -263,7 +282,8 @@ public final class EnrollHandler {
             sts.host(),
             settings.retryPeriod(),
             instance.warm(),
-            clients.volumes().isPresent());
+            clients.volumes().isPresent(),
+            hasRoles ? roles(caller, instance) : "");
     record(instance, Outcome.WAITING, "it got its node script");
     return new EnrollResponse.Text("text/x-shellscript", Map.of(), script.text());
   }

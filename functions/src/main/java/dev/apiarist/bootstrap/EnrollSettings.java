@@ -5,6 +5,7 @@ import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
+import dev.apiarist.settings.ServiceRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
  * @param joinTimeout the time from the launch event until the node must be Ready
  * @param existingSwarm the swarm that the cluster joins; empty if it creates its own
  * @param dataPort the UDP port of the overlay networks
+ * @param roles the IAM roles for containers
  */
 public record EnrollSettings(
     String cluster,
@@ -40,7 +42,8 @@ public record EnrollSettings(
     String dockerVersion,
     Duration joinTimeout,
     Optional<ExistingSwarm> existingSwarm,
-    int dataPort) {
+    int dataPort,
+    List<ServiceRole> roles) {
   /** Marks a registry without TLS, or with a certificate that is not checked. */
   static final String INSECURE = "insecure";
 
@@ -79,7 +82,8 @@ public record EnrollSettings(
         readDockerVersion(root.section("image")),
         policy.joinTimeout(),
         policy.existingSwarm(),
-        ExistingSwarm.readDataPort(root.section("swarm")));
+        ExistingSwarm.readDataPort(root.section("swarm")),
+        ServiceRole.readAll(root));
   }
 
   /** Reads a key of the section {@code metrics}. */

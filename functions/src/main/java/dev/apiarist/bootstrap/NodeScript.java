@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * @param retryPeriod how long the instance retries before it reports a failure
  * @param warm whether the instance is in a warm pool, so that it has time to pull all images
  * @param volumes whether the node mounts block volumes
+ * @param roles the ARNs of the roles for containers, as JSON; empty without the program for them
  */
 record NodeScript(
     Instance instance,
@@ -33,7 +34,8 @@ record NodeScript(
     String tokenService,
     Duration retryPeriod,
     boolean warm,
-    boolean volumes) {
+    boolean volumes,
+    String roles) {
   private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z]+(?:_[A-Z]+)*)@");
 
   /** Returns the script in ASCII, with every value as a quoted bash word. */
@@ -68,6 +70,9 @@ record NodeScript(
     words.put(
         "PROGRAM_USAGE",
         engine.settings().usageInterval().map(it -> usageProgram(it, words)).orElse(""));
+    words.put("ROLES", roles);
+    words.put("ROLES_PY", roles.isEmpty() ? "" : ScriptFiles.read("roles.py"));
+    words.put("PROGRAM_ROLES", roles.isEmpty() ? "" : render("apiarist-roles.sh", words));
     return render("node.sh", words);
   }
 

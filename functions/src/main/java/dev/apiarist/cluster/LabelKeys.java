@@ -27,6 +27,9 @@ public final class LabelKeys {
   /** Engine label: set if the node has the program that reports its use. */
   public static final String USAGE = "apiarist.usage";
 
+  /** Engine label: set if the node has the program that gives containers their AWS roles. */
+  public static final String ROLES = "apiarist.roles";
+
   /** Engine label: the version of the node script that has configured the node. */
   public static final String NODE_SCRIPT = "apiarist.node-script";
 

@@ -34,6 +34,7 @@ import java.util.Set;
  * @param currentRevision the revision of its next task
  * @param templateHash differs between task templates. Unlike a revision, it is the same in each
  *     read
+ * @param awsRole the path at which its containers ask for an AWS role. A snapshot has none
  */
 public record Service(
     ServiceId id,
@@ -61,7 +62,8 @@ public record Service(
     Set<TaskTemplate.HostPort> publishedPorts,
     TaskSpecRevision currentRevision,
     String templateHash,
-    UpdateConfig updateConfig) {
+    UpdateConfig updateConfig,
+    Optional<String> awsRole) {
   public Service {
     labels = Map.copyOf(labels);
     containerLabels = Set.copyOf(containerLabels);
@@ -103,7 +105,8 @@ public record Service(
         publishedPorts,
         next,
         templateHash,
-        updateConfig);
+        updateConfig,
+        awsRole);
   }
 
   public List<String> constraints() {

@@ -7,6 +7,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
+import dev.apiarist.settings.ServiceRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,8 @@ public final class EnvironmentVariables {
         settings.section("webhook", WebhookSettings::read),
         settings.section("services", ScalingPolicy.ServiceDefaults::read),
         optional("APIARIST_INGRESS_ADDRESS").orElse(""),
-        texts("APIARIST_INGRESS_PORTS"));
+        texts("APIARIST_INGRESS_PORTS"),
+        ServiceRole.readAll(settings()));
   }
 
   /** Fails when the variable is missing or blank. */

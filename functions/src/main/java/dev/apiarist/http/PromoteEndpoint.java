@@ -15,6 +15,7 @@ import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ResourceIdKind;
+import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
@@ -53,7 +54,7 @@ record PromoteEndpoint(ManagerDirectory directory, boolean hostAccess, RequestJo
       if (present.isPresent()) {
         return alreadyCreated(present.get(), converter);
       }
-      refuseHostAccess(converter);
+      refuseAccess(converter);
       return dryRun ? dryRun(name, converter) : create(manager, name, converter);
     } catch (InvalidRequestException refused) {
       return refused(subject, refused);
@@ -117,7 +118,16 @@ record PromoteEndpoint(ManagerDirectory directory, boolean hostAccess, RequestJo
     return HttpResponse.ok(message).with(details);
   }
 
-  private void refuseHostAccess(ContainerConverter converter) {
+  private void refuseAccess(ContainerConverter converter) {
+    // The variable may come from the image, whose author must not choose a role.
+    if (Json.textsAt(converter.spec(), "TaskTemplate", "ContainerSpec", "Env").stream()
+        .anyMatch(it -> it.startsWith(ServiceRole.VARIABLE + "="))) {
+      throw new InvalidRequestException(
+          409,
+          "The container has "
+              + ServiceRole.VARIABLE
+              + ", which gives it an AWS role. Remove the variable, or deploy the service yourself");
+    }
     List<String> found = hostAccess ? List.of() : HostAccessCheck.of(converter.spec());
     if (!found.isEmpty()) {
       throw new InvalidRequestException(

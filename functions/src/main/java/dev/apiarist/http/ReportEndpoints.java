@@ -126,7 +126,7 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
    * AWS or Docker does not respond, this is a problem, and the rest is still shown.
    */
   HttpResponse status() {
-    ClusterStatus cluster = ClusterStatus.read(clients, observer);
+    ClusterStatus cluster = ClusterStatus.read(clients, observer, settings.roles());
     return HttpResponse.json(
         Json.write(
             new StatusReport(settings.cluster(), settings.ingressAddress(), settings.ingressPorts())

@@ -1,6 +1,7 @@
 package dev.apiarist.http;
 
 import dev.apiarist.request.ScalingPolicy;
+import dev.apiarist.settings.ServiceRole;
 import java.util.List;
 
 /**
@@ -23,4 +24,5 @@ public record RequestSettings(
     WebhookSettings webhook,
     ScalingPolicy.ServiceDefaults services,
     String ingressAddress,
-    List<String> ingressPorts) {}
+    List<String> ingressPorts,
+    List<ServiceRole> roles) {}

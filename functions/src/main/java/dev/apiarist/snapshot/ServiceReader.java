@@ -10,6 +10,7 @@ import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.json.Json;
+import dev.apiarist.settings.ServiceRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -79,6 +80,12 @@ record ServiceReader(
         HostPortReader.readFixedPorts(Json.listAt(spec, "EndpointSpec", "Ports"));
     String templateHash = templateHash(tree);
     UpdateConfig updateConfig = readUpdateConfig(Json.objectAt(spec, "UpdateConfig"));
+    Optional<String> awsRole =
+        Json.textsAt(template, "ContainerSpec", "Env").stream()
+            .filter(it -> it.startsWith(ServiceRole.VARIABLE + "="))
+            .map(it -> it.substring(it.indexOf('=') + 1))
+            .reduce((_, last) -> last)
+            .filter(it -> !it.isEmpty());
     return new ServiceReader(
         id,
         number,
@@ -112,7 +119,8 @@ record ServiceReader(
                 publishedPorts,
                 current,
                 templateHash,
-                updateConfig));
+                updateConfig,
+                awsRole));
   }
 
   static String templateHash(@Nullable Object service) {

@@ -35,6 +35,7 @@ import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.scheduler.SimulationRuns;
+import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
@@ -155,7 +156,8 @@ public record ClusterStatus(
   }
 
   /** Reads the state of a cluster without changing anything. */
-  public static ClusterStatus read(ClusterClients clients, ClusterObserver observer) {
+  public static ClusterStatus read(
+      ClusterClients clients, ClusterObserver observer, List<ServiceRole> roles) {
     Optional<Pause> pause = Optional.empty();
     List<Group> groups = List.of();
     SwarmState state = NOTHING;
@@ -218,6 +220,7 @@ public record ClusterStatus(
         instances = observer.instanceCosts(groups);
         costs = GroupCost.of(observation.snapshot().groups(), plan, instances);
         new ProblemDetector(clients, swarm, observation, plan, facts.journal(), problems).detect();
+        problems.addAll(new RoleProblems(roles, state, observation.snapshot().groups()).find());
         for (Service service : state.services()) {
           ServiceAutoscaler.unread(service, facts.memory(), clients.now())
               .ifPresent(why -> problems.add(unreadLoad(service, why)));

@@ -13,6 +13,7 @@ data_port=@DATA_PORT@
 daemon_json=@DAEMON_JSON@
 daemon_json_for_cloudwatch=@DAEMON_JSON_FOR_CLOUDWATCH@
 volume_driver=@VOLUME_DRIVER@ # empty if the cluster has no block volumes
+roles=@ROLES@ # the ARNs of the roles for containers, as JSON; empty if the node needs no program for them
 registry_authorities=@REGISTRY_AUTHORITIES@
 node_env=@NODE_ENV@
 environment=@ENVIRONMENT@
@@ -475,14 +476,15 @@ $(declare -p AWS_ENDPOINT_URL_{CLOUDWATCH_LOGS,DYNAMODB,STS} 2>/dev/null || :)
 ${2#*$'\n'}"
 }
 
-# install_service <name> <description> <text>: installs a program that always runs.
+# install_service <name> <description> <text> [Before]: installs a program that always runs, after the engine or before it.
 install_service() {
   install_program "$1" "$3"
   has_systemd || return 0
   write_file "/etc/systemd/system/$1.service" 644 "[Unit]
 Description=Apiarist: $2
 Wants=network-online.target
-After=network-online.target docker.service
+After=network-online.target
+${4:-After}=docker.service
 [Service]
 ExecStart=/usr/local/sbin/$1
 Restart=always
@@ -491,17 +493,32 @@ RestartSec=10
 WantedBy=multi-user.target
 "
   systemctl -q enable "$1.service"
-  systemctl restart "$1.service"
+  # Containers may be using a program that has started before the engine.
+  if [[ -n ${4:-} && -z $changed ]]; then systemctl start "$1.service"; else systemctl restart "$1.service"; fi
 }
 
-# install_usage <text>: without a text, removes the program that an earlier boot has installed.
+# remove_service <name>: removes a program that an earlier boot has installed.
+remove_service() {
+  [[ -e $root/usr/local/sbin/$1 ]] || return 0
+  if has_systemd; then systemctl -q disable --now "$1.service"; fi
+  rm -f "$root/usr/local/sbin/$1"
+}
+
+# install_usage <text>: without a text, removes the program.
 install_usage() {
   if [[ -n $1 ]]; then
     install_service apiarist-usage 'reports the use of CPU and memory' "$1"
-  elif [[ -e $root/usr/local/sbin/apiarist-usage ]]; then
-    if has_systemd; then systemctl -q disable --now apiarist-usage.service; fi
-    rm -f "$root/usr/local/sbin/apiarist-usage"
+  else
+    remove_service apiarist-usage
   fi
+}
+
+install_roles() {
+  write_file /etc/apiarist/roles.json 644 "$roles"
+  changed=''
+  write_file /usr/local/lib/apiarist/roles.py 600 @ROLES_PY@
+  install_service apiarist-roles 'gives containers the credentials of their AWS roles' @PROGRAM_ROLES@ Before
+  has_systemd || service apiarist-roles start
 }
 
 # install_volume_driver: systemd starts the program for each connection of the engine, also while the machine shuts down: then it
@@ -556,6 +573,7 @@ write_file /etc/apiarist/node.env 644 "$node_env"
 write_file /etc/apiarist/environment 644 "$environment"
 install_service apiarist-logs 'sends the journal to CloudWatch Logs' @PROGRAM_LOGS@
 install_usage @PROGRAM_USAGE@
+if [[ -n $roles ]]; then install_roles; else remove_service apiarist-roles; fi
 [[ -z $container_log_group ]] || log_to_cloudwatch
 changed=''
 merge_settings

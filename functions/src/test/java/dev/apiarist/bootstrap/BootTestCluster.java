@@ -93,7 +93,8 @@ final class BootTestCluster extends EnrollTestCluster implements AutoCloseable {
             "",
             joinTimeout,
             Optional.empty(),
-            ExistingSwarm.DATA_PORT);
+            ExistingSwarm.DATA_PORT,
+            List.of());
   }
 
   /** Uses settings in the format of {@code apiarist.yaml}, as JSON. */

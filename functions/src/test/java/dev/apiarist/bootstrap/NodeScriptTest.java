@@ -135,7 +135,8 @@ class NodeScriptTest {
                 "sts.eu-west-1.amazonaws.com",
                 Duration.ofMinutes(9),
                 true,
-                true);
+                true,
+                "{}");
         assertShellcheck(script.text());
         assertThat(StandardCharsets.US_ASCII.newEncoder().canEncode(script.text())).isTrue();
       }

@@ -442,7 +442,7 @@ class UsageRecorderTest {
   }
 
   private List<ClusterStatus.Problem> problems(String subject) {
-    return ClusterStatus.read(cluster.clients(), observer).problems().stream()
+    return ClusterStatus.read(cluster.clients(), observer, List.of()).problems().stream()
         .filter(it -> it.subject().equals(subject))
         .toList();
   }

@@ -56,7 +56,8 @@ public class EnrollTestCluster extends TestCluster {
         "",
         Duration.ofMinutes(10),
         existingSwarm,
-        ExistingSwarm.DATA_PORT);
+        ExistingSwarm.DATA_PORT,
+        List.of());
   }
 
   public EnrollHandler enrollHandler() {

@@ -20,6 +20,7 @@ public final class ServiceDraft {
   private final ServiceId id;
   private final String name;
   private Instant createdAt = Instant.EPOCH;
+  private Optional<String> awsRole = Optional.empty();
   private Optional<Instant> deployedAt = Optional.empty();
   private long version = 1;
   private Service.Mode mode = Service.Mode.REPLICATED;
@@ -61,6 +62,7 @@ public final class ServiceDraft {
     this(old.id(), old.name());
     createdAt = old.createdAt();
     deployedAt = old.deployedAt();
+    awsRole = old.awsRole();
     version = old.version() + 1;
     mode = old.mode();
     replicas = old.replicas();
@@ -124,6 +126,11 @@ public final class ServiceDraft {
 
   public ServiceDraft labels(Map<String, String> value) {
     labels = value;
+    return this;
+  }
+
+  public ServiceDraft awsRole(String path) {
+    awsRole = Optional.of(path);
     return this;
   }
 
@@ -313,6 +320,7 @@ public final class ServiceDraft {
         new TaskSpecRevision(
             id, template.hashCode() + releases, template, stopGracePeriod, sleep, networks),
         Long.toHexString(template.hashCode() + releases),
-        updateConfig);
+        updateConfig,
+        awsRole);
   }
 }

@@ -241,7 +241,8 @@ public final class TestWebhook extends TestCluster {
             promoteHostAccess),
         services,
         ingressAddress,
-        ingressPorts);
+        ingressPorts,
+        List.of());
   }
 
   private <T> T port(Class<T> port, T target) {

@@ -123,7 +123,7 @@ class UseMetricsTest {
 
     Object use =
         new StatusReport("test", "", List.of())
-            .write(ClusterStatus.read(clients, observer), clients.now())
+            .write(ClusterStatus.read(clients, observer, List.of()), clients.now())
             .get("use");
 
     assertThat(Json.objectAt(use, "nodes")).containsOnlyKeys("n1", "n2");

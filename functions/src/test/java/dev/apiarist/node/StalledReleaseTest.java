@@ -158,7 +158,7 @@ class StalledReleaseTest {
   @EnumSource
   void aPausedNodeBecomesActiveWhenTheReleaseIsGone(Release release) {
     ServiceId app = stallWhilePaused(release);
-    assertThat(ClusterStatus.read(cluster.cluster(), observer()).problems())
+    assertThat(ClusterStatus.read(cluster.cluster(), observer(), List.of()).problems())
         .anyMatch(it -> it.what().endsWith("may stop tasks of app, whose release has stalled"));
 
     cluster.swarm.removeService(app);

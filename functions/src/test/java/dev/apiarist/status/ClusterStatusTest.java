@@ -49,7 +49,7 @@ class ClusterStatusTest {
     ClusterObserver observer =
         new ClusterObserver(
             cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels());
-    return ClusterStatus.read(cluster.cluster(), observer);
+    return ClusterStatus.read(cluster.cluster(), observer, List.of());
   }
 
   private List<Problem> problems() {

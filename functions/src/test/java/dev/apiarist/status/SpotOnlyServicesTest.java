@@ -36,7 +36,8 @@ class SpotOnlyServicesTest {
     ClusterStatus status =
         ClusterStatus.read(
             whole.clients(),
-            new ClusterObserver(whole.clients(), CapacitySettings.DEFAULT, TestCluster.LABELS));
+            new ClusterObserver(whole.clients(), CapacitySettings.DEFAULT, TestCluster.LABELS),
+            List.of());
 
     Object report = new StatusReport("test", "", List.of()).write(status, whole.clock.instant());
 

@@ -10,6 +10,7 @@ import dev.apiarist.cli.access.StackHistory;
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.settings.ServiceRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -57,6 +58,18 @@ final class AccountChecks {
           return Observation.of(
               silent.isEmpty(), "without the line: " + silent + String.join("; ", warnings));
         });
+  }
+
+  static void assumeRole(TrialCluster cluster) {
+    // It prints only the status, because the body has the credentials.
+    String ask =
+        "(printf 'GET /trial HTTP/1.0\\r\\n\\r\\n'; sleep 1) | nc -w 5 169.254.170.2 80 | (read -r _ status _; echo $status)";
+    Services services = cluster.services();
+    services.probe(
+        "role", Services.on(Checks.FRONT) + "--env " + ServiceRole.VARIABLE + "=/trial", ask);
+    cluster.until("the role is assumed", () -> services.prints("role", "200"::equals));
+    services.probe("no-role", Services.on(services.nodeOf("role")), ask);
+    cluster.until("its neighbour is refused", () -> services.prints("no-role", "403"::equals));
   }
 
   static void findNoDenial(TrialCluster cluster) {

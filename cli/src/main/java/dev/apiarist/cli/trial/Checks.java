@@ -50,6 +50,7 @@ final class Checks {
     timeouts: {watch: 10s, downGrace: %5$s}
     services: {queues: [%1$s], cloudWatch: true}
     storage: {volumes: true}
+    roles: {trial: {groups: [front]}}
     """
         .formatted(
             cluster,
@@ -77,7 +78,7 @@ final class Checks {
             List.of(manager()),
             lane("monitoring", monitoring()),
             lane("example", List.of(example())),
-            lane("release", List.of(release())),
+            lane("release", List.of(release(), role())),
             end())
         .flatMap(List::stream)
         .toList();
@@ -289,6 +290,15 @@ final class Checks {
                 MonitoringChecks::removeStacks,
                 "Nodes may leave again once the stacks with local volumes are removed.")
             .after(DOCKER));
+  }
+
+  private static Check role() {
+    return check(
+            "role",
+            4,
+            AccountChecks::assumeRole,
+            "A container gets its AWS role, and its neighbour does not.")
+        .after(DOCKER);
   }
 
   private static Check release() {

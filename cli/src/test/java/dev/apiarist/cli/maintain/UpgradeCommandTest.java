@@ -204,7 +204,7 @@ class UpgradeCommandTest {
     ClusterObserver observer =
         new ClusterObserver(clients, cluster.snapshot().capacity(), cluster.policy.tagLabels());
     return new StatusReport("demo", "", List.of())
-        .write(ClusterStatus.read(clients, observer), clients.now());
+        .write(ClusterStatus.read(clients, observer, List.of()), clients.now());
   }
 
   private String run(String... options) {

@@ -654,7 +654,7 @@ class GroupAutoscalerTest {
 
   /** Whether the plan names an unneeded node, and whether the status counts a saving. */
   private List<Boolean> reportsAdvice() {
-    ClusterStatus status = ClusterStatus.read(cluster.clients(), cluster.observer());
+    ClusterStatus status = ClusterStatus.read(cluster.clients(), cluster.observer(), List.of());
     return List.of(
         !cluster.observer().plan(cluster.swarm, 10).contains("\"scaleDown\":[]"),
         status.costs().values().stream().anyMatch(it -> it.unneeded() > 0));

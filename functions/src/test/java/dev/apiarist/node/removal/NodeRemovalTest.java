@@ -105,7 +105,7 @@ class NodeRemovalTest {
       ClusterObserver observer =
           new ClusterObserver(
               cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels());
-      return ClusterStatus.read(cluster.cluster(), observer);
+      return ClusterStatus.read(cluster.cluster(), observer, List.of());
     }
 
     Object shown(String key) {

@@ -42,7 +42,8 @@ class UnfinishedWorkTest {
     return ClusterStatus.read(
         cluster.cluster(),
         new ClusterObserver(
-            cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels()));
+            cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels()),
+        List.of());
   }
 
   private String report() {

@@ -20,11 +20,13 @@ import dev.apiarist.settings.CapacitySettings.Headroom;
 import dev.apiarist.settings.Conflict;
 import dev.apiarist.settings.Quantities;
 import dev.apiarist.settings.Section;
+import dev.apiarist.settings.ServiceRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,7 +175,29 @@ public record ClusterConfig(
     for (GroupConfig group : groups) {
       requireVariables(nodes.environment(), "groups." + group.name(), group.tags());
     }
+    nodes.roles().forEach(config::requireGroupsOf);
     return config;
+  }
+
+  private void requireGroupsOf(ServiceRole role) {
+    List<GroupConfig> all = Stream.concat(Stream.of(managers), groups.stream()).toList();
+    List<String> names = all.stream().map(it -> it.name().value()).toList();
+    for (String name : role.groups()) {
+      if (!names.contains(name)) {
+        throw new Conflict(
+            List.of("groups.*"),
+            "roles.%s.groups: %s: there is no such group: name one of %s"
+                .formatted(role.name(), name, names));
+      }
+    }
+    for (GroupConfig group : all) {
+      if (role.isFor(group.name().value()) && group.metadataHops() > 1) {
+        throw new Conflict(
+            List.of("roles.*.groups", "groups.*.metadataHops", "managers.metadataHops"),
+            "roles.%s: every container of %s could assume it, because that group has metadataHops: 2: remove that key, or list other groups"
+                .formatted(role.name(), group.name()));
+      }
+    }
   }
 
   private static boolean readMetrics(Section section) {

@@ -23,9 +23,11 @@ final class KnownKeys {
       ingress: {group: web}
       swarm: {join: [10.0.1.11]}
       environment: {db: {name: SAMPLE, default: x}}
+      roles: {orders: {}}
       """;
 
-  private static final Map<String, String> NAMES = Map.of("groups", "web", "environment", "db");
+  private static final Map<String, String> NAMES =
+      Map.of("groups", "web", "environment", "db", "roles", "orders");
 
   private final Map<String, @Nullable Object> sample = new YamlFile("sample", SAMPLE).tree();
   private final Map<List<String>, Map<String, String>> sections = new LinkedHashMap<>();

@@ -73,6 +73,9 @@ record FunctionEnvironment(
     for (String path : paths.split(" ", -1)) {
       copy(config.settings(), path, settings);
     }
+    if (kind == FunctionKind.ENROLL || kind == FunctionKind.WEBHOOK) {
+      addRoles(kind == FunctionKind.ENROLL ? Set.of("groups", "arn") : Set.of("groups"), settings);
+    }
     if (!settings.isEmpty()) {
       variables.put("APIARIST_SETTINGS", Json.write(settings));
     }
@@ -92,6 +95,17 @@ record FunctionEnvironment(
     requireSize(kind, variables, settings);
     addFormer(kind, variables);
     return variables;
+  }
+
+  /** Adds every role, also one that has none of these keys. */
+  private void addRoles(Set<String> keys, Map<String, @Nullable Object> settings) {
+    Map<String, Object> roles = new LinkedHashMap<>();
+    for (String name : Json.objectAt(config.settings(), "roles").keySet()) {
+      var role = new LinkedHashMap<>(Json.objectAt(config.settings(), "roles", name));
+      role.keySet().retainAll(keys);
+      roles.put(name, role);
+      settings.put("roles", roles);
+    }
   }
 
   /**

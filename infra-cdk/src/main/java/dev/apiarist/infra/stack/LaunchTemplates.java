@@ -4,10 +4,12 @@ import dev.apiarist.infra.config.Architecture;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.infra.config.MachineImage;
 import dev.apiarist.infra.config.MachineImage.Pipeline;
+import dev.apiarist.settings.ServiceRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import software.amazon.awscdk.CfnTag;
+import software.amazon.awscdk.Fn;
 import software.amazon.awscdk.services.ec2.CfnLaunchTemplate;
 import software.amazon.awscdk.services.ec2.CfnLaunchTemplate.BlockDeviceMappingProperty;
 import software.amazon.awscdk.services.ec2.CfnLaunchTemplate.EbsProperty;
@@ -26,6 +28,7 @@ import software.constructs.Construct;
 record LaunchTemplates(
     ResourceNames resourceNames,
     NodeRoles roles,
+    List<ServiceRole> serviceRoles,
     SecurityGroups securityGroups,
     MachineImage image,
     String userData) {
@@ -45,12 +48,17 @@ record LaunchTemplates(
             .metadataOptions(metadata(group))
             .blockDeviceMappings(List.of(disk(group)))
             .tagSpecifications(List.of(volumeTags(group)))
-            .userData(userData)
+            .userData(Fn.base64(userData + programs(group)))
             .build();
     return CfnLaunchTemplate.Builder.create(scope, "Template")
         .launchTemplateName(resourceNames.group(group.name().value()))
         .launchTemplateData(data)
         .build();
+  }
+
+  /** Makes the nodes out of date that have started without the program for roles. */
+  private String programs(GroupConfig group) {
+    return ServiceRole.hasProgram(serviceRoles, group.name().value()) ? "# with roles\n" : "";
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.apiarist.infra.stack;
 
 import dev.apiarist.bootstrap.ScriptFiles;
 import java.nio.charset.StandardCharsets;
-import software.amazon.awscdk.Fn;
 
 /**
  * The user data of instances: a script that requests the node script from {@code enroll}. It is
@@ -15,18 +14,17 @@ final class LoaderScript {
   private LoaderScript() {}
 
   /**
-   * Returns the user data in Base64. CloudFormation inserts the URL and region.
+   * Returns the user data. CloudFormation inserts the URL and region.
    *
    * @param containerLogGroup empty to keep the logs of containers on the node
    */
   static String userData(
       String enrollUrl, String region, String logGroup, String containerLogGroup) {
-    return Fn.base64(
-        text()
-            .replace("@ENROLL_URL@", enrollUrl)
-            .replace("@REGION@", region)
-            .replace("@LOG_GROUP@", logGroup)
-            .replace("@CONTAINER_LOG_GROUP@", containerLogGroup));
+    return text()
+        .replace("@ENROLL_URL@", enrollUrl)
+        .replace("@REGION@", region)
+        .replace("@LOG_GROUP@", logGroup)
+        .replace("@CONTAINER_LOG_GROUP@", containerLogGroup);
   }
 
   /**

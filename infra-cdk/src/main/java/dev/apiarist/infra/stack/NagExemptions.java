@@ -115,6 +115,10 @@ final class NagExemptions {
             "/^Resource::\\*$/g",
             "The actions of Session Manager and the login to ECR do not support resources."),
         anyRepository());
+    chosenPolicies(role, policies);
+  }
+
+  static void chosenPolicies(Construct role, List<String> policies) {
     if (!policies.isEmpty()) {
       suppress(
           role,

@@ -19,16 +19,17 @@ import software.constructs.Construct;
 
 /**
  * The IAM roles of nodes, one for each group. They allow calls to {@code enroll}, Session Manager,
- * pulling images from the account's ECR, writing logs, reporting the node's use, and the group's
- * configured policies. AWS's policy AmazonSSMManagedInstanceCore is not attached, because it allows
- * reading every parameter in the account, including the CA's key and the webhook token
- * (docs/adr/0040-node-roles.md).
+ * pulling images from the account's ECR, writing logs, reporting the node's use, the roles of its
+ * containers, and the group's configured policies. AWS's policy AmazonSSMManagedInstanceCore is not
+ * attached, because it allows reading every parameter in the account, including the CA's key and
+ * the webhook token (docs/adr/0040-node-roles.md).
  */
 final class NodeRoles extends Construct {
   private final Map<String, CfnInstanceProfile> profiles = new HashMap<>();
   private final List<String> arns = new ArrayList<>();
   private final PolicyStatement writeLogs;
   private final boolean measuresUsage;
+  private final ServiceRoles serviceRoles;
 
   /**
    * @param logs the log groups that nodes may write to
@@ -39,9 +40,11 @@ final class NodeRoles extends Construct {
       IFunction enroll,
       List<LogGroup> logs,
       List<GroupConfig> groups,
-      boolean measuresUsage) {
+      boolean measuresUsage,
+      ServiceRoles serviceRoles) {
     super(scope, "NodeRoles");
     this.measuresUsage = measuresUsage;
+    this.serviceRoles = serviceRoles;
     PolicyStatements policyStatements = new PolicyStatements(Stack.of(this), resourceNames);
     writeLogs = PolicyStatements.writeLogs(logs.stream().map(LogGroup::getLogGroupArn).toList());
     for (GroupConfig group : groups) {
@@ -82,6 +85,7 @@ final class NodeRoles extends Construct {
     if (measuresUsage) {
       statements.add(UsageTable.writeOwnItem(policyStatements));
     }
+    serviceRoles.assume(group).ifPresent(statements::add);
     statements.addAll(noParameters(policyStatements));
     Role role =
         Role.Builder.create(this, group.roleNameSuffix())

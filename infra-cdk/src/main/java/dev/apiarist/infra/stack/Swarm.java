@@ -224,6 +224,13 @@ public final class Swarm extends Construct {
         List.of(
             logGroups.group(this, "NodeLogs", resourceNames.nodeLogs()),
             logGroups.group(this, "ContainerLogs", resourceNames.containerLogs()));
+    ServiceRoles serviceRoles = new ServiceRoles(this, config);
+    serviceRoles.create();
+    serviceRoles
+        .trustPolicy()
+        .ifPresent(
+            it ->
+                output("RoleTrustPolicy", "The trust policy for your own roles of containers", it));
     return new LaunchTemplates(
         resourceNames,
         new NodeRoles(
@@ -232,7 +239,9 @@ public final class Swarm extends Construct {
             functions.of(FunctionKind.ENROLL),
             logs,
             groups,
-            UsageTable.isEnabled(config)),
+            UsageTable.isEnabled(config),
+            serviceRoles),
+        serviceRoles.all(),
         securityGroups,
         config.image(),
         LoaderScript.userData(

@@ -140,7 +140,7 @@ public final class LocalCloud implements AutoCloseable {
     DynamoDb dynamoDb = DynamoDb.start();
     closing.push(dynamoDb);
     nodeEndpoint.add(pessimistic(dynamoDb, clock));
-    nodeEndpoint.add(pessimistic(new Sts(), clock));
+    nodeEndpoint.add(pessimistic(new Sts(identities), clock));
     Sqs sqs = new Sqs(ACCOUNT, REGION, nodeEndpoint.uri(), clock);
     nodeEndpoint.add(pessimistic(sqs, clock));
     S3 s3 = new S3(identities, clock);
@@ -224,7 +224,7 @@ public final class LocalCloud implements AutoCloseable {
             new AutoScalingApi(services.autoScaling()),
             services.loadBalancing(),
             new Pricing(),
-            new Sts())
+            new Sts(services.identities()))
         .forEach(service -> endpoint.add(pessimistic(service, services.clock())));
   }
 

@@ -7,10 +7,13 @@ import dev.apiarist.local.aws.CallLog;
 import dev.apiarist.local.aws.HttpCall;
 import dev.apiarist.local.aws.SigV4;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -25,7 +28,12 @@ public final class Identities implements Authenticator {
   private final Map<String, Session> sessions = new ConcurrentHashMap<>();
   private final Credentials administrator = new Credentials("local", randomHex(20), "");
 
-  private record Session(Credentials credentials, String role, String name) {}
+  /** The roles that nodes have assumed for their containers. */
+  private final Set<String> serviceRoles = ConcurrentHashMap.newKeySet();
+
+  private volatile Duration serviceSession = Duration.ofHours(1);
+
+  private record Session(Credentials credentials, String role, String name, Instant expires) {}
 
   /** Creates the identities of an account. */
   public Identities(String account, RolePolicies policies) {
@@ -35,8 +43,29 @@ public final class Identities implements Authenticator {
 
   /** Issues credentials for a role session of an instance or a function. */
   public Credentials assume(String roleName, String sessionName) {
+    return assume(roleName, sessionName, Instant.MAX);
+  }
+
+  /**
+   * Issues credentials for a container. Its role's policies are unknown here, and SQS accepts it.
+   */
+  Credentials assumeForService(String roleName, String sessionName, Instant expires) {
+    serviceRoles.add(roleName);
+    return assume(roleName, sessionName, expires);
+  }
+
+  Duration serviceSession() {
+    return serviceSession;
+  }
+
+  /** Sets how long new credentials of containers last. With zero, STS is unavailable for them. */
+  public void serviceSession(Duration length) {
+    serviceSession = length;
+  }
+
+  private Credentials assume(String roleName, String sessionName, Instant expires) {
     Credentials credentials = new Credentials("ASIA" + randomHex(8), randomHex(20), randomHex(100));
-    sessions.put(credentials.accessKey(), new Session(credentials, roleName, sessionName));
+    sessions.put(credentials.accessKey(), new Session(credentials, roleName, sessionName, expires));
     return credentials;
   }
 
@@ -69,6 +98,10 @@ public final class Identities implements Authenticator {
           "UnrecognizedClientException",
           "The security token included in the request is invalid.");
     }
+    if (Instant.now().isAfter(session.expires())) {
+      throw new AwsException(
+          403, "ExpiredToken", "The security token included in the request is expired");
+    }
     signature.verify(call, session.credentials().secretKey());
     return new AwsCaller(
         account,
@@ -90,6 +123,7 @@ public final class Identities implements Authenticator {
     keys.put(RolePolicies.USER_ID, List.of(caller.userId()));
     if (session != null
         && !action.equals(Sts.GET_CALLER_IDENTITY)
+        && !(serviceRoles.contains(session.role()) && action.startsWith("sqs:"))
         && !policies.allows(session.role(), action, resource, keys)) {
       throw new AwsException(
           403,

@@ -110,6 +110,16 @@ END
   chmod 0755 /etc/init.d/apiarist-volumes
 }
 
+# systemd keeps the program for roles running. This service does the same.
+roles_service() {
+  cat >/etc/init.d/apiarist-roles <<'END'
+#!/bin/sh
+setsid flock -n /run/apiarist-roles.lock sh -c 'while [ -x "$0" ]; do "$0"; sleep 1; done' /usr/local/sbin/apiarist-roles \
+  </dev/null >>/var/log/apiarist-roles.log 2>&1 &
+END
+  chmod 0755 /etc/init.d/apiarist-roles
+}
+
 metadata() { curl -sS -f --retry 30 --retry-delay 1 --retry-all-errors --connect-timeout 2 "$@"; }
 
 # Runs the user data once, like cloud-init. At later boots, starts the engine and the bootstrap's loader, as systemd would.
@@ -117,6 +127,7 @@ user_data() {
   local state=/var/lib/cloud script=/usr/local/sbin/apiarist-loader token status
   if [[ -e "$state/user-data.txt" ]]; then
     service apiarist-volumes start
+    service apiarist-roles start
     service docker start
     [[ -x "$script" ]] || return 0
   else
@@ -164,6 +175,7 @@ if [[ -n "${APIARIST_CPU_PERCENT:-}" ]]; then limit_containers || log "its conta
 identity
 engine_options
 volume_socket
+roles_service
 if [[ -n "${APIARIST_IMDS:-}" ]]; then
   registry || { log "no firewall: the registry cannot be reached" && exit 1; }
   { user_data || log "the user data failed"; services; } 2>&1 | tee -a /var/log/cloud-init-output.log &

@@ -18,7 +18,7 @@ cache="${APIARIST_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/apiarist}"
 packages=(docker.io iproute2 iptables curl ca-certificates openssl procps e2fsprogs)
 case "$suite" in
   trixie)
-    packages+=(docker-cli docker-registry busybox-static haproxy python3 wget)
+    packages+=(docker-cli docker-registry busybox-static haproxy python3 nftables wget)
     packages+=(prometheus prometheus-alertmanager prometheus-node-exporter)
     ;;
   forky) packages+=(docker-cli) ;;

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Writes the file system of an image as a tar: a worker that takes the messages of an SQS queue, one at a time.
-# Usage of the image: worker <URL of the queue> [<seconds for each message>], with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+# Usage of the image: worker <URL of the queue> [<seconds for each message>], with a role or with AWS_ACCESS_KEY_ID and
+# AWS_SECRET_ACCESS_KEY
 set -euo pipefail
 
 root="$(mktemp -d)"
@@ -11,9 +12,20 @@ for file in /usr/bin/curl $(ldd /usr/bin/curl | grep -oE '/[^ ]+'); do cp --dere
 cat >"$root/bin/worker" <<'WORKER'
 #!/bin/sh
 queue=${1:?the first argument must be the URL of a queue}
-: "${AWS_ACCESS_KEY_ID:?}" "${AWS_SECRET_ACCESS_KEY:?}"
+role=${AWS_CONTAINER_CREDENTIALS_RELATIVE_URI:-}
+[ -n "$role" ] || : "${AWS_ACCESS_KEY_ID:?}" "${AWS_SECRET_ACCESS_KEY:?}"
+field() { echo "$answer" | sed -n 's/.*"'"$1"'": *"\([^"]*\)".*/\1/p'; }
+credentials() {
+  if [ -n "$role" ]; then
+    answer=$(curl -sS -m 2 --noproxy '*' "http://169.254.170.2$role")
+    field message >&2
+    printf 'user = "%s:%s"\nheader = "x-amz-security-token: %s"\n' "$(field AccessKeyId)" "$(field SecretAccessKey)" "$(field Token)"
+  else
+    printf 'user = "%s:%s"\n' "$AWS_ACCESS_KEY_ID" "$AWS_SECRET_ACCESS_KEY"
+  fi
+}
 sqs() {
-  printf 'user = "%s:%s"\n' "$AWS_ACCESS_KEY_ID" "$AWS_SECRET_ACCESS_KEY" |
+  credentials |
     curl -sS -f -m 10 -K - --noproxy '*' --aws-sigv4 aws:amz:us-east-1:sqs -H 'Content-Type: application/x-amz-json-1.0' \
       -H "X-Amz-Target: AmazonSQS.$1" -d "{\"QueueUrl\":\"$queue\",$2}" "${queue%/*/*}/"
 }

@@ -1,0 +1,77 @@
+package dev.apiarist.settings;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An entry of the section {@code roles}: an IAM role for containers.
+ *
+ * @param name what a service writes into {@link #VARIABLE}, after a slash
+ * @param arn the user's own role; empty if the stack creates one
+ * @param groups those whose nodes may assume it; empty for all groups of workers
+ */
+public record ServiceRole(
+    String name, Optional<String> arn, List<String> policies, List<String> groups) {
+  /** AWS's SDKs ask the node for the credentials at this path. */
+  public static final String VARIABLE = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI";
+
+  private static final String MANAGERS = "managers";
+
+  /** Reads the section {@code roles}. */
+  public static List<ServiceRole> readAll(Section root) {
+    return List.copyOf(root.sections("roles", ServiceRole::read).values());
+  }
+
+  private static ServiceRole read(String name, Section section) {
+    // IAM ignores the case of a role's name, which has at most 64 characters.
+    if (!name.matches("[a-z][a-z0-9_-]{0,29}")) {
+      throw section.refusal(
+          "is not a name: 1 to 30 lower-case letters, digits, hyphens and underscores, first a letter");
+    }
+    ServiceRole role =
+        new ServiceRole(
+            name,
+            section.value(
+                "arn",
+                Section.matching(
+                    "arn:aws[a-z-]*:iam::\\d{12}:role/[\\w+=,.@/-]+",
+                    "is not the ARN of an IAM role")),
+            section.values(
+                "policies",
+                List.of(),
+                Section.matching(
+                    "arn:aws[a-z-]*:iam::(aws|\\d{12}):policy/[!-~]+",
+                    "is not the ARN of an IAM policy")),
+            section.texts("groups", List.of()));
+    if (role.arn.isPresent() && !role.policies.isEmpty()) {
+      throw section.refusal("policies: cannot be combined with arn: attach them to your role");
+    }
+    if (section.has("groups") && role.groups.isEmpty()) {
+      throw section.refusal("groups: is empty: name a group, or remove the key for all workers");
+    }
+    return role;
+  }
+
+  /** Whether a group's nodes get the program, which spares workers an upgrade for a later role. */
+  public static boolean hasProgram(List<ServiceRole> roles, String group) {
+    return roles.stream().anyMatch(it -> !group.equals(MANAGERS) || it.isFor(group));
+  }
+
+  public boolean isFor(String group) {
+    return groups.isEmpty() ? !group.equals(MANAGERS) : groups.contains(group);
+  }
+
+  /** With dots, because {@code enroll} takes some names with hyphens for those of nodes. */
+  public String iamName(String cluster) {
+    return "apiarist." + cluster + "." + name;
+  }
+
+  /**
+   * Returns its ARN.
+   *
+   * @param account the start of the account's ARNs, such as {@code arn:aws:iam::123456789012}
+   */
+  public String arnIn(String account, String cluster) {
+    return arn.orElse(account + ":role/" + iamName(cluster));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.apiarist.status;
+
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.scheduler.Constraint;
+import dev.apiarist.settings.ServiceRole;
+import dev.apiarist.status.ClusterStatus.Problem;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds services that may not get the AWS role that they ask for. */
+record RoleProblems(List<ServiceRole> roles, SwarmState swarm, List<Group> groups) {
+  List<Problem> find() {
+    return swarm.services().stream()
+        .flatMap(service -> service.awsRole().flatMap(name -> check(service, name)).stream())
+        .toList();
+  }
+
+  private Optional<Problem> check(Service service, String path) {
+    Optional<ServiceRole> role =
+        roles.stream().filter(it -> path.equals("/" + it.name())).findAny();
+    if (role.isEmpty()) {
+      List<String> known = roles.stream().map(it -> "/" + it.name()).toList();
+      return problem(
+          service,
+          "its %s is no role of the cluster, which has %s"
+              .formatted(ServiceRole.VARIABLE, known.isEmpty() ? "none" : String.join(", ", known)),
+          "correct the variable, or add the role to roles");
+    }
+    String name = role.get().name();
+    List<Node> hosts = swarm.nodes().stream().filter(it -> mayRun(service, it)).toList();
+    for (Group group : groups) {
+      boolean mayRun =
+          hosts.stream()
+                  .anyMatch(
+                      it ->
+                          group.members().stream()
+                              .anyMatch(member -> member.node().equals(Optional.of(it.id()))))
+              || (group.role() == Node.Role.WORKER
+                  && group.max() > 0
+                  && group
+                      .template()
+                      .filter(it -> mayRun(service, it.node(new NodeId("+"), group.role())))
+                      .isPresent());
+      if (mayRun && !role.get().isFor(group.pool())) {
+        return problem(
+            service,
+            "it can run in the group %s, which lacks its role %s".formatted(group.pool(), name),
+            "add the constraint node.labels.%s!=%s, or add the group to roles.%s.groups"
+                .formatted(LabelKeys.GROUP, group.pool(), name));
+      }
+    }
+    return hosts.stream()
+        .filter(it -> !it.engineLabels().containsKey(LabelKeys.ROLES))
+        .findFirst()
+        .flatMap(
+            node ->
+                problem(
+                    service,
+                    "it can run on %s, which lacks the program for roles".formatted(node.name()),
+                    node.instance().isPresent()
+                        ? "./apiarist upgrade replaces the node"
+                        : "add the constraint engine.labels." + LabelKeys.ROLES + "==true"));
+  }
+
+  private static boolean mayRun(Service service, Node node) {
+    return node.availability() != Node.Availability.DRAIN
+        && Constraint.areMet(node, service.constraints());
+  }
+
+  private static Optional<Problem> problem(Service service, String what, String action) {
+    return Optional.of(Problem.see(service.name(), what, action + ": ", "docs/roles.md"));
+  }
+}

@@ -1,0 +1,332 @@
+"""Gives each container the credentials of the AWS role that it was started with.
+
+The protocol is that of ECS: https://docs.aws.amazon.com/sdkref/latest/guide/feature-container-credentials.html
+It needs only Python 3.9 and its standard library, which every image with cloud-init has.
+"""
+
+from __future__ import annotations
+
+import calendar
+import collections
+import contextlib
+import hashlib
+import hmac
+import http.client
+import json
+import os
+import re
+import socket
+import socketserver
+import sys
+import threading
+import time
+import urllib.parse
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, Generic, TypeVar
+
+VARIABLE = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI"
+# SDKs wait for a second or two, so slower answers help nobody.
+TIMEOUT = 2
+# How long a failure of STS or enroll is remembered, in seconds.
+BACKOFF = 5
+MOST_CONNECTIONS = 64
+
+T = TypeVar("T")
+K = TypeVar("K")
+
+
+class Refusal(Exception):
+    def __init__(self, message: str, status: int = 403) -> None:
+        super().__init__(message)
+        self.status = status
+
+
+class Table(Generic[K, T]):
+    """Creates an entry for each key on its first use."""
+
+    def __init__(self, create: Callable[[K], T]) -> None:
+        self.create, self.lock = create, threading.Lock()
+        self.entries: dict[K, T] = {}
+
+    def __getitem__(self, key: K) -> T:
+        with self.lock:
+            if key not in self.entries:
+                self.entries[key] = self.create(key)
+            return self.entries[key]
+
+
+def request(url: str, method: str = "GET", body: str = "", headers: dict[str, str] | None = None) -> tuple[int, str]:
+    """Sends a request without a proxy. The scheme unix stands for the engine's socket."""
+    parts = urllib.parse.urlsplit(url)
+    connect = http.client.HTTPSConnection if parts.scheme == "https" else http.client.HTTPConnection
+    try:
+        with contextlib.closing(connect(parts.netloc, timeout=10)) as connection:
+            if parts.scheme == "unix":
+                connection.sock = socket.socket(socket.AF_UNIX)
+                connection.sock.settimeout(10)
+                connection.sock.connect(ROOT + "/run/docker.sock")
+            connection.request(method, parts.path or "/", body or None, headers or {})
+            response = connection.getresponse()
+            return response.status, response.read().decode()
+    except (OSError, http.client.HTTPException) as error:
+        raise Refusal(f"{parts.netloc} does not answer: {error}", 503) from error
+
+
+def read(url: str, method: str = "GET", headers: dict[str, str] | None = None) -> str:
+    status, body = request(url, method, "", headers)
+    if status != 200:
+        raise Refusal(f"{url} answers {status}", 503)
+    return body
+
+
+def post_as_node(service: str, url: str, content_type: str, body: str) -> tuple[int, str]:
+    """Signs with the node's role: https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv.html"""
+    token = read(IMDS + "/latest/api/token", "PUT", {"X-aws-ec2-metadata-token-ttl-seconds": "60"})
+    roles, session = IMDS + "/latest/meta-data/iam/security-credentials/", {"X-aws-ec2-metadata-token": token}
+    node = json.loads(read(roles + read(roles, headers=session).strip(), headers=session))
+    parts, now = urllib.parse.urlsplit(url), time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
+    headers = {"content-type": content_type, "host": parts.netloc, "x-amz-date": now}
+    headers["x-amz-security-token"] = node["Token"]
+    names, scope = ";".join(headers), f"{now[:8]}/{REGION}/{service}/aws4_request"
+    lines = ["POST", parts.path or "/", "", *map(":".join, headers.items()), "", names, sha256(body)]
+    key = ("AWS4" + node["SecretAccessKey"]).encode()
+    for part in [*scope.split("/"), "\n".join(["AWS4-HMAC-SHA256", now, scope, sha256("\n".join(lines))])]:
+        key = hmac.digest(key, part.encode(), "sha256")
+    signature = f"Credential={node['AccessKeyId']}/{scope}, SignedHeaders={names}, Signature={key.hex()}"
+    return request(url, "POST", body, {**headers, "authorization": "AWS4-HMAC-SHA256 " + signature})
+
+
+def sha256(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()
+
+
+class RoleList:
+    """The roles of the node's group. The node script writes them, and enroll knows later changes."""
+
+    def __init__(self) -> None:
+        self.file, self.lock, self.next = Path(ROOT + "/etc/apiarist/roles.json"), threading.Lock(), 0.0
+
+    def refresh(self) -> None:
+        with self.lock:
+            if time.monotonic() < self.next:
+                return
+            with contextlib.suppress(Refusal):  # the known roles work without the functions
+                status, body = post_as_node("lambda", ENROLL, "application/json", '{"phase":"roles"}')
+                if status == 200:
+                    self.file.with_suffix(".new").write_text(body)
+                    self.file.with_suffix(".new").replace(self.file)
+            self.next = time.monotonic() + BACKOFF
+
+    def arn(self, role: str) -> str:
+        if role not in json.loads(self.file.read_text()):
+            self.refresh()
+        known: dict[str, str] = json.loads(self.file.read_text())
+        if role not in known:
+            raise Refusal(f"this node's group has no role {role}: add it to roles in the cluster's configuration")
+        return known[role]
+
+
+@dataclass
+class Session:
+    """The credentials of one service. They are renewed at half of their life, before any SDK wants new ones."""
+
+    role: str
+    name: str
+    answer: str = ""
+    expires: float = 0
+    renews: float = 0
+    refusal: Refusal | None = None
+    lock: threading.Lock = field(default_factory=threading.Lock)
+
+    def credentials(self) -> str:
+        if time.time() >= self.expires:
+            self.renew()
+        if time.time() >= self.expires:
+            raise (self.refusal or Refusal("STS has sent expired credentials", 503)).with_traceback(None)
+        return self.answer
+
+    def renew(self) -> None:
+        with self.lock:
+            if time.time() < self.renews:
+                return
+            try:
+                self.assume(ROLES.arn(self.role))
+                self.renews = (time.time() + self.expires) / 2
+            except Refusal as refusal:
+                self.refusal, self.renews = refusal, time.time() + BACKOFF
+                log(f"cannot renew the role {self.role} for {self.name}: {refusal}")
+
+    def assume(self, arn: str) -> None:
+        form = {"Action": "AssumeRole", "Version": "2011-06-15", "RoleArn": arn, "RoleSessionName": self.name}
+        status, body = post_as_node("sts", STS, "application/x-www-form-urlencoded", urllib.parse.urlencode(form))
+        found = collections.defaultdict(str, re.findall(r"<(\w+)>([^<]*)</\1>", body))
+        if status != 200:
+            raise Refusal(f"STS answers {status} {found['Code']}: {found['Message']}", 403 if status == 403 else 503)
+        answer = {key: found[key] for key in ("AccessKeyId", "SecretAccessKey", "Expiration")}
+        self.answer = json.dumps({**answer, "Token": found["SessionToken"], "RoleArn": arn})
+        self.expires = calendar.timegm(time.strptime(found["Expiration"][:19], "%Y-%m-%dT%H:%M:%S"))
+
+
+@dataclass
+class Container:
+    """The process's folder in /proc stays open, so a later process with its ID is never taken for it."""
+
+    folder: int
+    name: str
+    path: str
+    problem: str
+
+    def file(self, name: str) -> str:
+        try:
+            with open(os.open(name, os.O_RDONLY, dir_fd=self.folder)) as file:
+                return file.read()
+        except OSError:
+            return ""
+
+    def has_address(self, address: str) -> bool:
+        return has_address(self.file("net/fib_trie"), address)
+
+    def has_connection(self, address: str, port: int) -> bool:
+        """An address alone can be forged. Java connects with IPv6 sockets, whose addresses end the same."""
+        source, target = (socket.inet_aton(it)[::-1].hex().upper() for it in (address, ENDPOINT))
+        established = re.compile(f"{source}:{port:04X} [0F]*{target}:0050 01 ")
+        return any(established.search(self.file("net/" + name)) for name in ("tcp", "tcp6"))
+
+    def session(self) -> Session:
+        if self.problem:
+            raise Refusal(self.problem)
+        return SESSIONS[self.path.strip("/"), self.name]
+
+
+def has_address(routes: str, address: str) -> bool:
+    return re.search(rf"-- {re.escape(address)}\n +/32 host LOCAL", routes) is not None
+
+
+def containers_at(address: str) -> Iterator[str]:
+    """Asks the kernel, because the engine lists a container only some time after its start."""
+    owners = {os.readlink("/proc/self/ns/net"): False}
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):  # it has ended
+            network = os.readlink(process / "ns/net")
+            if network not in owners:
+                owners[network] = has_address((process / "net/fib_trie").read_text(), address)
+            if owners[network]:
+                yield from re.findall("[0-9a-f]{64}", (process / "cgroup").read_text())[-1:]
+
+
+def inspect(kind: str, name: str) -> Any:
+    return json.loads(read(f"unix://engine/{kind}/{name}/json"))
+
+
+def variable(inspected: Any) -> str:
+    settings = inspected.get("Config") or {}
+    return str(dict(it.partition("=")[::2] for it in settings.get("Env") or []).get(VARIABLE, ""))
+
+
+def find_container(address: str) -> Container:
+    for identifier in dict.fromkeys(containers_at(address)):
+        found = inspect("containers", identifier)
+        if found["HostConfig"]["NetworkMode"].startswith("container:"):
+            continue
+        path, problem = variable(found), ""
+        if not path:
+            problem = f"this container was not started with {VARIABLE}"
+        elif path == variable(inspect("images", found["Image"])):
+            problem = f"{VARIABLE} must come from the service: remove it from the image"
+        name = (found["Config"].get("Labels") or {}).get("com.docker.swarm.service.name", found["Name"][1:])
+        with contextlib.suppress(OSError):  # it has ended
+            folder = os.open(f"/proc/{found['State']['Pid']}", os.O_DIRECTORY)
+            return Container(folder, re.sub(r"[^\w+=,.@-]", "-", name, flags=re.A)[:64].ljust(2, "_"), path, problem)
+    raise Refusal("the request comes from no container with a network of its own")
+
+
+class Client:
+    """A source address. Its requests take turns, so a flood delays only itself."""
+
+    def __init__(self, address: str) -> None:
+        self.address, self.turn = address, threading.Lock()
+        self.places = threading.Semaphore(MOST_CONNECTIONS)
+        self.container: Container | None = None
+        self.logged = 0.0
+
+    def present(self) -> Container | None:
+        if self.container and not self.container.has_address(self.address):
+            os.close(self.container.folder)
+            self.container = None
+        return self.container
+
+    def credentials(self, port: int, path: str) -> str:
+        container = self.container = self.present() or find_container(self.address)
+        if not container.has_connection(self.address, port):
+            raise Refusal("the container with this address has not sent the request")
+        session = container.session()
+        if path.strip("/") != session.role:
+            raise Refusal(f"this container was started with the role {session.role}")
+        return session.credentials()
+
+
+class Handler(socketserver.BaseRequestHandler):
+    def handle(self) -> None:
+        address, port = self.client_address
+        client = CLIENTS[address]
+        try:
+            with contextlib.suppress(OSError):  # the client has gone
+                self.request.settimeout(TIMEOUT)
+                head = b""
+                while b"\r\n\r\n" not in head and len(head) < 8192 and (more := self.request.recv(8192)):
+                    head += more
+                status, body = self.answer(client, port, [*head.decode("latin-1").split(" ", 2), ""][1])
+                headers = f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\nConnection: close"
+                self.request.sendall(f"HTTP/1.1 {status} {http.client.responses[status]}\r\n".encode())
+                self.request.sendall(f"{headers}\r\n\r\n{body}".encode())
+        finally:
+            client.places.release()
+
+    def answer(self, client: Client, port: int, path: str) -> tuple[int, str]:
+        try:
+            with client.turn:
+                return 200, client.credentials(port, path)
+        except Refusal as refusal:
+            if time.time() > client.logged + 60:
+                client.logged = time.time()
+                log(f"refused {client.container.name if client.container else client.address}: {refusal}")
+            code = "AccessDenied" if refusal.status == 403 else "Unavailable"
+            return refusal.status, json.dumps({"code": code, "message": str(refusal)})
+
+
+class Server(socketserver.ThreadingTCPServer):
+    allow_reuse_address = daemon_threads = True
+    request_queue_size = 4096
+
+    def verify_request(self, request: Any, client_address: Any) -> bool:
+        return CLIENTS[client_address[0]].places.acquire(blocking=False)
+
+
+def renew_in_time() -> None:
+    """No request waits for STS again, as long as its container runs."""
+    while True:
+        time.sleep(BACKOFF)
+        for client in list(CLIENTS.entries.values()):
+            with client.turn:
+                container = client.present()
+            if container and not container.problem:
+                session = container.session()
+                if session.answer and time.time() >= session.renews:
+                    ROLES.refresh()
+                    session.renew()
+
+
+def log(line: str) -> None:
+    print("apiarist-roles:", ascii(line)[1:-1], file=sys.stderr, flush=True)
+
+
+ENDPOINT, PORT, ROOT, REGION, IMDS, ENROLL, STS = sys.argv[1:]
+ROLES = RoleList()
+CLIENTS = Table(Client)
+SESSIONS: Table[tuple[str, str], Session] = Table(lambda key: Session(*key))
+
+with Server((ENDPOINT, int(PORT)), Handler) as server:
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    renew_in_time()

@@ -1,0 +1,88 @@
+package dev.apiarist.infra.stack;
+
+import dev.apiarist.infra.config.ClusterConfig;
+import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
+import dev.apiarist.settings.Section;
+import dev.apiarist.settings.ServiceRole;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import software.amazon.awscdk.Stack;
+import software.amazon.awscdk.services.iam.AccountRootPrincipal;
+import software.amazon.awscdk.services.iam.IPrincipal;
+import software.amazon.awscdk.services.iam.ManagedPolicy;
+import software.amazon.awscdk.services.iam.PolicyDocument;
+import software.amazon.awscdk.services.iam.PolicyStatement;
+import software.amazon.awscdk.services.iam.Role;
+import software.constructs.Construct;
+
+/**
+ * The IAM roles of containers. A node needs both sides: its own policy names the role, and the
+ * role's trust policy names the node's role.
+ */
+record ServiceRoles(Construct scope, ClusterConfig config) {
+  List<ServiceRole> all() {
+    return ServiceRole.readAll(Section.lenient("", config.settings()));
+  }
+
+  void create() {
+    for (ServiceRole role : all().stream().filter(it -> it.arn().isEmpty()).toList()) {
+      Role created =
+          Role.Builder.create(scope, "ServiceRole" + role.name())
+              .roleName(role.iamName(config.cluster().value()))
+              .description("Containers with " + ServiceRole.VARIABLE + "=/" + role.name())
+              .assumedBy(nodes(role::isFor))
+              .build();
+      for (String arn : role.policies().stream().distinct().toList()) {
+        created.addManagedPolicy(ManagedPolicy.fromManagedPolicyArn(created, arn, arn));
+      }
+      NagExemptions.chosenPolicies(created, role.policies());
+    }
+  }
+
+  /** Returns the permission of a group's nodes. */
+  Optional<PolicyStatement> assume(GroupConfig group) {
+    return Optional.of(
+            all().stream()
+                .filter(it -> it.isFor(group.name().value()))
+                .map(it -> it.arnIn(account(), config.cluster().value()))
+                .distinct()
+                .toList())
+        .filter(arns -> !arns.isEmpty())
+        .map(arns -> PolicyStatements.allow("ServiceRoles", List.of("sts:AssumeRole"), arns));
+  }
+
+  /** Returns the trust policy for the user's own roles, if there are any. */
+  Optional<String> trustPolicy() {
+    List<ServiceRole> own = all().stream().filter(it -> it.arn().isPresent()).toList();
+    if (own.isEmpty()) {
+      return Optional.empty();
+    }
+    PolicyStatement trust =
+        PolicyStatement.Builder.create()
+            .actions(List.of("sts:AssumeRole"))
+            .principals(List.of(nodes(group -> own.stream().anyMatch(it -> it.isFor(group)))))
+            .build();
+    return Optional.of(
+        Stack.of(scope)
+            .toJsonString(PolicyDocument.Builder.create().statements(List.of(trust)).build()));
+  }
+
+  /** Unlike a principal, a condition still matches after the cluster has been created again. */
+  private IPrincipal nodes(Predicate<String> isIncluded) {
+    ResourceNames names = new ResourceNames(config.cluster());
+    List<String> arns =
+        Stream.concat(Stream.of(config.managers()), config.groups().stream())
+            .filter(it -> isIncluded.test(it.name().value()))
+            .map(it -> account() + ":role/" + names.nodeRole(it))
+            .toList();
+    return new AccountRootPrincipal()
+        .withConditions(Map.of("ArnEquals", Map.of("aws:PrincipalArn", arns)));
+  }
+
+  private String account() {
+    return "arn:%s:iam::%s".formatted(Stack.of(scope).getPartition(), Stack.of(scope).getAccount());
+  }
+}
