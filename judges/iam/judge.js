@@ -10,6 +10,7 @@ import { evaluate, requests } from './evaluation.js';
  * @property {string[]} actions
  * @property {string} reason
  * @property {string} [result] for a denial: `ExplicitlyDenied` or `ImplicitlyDenied`. The other one is still a finding
+ * @property {string} [resource] for a denial: the end of the only ARN that may be denied
  *
  * @typedef {object} Reasons
  * @property {Reason[]} neverCalled no function or node calls these actions in the local cloud
@@ -61,7 +62,8 @@ export async function judge(records, stacks, reasons, complete = true) {
       const result = await evaluate(request);
       evaluated++;
       (result === 'Allowed' ? used : denied).add(pair);
-      const expected = result === 'Allowed' || pairs(reasons.denied.filter(it => it.result === result)).has(pair);
+      const excuses = reasons.denied.filter(it => it.result === result && request.resource.endsWith(it.resource ?? ''));
+      const expected = result === 'Allowed' || pairs(excuses).has(pair);
       if (!expected) findings.add(`${pair} on ${request.resource}: ${result}`);
     }
   }

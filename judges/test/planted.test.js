@@ -17,18 +17,19 @@ const MISTAKES = [
   ['ResourceTag for RequestTag', 'CreateTargetGroup', 'aws:RequestTag/', 'aws:ResourceTag/', 'elasticloadbalancing:CreateTargetGroup'],
   ['no CreateTags', 'CreateVolume', '"ec2:CreateTags"', '"ec2:DescribeTags"', 'ec2:CreateTags'],
   ['a wrong CreateAction', 'CreateVolume', 'CreateAction":"CreateVolume"', 'CreateAction":"CreateSnapshot"', 'ec2:CreateTags'],
+  ['a wrong trust policy', 'AssumeRole', /(PrincipalArn":\[?"[^"]*-worker-)/g, '$1other', 'sts:AssumeRole'],
   ['too wide a Deny', 'DescribeInstances', '"ec2:DescribeNetworkInterfaces"', '"ec2:Describe*"', 'ec2:DescribeInstances'],
 ];
 
 const isCallOfFunction = (entry, operation) => entry.operation === operation && /assumed-role/.test(entry.caller);
 
-/** The shortest record with each call. It keeps only the successful calls to that service, and those that show groups. */
+/** The shortest record with each call. It keeps only the successful calls to that service, and those that show groups and roles. */
 const samples = new Map();
 for (const all of records(DECODED)) {
   const record = all.filter(entry => entry.kind === 'resource' || entry.output);
   for (const [, operation] of MISTAKES) {
     const call = record.find(entry => isCallOfFunction(entry, operation));
-    const sample = record.filter(it => it.kind === 'resource' || [call?.service, 'autoscaling'].includes(it.service));
+    const sample = record.filter(it => it.kind === 'resource' || [call?.service, 'autoscaling', 'sts'].includes(it.service));
     if (call && sample.length < (samples.get(operation)?.length ?? Infinity)) samples.set(operation, sample);
   }
 }

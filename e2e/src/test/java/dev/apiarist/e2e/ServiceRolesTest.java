@@ -95,24 +95,27 @@ class ServiceRolesTest {
 
   @Test
   void learnsOfARoleThatWasAddedAfterItsBoot() {
-    onNode("echo {} >/etc/apiarist/roles.json");
+    onNode(
+        "echo {} >/etc/apiarist/roles.json; kill $(pgrep --oldest --full '^python3 .*roles.py')");
 
-    create("later", ROLE + "orders", "");
-
-    cloud.await("credentials", () -> in("later", CURL + "orders").contains("SecretAccessKey"));
+    cloud.await("credentials", () -> in("orders", CURL + "orders").contains("SecretAccessKey"));
+    assertThat(onNode("cat /etc/apiarist/roles.json")).contains("orders", "billing");
   }
 
   @Test
   void renewsCredentialsEarlyAndServesThemWhileStsIsDown() {
-    cloud.cloud().services().identities().serviceSession(Duration.ofSeconds(40));
+    cloud.cloud().services().identities().serviceSession(Duration.ofSeconds(90));
     create("brief", ROLE + "orders", "");
     String first = in("brief", CURL + "orders");
     cloud.cloud().services().identities().serviceSession(Duration.ZERO);
 
     cloud.await(
         "a failed renewal",
-        () -> onNode("cat /var/log/apiarist-roles.log").contains("cannot renew"));
-    assertThat(in("brief", CURL + "orders")).contains("SecretAccessKey").isEqualTo(first);
+        () -> {
+          assertThat(in("brief", CURL + "orders")).contains("SecretAccessKey").isEqualTo(first);
+          return onNode("cat /var/log/apiarist-roles.log")
+              .contains("renew the role orders for brief");
+        });
 
     restoreSts();
     cloud.await(

@@ -45,7 +45,7 @@ record CallerIdentity(
   }
 
   /** Returns the start of the ARNs of its account's roles. */
-  String account() {
+  String iamPrefix() {
     return arn.replaceFirst(":sts::(\\d+):.*", ":iam::$1");
   }
 

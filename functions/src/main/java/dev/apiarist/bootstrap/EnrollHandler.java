@@ -246,7 +246,7 @@ public final class EnrollHandler {
     Map<String, String> arns = new TreeMap<>();
     settings.roles().stream()
         .filter(it -> it.isFor(instance.group().pool()))
-        .forEach(it -> arns.put(it.name(), it.arnIn(caller.account(), settings.cluster())));
+        .forEach(it -> arns.put(it.name(), it.arnIn(caller.iamPrefix(), settings.cluster())));
     return Json.write(arns);
   }
 

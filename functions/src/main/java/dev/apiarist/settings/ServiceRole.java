@@ -54,7 +54,9 @@ public record ServiceRole(
 
   /** Whether a group's nodes get the program, which spares workers an upgrade for a later role. */
   public static boolean hasProgram(List<ServiceRole> roles, String group) {
-    return roles.stream().anyMatch(it -> !group.equals(MANAGERS) || it.isFor(group));
+    return group.equals(MANAGERS)
+        ? roles.stream().anyMatch(it -> it.isFor(group))
+        : !roles.isEmpty();
   }
 
   public boolean isFor(String group) {

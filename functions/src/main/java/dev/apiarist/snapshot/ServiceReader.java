@@ -85,7 +85,8 @@ record ServiceReader(
             .filter(it -> it.startsWith(ServiceRole.VARIABLE + "="))
             .map(it -> it.substring(it.indexOf('=') + 1))
             .reduce((_, last) -> last)
-            .filter(it -> !it.isEmpty());
+            // Only the engine knows the value of a template.
+            .filter(it -> !it.isEmpty() && !it.contains("{{"));
     return new ServiceReader(
         id,
         number,

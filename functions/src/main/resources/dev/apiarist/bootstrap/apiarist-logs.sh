@@ -19,7 +19,8 @@ send_new_lines() {
   mkdir -p "${cursor%/*}"
   cp -f "$cursor" "$cursor.new" 2>/dev/null || rm -f "$cursor.new"
   journalctl -q -o short-iso --no-hostname --cursor-file="$cursor.new" \
-    -u docker -u apiarist -u 'apiarist-volumes@*' -u apiarist-events -u apiarist-backup -u apiarist-prune -u apiarist-usage |
+    -u docker -u apiarist -u 'apiarist-volumes@*' -u apiarist-events -u apiarist-backup -u apiarist-prune -u apiarist-usage \
+    -u apiarist-roles |
     put_log "$log_group" && mv -f "$cursor.new" "$cursor" 2>/dev/null
 }
 

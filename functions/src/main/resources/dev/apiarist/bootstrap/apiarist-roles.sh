@@ -14,9 +14,10 @@ nft -f - <<END
 table ip apiarist
 delete table ip apiarist
 table ip apiarist {
-  chain containers { type nat hook prerouting priority -110; ip daddr $endpoint tcp dport 80 dnat to $endpoint:$port; }
-  chain host { type nat hook output priority -110; ip daddr $endpoint tcp dport 80 dnat to $endpoint:$port; }
+  chain from_containers { type nat hook prerouting priority -110; ip daddr $endpoint tcp dport 80 dnat to $endpoint:$port; }
+  chain from_node { type nat hook output priority -110; ip daddr $endpoint tcp dport 80 dnat to $endpoint:$port; }
 }
 END
+ulimit -n "$(ulimit -Hn)" # each container may hold some connections
 exec python3 -I "$root/usr/local/lib/apiarist/roles.py" "$endpoint" "$port" \
   "$root" "$region" "$imds" "$enroll" "${AWS_ENDPOINT_URL_STS:-https://$token_service}"

@@ -95,7 +95,9 @@ install_missing_packages() {
   command -v openssl >/dev/null || missing_packages+=(openssl)
   command -v tar >/dev/null || missing_packages+=(tar)
   [[ -z ${volume_driver:-} ]] || command -v mkfs.ext4 >/dev/null || missing_packages+=(e2fsprogs)
-  [[ -z ${roles:-} ]] || command -v nft >/dev/null || missing_packages+=(nftables)
+  # A prepared image does not know whether its cluster has roles.
+  [[ -z ${roles-unknown} ]] || command -v nft >/dev/null || missing_packages+=(nftables)
+  [[ -z ${roles:-} ]] || command -v python3 >/dev/null || missing_packages+=(python3)
   ((${#missing_packages[@]})) || return 0
   log "installing ${missing_packages[*]}"
   if command -v dnf >/dev/null; then

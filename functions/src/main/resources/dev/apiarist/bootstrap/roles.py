@@ -12,29 +12,28 @@ import contextlib
 import hashlib
 import hmac
 import http.client
+import http.server
 import json
 import os
 import re
 import socket
 import socketserver
+import ssl
 import sys
 import threading
 import time
 import urllib.parse
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 VARIABLE = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI"
-# SDKs wait for a second or two, so slower answers help nobody.
-TIMEOUT = 2
-# How long a failure of STS or enroll is remembered, in seconds.
-BACKOFF = 5
+# How long a failure of STS, and an answer of enroll, is remembered, in seconds.
+STS_BACKOFF, ENROLL_BACKOFF = 5, 30
 MOST_CONNECTIONS = 64
-
-T = TypeVar("T")
-K = TypeVar("K")
+# Loading the certificates takes a part of the second for which SDKs wait.
+TLS = ssl.create_default_context()
 
 
 class Refusal(Exception):
@@ -43,26 +42,16 @@ class Refusal(Exception):
         self.status = status
 
 
-class Table(Generic[K, T]):
-    """Creates an entry for each key on its first use."""
-
-    def __init__(self, create: Callable[[K], T]) -> None:
-        self.create, self.lock = create, threading.Lock()
-        self.entries: dict[K, T] = {}
-
-    def __getitem__(self, key: K) -> T:
-        with self.lock:
-            if key not in self.entries:
-                self.entries[key] = self.create(key)
-            return self.entries[key]
-
-
 def request(url: str, method: str = "GET", body: str = "", headers: dict[str, str] | None = None) -> tuple[int, str]:
     """Sends a request without a proxy. The scheme unix stands for the engine's socket."""
     parts = urllib.parse.urlsplit(url)
-    connect = http.client.HTTPSConnection if parts.scheme == "https" else http.client.HTTPConnection
+    connection = (
+        http.client.HTTPSConnection(parts.netloc, timeout=10, context=TLS)
+        if parts.scheme == "https"
+        else http.client.HTTPConnection(parts.netloc, timeout=10)
+    )
     try:
-        with contextlib.closing(connect(parts.netloc, timeout=10)) as connection:
+        with contextlib.closing(connection):
             if parts.scheme == "unix":
                 connection.sock = socket.socket(socket.AF_UNIX)
                 connection.sock.settimeout(10)
@@ -107,56 +96,62 @@ class RoleList:
 
     def __init__(self) -> None:
         self.file, self.lock, self.next = Path(ROOT + "/etc/apiarist/roles.json"), threading.Lock(), 0.0
+        self.arns: dict[str, str] = json.loads(self.file.read_text())
 
     def refresh(self) -> None:
-        with self.lock:
-            if time.monotonic() < self.next:
-                return
-            with contextlib.suppress(Refusal):  # the known roles work without the functions
+        with self.lock, contextlib.suppress(Refusal, OSError):  # the known roles work without the functions
+            if time.monotonic() >= self.next:
+                self.next = time.monotonic() + ENROLL_BACKOFF
                 status, body = post_as_node("lambda", ENROLL, "application/json", '{"phase":"roles"}')
                 if status == 200:
+                    self.arns = json.loads(body)
                     self.file.with_suffix(".new").write_text(body)
                     self.file.with_suffix(".new").replace(self.file)
-            self.next = time.monotonic() + BACKOFF
 
     def arn(self, role: str) -> str:
-        if role not in json.loads(self.file.read_text()):
+        if role not in self.arns:
             self.refresh()
-        known: dict[str, str] = json.loads(self.file.read_text())
-        if role not in known:
+        if role not in self.arns:
             raise Refusal(f"this node's group has no role {role}: add it to roles in the cluster's configuration")
-        return known[role]
+        return self.arns[role]
 
 
 @dataclass
 class Session:
-    """The credentials of one service. They are renewed at half of their life, before any SDK wants new ones."""
+    """The credentials of one service. A request in the second half of their life renews them."""
 
     role: str
     name: str
     answer: str = ""
     expires: float = 0
     renews: float = 0
-    refusal: Refusal | None = None
+    refusal: tuple[str, int] = ("STS has not answered yet", 503)
+    renewal: threading.Thread | None = None
     lock: threading.Lock = field(default_factory=threading.Lock)
 
     def credentials(self) -> str:
+        with self.lock:
+            if time.time() >= self.renews and not (self.renewal and self.renewal.is_alive()):
+                self.renewal = threading.Thread(target=self.renew)
+                self.renewal.start()
+                # SDKs wait for about a second, and valid credentials are better than none.
+                self.renewal.join(0.5)
+        if self.renewal and time.time() >= self.expires:
+            self.renewal.join(10)
         if time.time() >= self.expires:
-            self.renew()
-        if time.time() >= self.expires:
-            raise (self.refusal or Refusal("STS has sent expired credentials", 503)).with_traceback(None)
+            raise Refusal(*self.refusal)
         return self.answer
 
     def renew(self) -> None:
-        with self.lock:
-            if time.time() < self.renews:
-                return
-            try:
-                self.assume(ROLES.arn(self.role))
-                self.renews = (time.time() + self.expires) / 2
-            except Refusal as refusal:
-                self.refusal, self.renews = refusal, time.time() + BACKOFF
-                log(f"cannot renew the role {self.role} for {self.name}: {refusal}")
+        self.renews = time.time() + STS_BACKOFF
+        try:
+            self.assume(ROLES.arn(self.role))
+            self.renews = (time.time() + self.expires) / 2
+        except Refusal as refusal:
+            self.refusal = str(refusal), refusal.status
+            log(f"cannot renew the role {self.role} for {self.name}: {refusal}")
+            if refusal.status == 403:
+                ROLES.refresh()  # its ARN may have changed
 
     def assume(self, arn: str) -> None:
         form = {"Action": "AssumeRole", "Version": "2011-06-15", "RoleArn": arn, "RoleSessionName": self.name}
@@ -191,13 +186,15 @@ class Container:
     def has_connection(self, address: str, port: int) -> bool:
         """An address alone can be forged. Java connects with IPv6 sockets, whose addresses end the same."""
         source, target = (socket.inet_aton(it)[::-1].hex().upper() for it in (address, ENDPOINT))
-        established = re.compile(f"{source}:{port:04X} [0F]*{target}:0050 01 ")
-        return any(established.search(self.file("net/" + name)) for name in ("tcp", "tcp6"))
+        connection = re.compile(f"{source}:{port:04X} [0F]*{target}:0050 0[145] ")  # the client may have half closed it
+        # The kernel may skip a row while others change.
+        return any(connection.search(self.file("net/" + name)) for name in ("tcp", "tcp6") * 2)
 
     def session(self) -> Session:
         if self.problem:
             raise Refusal(self.problem)
-        return SESSIONS[self.path.strip("/"), self.name]
+        key = self.path.strip("/"), self.name
+        return SESSIONS.setdefault(key, Session(*key))
 
 
 def has_address(routes: str, address: str) -> bool:
@@ -220,9 +217,10 @@ def inspect(kind: str, name: str) -> Any:
     return json.loads(read(f"unix://engine/{kind}/{name}/json"))
 
 
-def variable(inspected: Any) -> str:
-    settings = inspected.get("Config") or {}
-    return str(dict(it.partition("=")[::2] for it in settings.get("Env") or []).get(VARIABLE, ""))
+def paths(inspected: Any) -> list[str]:
+    """Returns each value of the variable. An image may have several, of which Docker takes the first."""
+    pairs = (it.partition("=") for it in (inspected.get("Config") or {}).get("Env") or [])
+    return [value for name, _, value in pairs if name == VARIABLE]
 
 
 def find_container(address: str) -> Container:
@@ -230,10 +228,10 @@ def find_container(address: str) -> Container:
         found = inspect("containers", identifier)
         if found["HostConfig"]["NetworkMode"].startswith("container:"):
             continue
-        path, problem = variable(found), ""
+        path, problem = ["", *paths(found)][-1], ""
         if not path:
             problem = f"this container was not started with {VARIABLE}"
-        elif path == variable(inspect("images", found["Image"])):
+        elif path in paths(inspect("images", found["Image"])):
             problem = f"{VARIABLE} must come from the service: remove it from the image"
         name = (found["Config"].get("Labels") or {}).get("com.docker.swarm.service.name", found["Name"][1:])
         with contextlib.suppress(OSError):  # it has ended
@@ -251,49 +249,52 @@ class Client:
         self.container: Container | None = None
         self.logged = 0.0
 
-    def present(self) -> Container | None:
-        if self.container and not self.container.has_address(self.address):
-            os.close(self.container.folder)
-            self.container = None
-        return self.container
+    def answer(self, port: int, path: str) -> tuple[int, str]:
+        with self.turn:
+            try:
+                return 200, self.credentials(port, path)
+            except Refusal as refusal:
+                if time.time() > self.logged + 60:
+                    self.logged = time.time()
+                    log(f"refused {self.container.name if self.container else self.address}: {refusal}")
+                error = {"Code": "AccessDenied" if refusal.status == 403 else "Unavailable", "Message": str(refusal)}
+                # SDKs differ in the letter case that they read.
+                return refusal.status, json.dumps({**error, **{key.lower(): text for key, text in error.items()}})
 
     def credentials(self, port: int, path: str) -> str:
-        container = self.container = self.present() or find_container(self.address)
-        if not container.has_connection(self.address, port):
+        if self.container and not self.container.has_address(self.address):
+            os.close(self.container.folder)
+            self.container, self.logged = None, 0
+        self.container = self.container or find_container(self.address)
+        if not self.container.has_connection(self.address, port):
             raise Refusal("the container with this address has not sent the request")
-        session = container.session()
+        session = self.container.session()
         if path.strip("/") != session.role:
             raise Refusal(f"this container was started with the role {session.role}")
         return session.credentials()
 
 
-class Handler(socketserver.BaseRequestHandler):
-    def handle(self) -> None:
+class Handler(http.server.BaseHTTPRequestHandler):
+    timeout = 2
+
+    def do_GET(self) -> None:
         address, port = self.client_address
-        client = CLIENTS[address]
+        status, body = CLIENTS[address].answer(port, self.path)
+        self.send_response(status)
+        self.send_header("Content-Type", "application/json")
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body.encode())
+
+    def handle(self) -> None:
         try:
             with contextlib.suppress(OSError):  # the client has gone
-                self.request.settimeout(TIMEOUT)
-                head = b""
-                while b"\r\n\r\n" not in head and len(head) < 8192 and (more := self.request.recv(8192)):
-                    head += more
-                status, body = self.answer(client, port, [*head.decode("latin-1").split(" ", 2), ""][1])
-                headers = f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\nConnection: close"
-                self.request.sendall(f"HTTP/1.1 {status} {http.client.responses[status]}\r\n".encode())
-                self.request.sendall(f"{headers}\r\n\r\n{body}".encode())
+                super().handle()
         finally:
-            client.places.release()
+            CLIENTS[self.client_address[0]].places.release()
 
-    def answer(self, client: Client, port: int, path: str) -> tuple[int, str]:
-        try:
-            with client.turn:
-                return 200, client.credentials(port, path)
-        except Refusal as refusal:
-            if time.time() > client.logged + 60:
-                client.logged = time.time()
-                log(f"refused {client.container.name if client.container else client.address}: {refusal}")
-            code = "AccessDenied" if refusal.status == 403 else "Unavailable"
-            return refusal.status, json.dumps({"code": code, "message": str(refusal)})
+    def log_message(self, *_: Any) -> None:
+        """A flood would fill the log."""
 
 
 class Server(socketserver.ThreadingTCPServer):
@@ -301,21 +302,7 @@ class Server(socketserver.ThreadingTCPServer):
     request_queue_size = 4096
 
     def verify_request(self, request: Any, client_address: Any) -> bool:
-        return CLIENTS[client_address[0]].places.acquire(blocking=False)
-
-
-def renew_in_time() -> None:
-    """No request waits for STS again, as long as its container runs."""
-    while True:
-        time.sleep(BACKOFF)
-        for client in list(CLIENTS.entries.values()):
-            with client.turn:
-                container = client.present()
-            if container and not container.problem:
-                session = container.session()
-                if session.answer and time.time() >= session.renews:
-                    ROLES.refresh()
-                    session.renew()
+        return CLIENTS.setdefault(client_address[0], Client(client_address[0])).places.acquire(blocking=False)
 
 
 def log(line: str) -> None:
@@ -324,9 +311,6 @@ def log(line: str) -> None:
 
 ENDPOINT, PORT, ROOT, REGION, IMDS, ENROLL, STS = sys.argv[1:]
 ROLES = RoleList()
-CLIENTS = Table(Client)
-SESSIONS: Table[tuple[str, str], Session] = Table(lambda key: Session(*key))
-
-with Server((ENDPOINT, int(PORT)), Handler) as server:
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    renew_in_time()
+CLIENTS: dict[str, Client] = {}
+SESSIONS: dict[tuple[str, str], Session] = {}
+Server((ENDPOINT, int(PORT)), Handler).serve_forever()

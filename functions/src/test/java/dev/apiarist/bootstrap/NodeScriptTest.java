@@ -256,6 +256,32 @@ class NodeScriptTest {
     }
 
     @Test
+    void startsTheProgramForRolesBeforeTheEngineAndOnlyWithRoles() throws IOException {
+      cluster.settings("{\"roles\": {\"orders\": {}, \"tools\": {\"groups\": [\"managers\"]}}}");
+      Machine machine = cluster.launch("managers", Node.Role.MANAGER, 1, Map.of()).getFirst();
+      machine.systemd("debian-13");
+      machine.program("nft", "");
+
+      assertBoots(machine);
+      assertBoots(machine);
+
+      assertThat(machine.file("etc/apiarist/roles.json"))
+          .contains("role/apiarist.demo.tools")
+          .doesNotContain("orders");
+      assertThat(machine.file("etc/systemd/system/apiarist-roles.service"))
+          .contains("Before=docker.service");
+      assertThat(machine.lines("calls.log"))
+          .containsSubsequence(
+              "systemctl restart apiarist-roles.service", "systemctl start docker.service")
+          .containsOnlyOnce("systemctl restart apiarist-roles.service");
+
+      cluster.settings("{}");
+      assertBoots(machine);
+      assertThat(machine.lines("calls.log"))
+          .contains("systemctl -q disable --now apiarist-roles.service");
+    }
+
+    @Test
     void restartsAnEngineThatTheImageHasStarted() throws IOException {
       Machine machine = cluster.launch("managers", Node.Role.MANAGER, 1, Map.of()).getFirst();
       machine.systemd(AMAZON);

@@ -165,6 +165,19 @@ class PromoteEndpointTest {
         .startsWith("OK: Created service plain");
   }
 
+  @Test
+  void refusesAContainerWithAnAwsRole() {
+    bench.promoteHostAccess = true;
+    String role = "\"Env\": [\"AWS_CONTAINER_CREDENTIALS_RELATIVE_URI=/orders\"]";
+
+    Answer refused =
+        bench.post("/v1/promote", FakeInspections.json(ID, "plain").replace("\"Env\": []", role));
+
+    assertThat(refused.status()).isEqualTo(409);
+    assertThat(refused.summary()).contains("gives it an AWS role");
+    assertThat(bench.swarm.services()).isEmpty();
+  }
+
   /** The engine ignores letter case and would use the second key. */
   @Test
   void dropsABindWhoseKeyHasAnotherLetterCase() {

@@ -22,7 +22,15 @@ class NagTest {
   @TempDir private Path assembly;
 
   @ParameterizedTest
-  @ValueSource(strings = {Stacks.RICH, Stacks.GIVEN, Stacks.CHEAP, Stacks.PUBLISH, Stacks.SIZES})
+  @ValueSource(
+      strings = {
+        Stacks.RICH,
+        Stacks.GIVEN,
+        Stacks.CHEAP,
+        Stacks.PUBLISH,
+        Stacks.SIZES,
+        Stacks.ROLES
+      })
   void allFindingsOfAwsSolutionsAreSuppressedWithAReason(String yaml) throws IOException {
     List<Finding> findings = findings(yaml);
 

@@ -194,7 +194,7 @@ public record ClusterConfig(
       if (role.isFor(group.name().value()) && group.metadataHops() > 1) {
         throw new Conflict(
             List.of("roles.*.groups", "groups.*.metadataHops", "managers.metadataHops"),
-            "roles.%s: every container of %s could assume it, because that group has metadataHops: 2: remove that key, or list other groups"
+            "roles.%s: every container of %s could assume it, because that group has metadataHops: 2: list other groups, or first remove that key, deploy, and upgrade the nodes"
                 .formatted(role.name(), group.name()));
       }
     }

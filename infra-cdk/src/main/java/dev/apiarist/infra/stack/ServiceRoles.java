@@ -34,12 +34,32 @@ record ServiceRoles(Construct scope, ClusterConfig config) {
               .roleName(role.iamName(config.cluster().value()))
               .description("Containers with " + ServiceRole.VARIABLE + "=/" + role.name())
               .assumedBy(nodes(role::isFor))
+              .inlinePolicies(
+                  Map.of(
+                      "apiarist",
+                      PolicyDocument.Builder.create().statements(List.of(noParameters())).build()))
               .build();
       for (String arn : role.policies().stream().distinct().toList()) {
         created.addManagedPolicy(ManagedPolicy.fromManagedPolicyArn(created, arn, arn));
       }
       NagExemptions.chosenPolicies(created, role.policies());
     }
+  }
+
+  /**
+   * Applications read their own parameters by path, so only the paths that lead here are denied.
+   */
+  private PolicyStatement noParameters() {
+    String own =
+        new PolicyStatements(Stack.of(scope), new ResourceNames(config.cluster()))
+            .parameterArn("*");
+    String root = own.substring(0, own.indexOf(":parameter/")) + ":parameter";
+    String cluster = "/apiarist/" + config.cluster();
+    PolicyStatement denial =
+        PolicyStatements.deny("NoParametersOfTheCluster", List.of("ssm:GetParameter*"), own);
+    Stream.of("/", "/apiarist", "/apiarist/", cluster)
+        .forEach(path -> denial.addResources(root + path));
+    return denial;
   }
 
   /** Returns the permission of a group's nodes. */

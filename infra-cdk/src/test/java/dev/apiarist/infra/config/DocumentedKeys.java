@@ -16,7 +16,13 @@ final class DocumentedKeys {
 
   /** Names in the file whose keys are listed, and their placeholders in the documentation. */
   private static final Map<String, String> NAMES =
-      Map.of("groups.web.", "groups.<name>.", "environment.db.", "environment.<tag>.");
+      Map.of(
+          "groups.web.",
+          "groups.<name>.",
+          "environment.db.",
+          "environment.<tag>.",
+          "roles.orders.",
+          "roles.<name>.");
 
   private DocumentedKeys() {}
 

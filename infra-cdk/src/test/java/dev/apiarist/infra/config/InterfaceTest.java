@@ -53,7 +53,8 @@ class InterfaceTest {
             Stacks.of(Stacks.CHEAP),
             Stacks.given(),
             Stacks.of(Stacks.INGRESS),
-            Stacks.of(Stacks.SIZES))) {
+            Stacks.of(Stacks.SIZES),
+            Stacks.of(Stacks.ROLES))) {
       stack.section("Outputs").keySet().forEach(output -> found.add("output " + output));
       stack.resources().values().stream()
           .filter(resource -> KEPT.contains(resource.type()))

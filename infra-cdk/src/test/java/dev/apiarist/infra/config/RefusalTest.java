@@ -54,6 +54,12 @@ class RefusalTest {
         error("managers: {tags: {'a b': x}}", "tag key \"a b\""),
         error("managers: {tags: {'apiarist:role': x}}", "\"apiarist:role\" is reserved"),
         error("managers: {tags: {a: [x]}}", "managers.tags.a: has no value or is not a plain text"),
+        error("roles: {Orders: {}}", "roles.Orders: is not a name"),
+        error("roles: {orders: {arn: orders}}", "orders: is not the ARN of an IAM role"),
+        error("roles: {orders: {groups: [wbe]}}", "wbe: there is no such group"),
+        error(
+            "managers: {metadataHops: 2}\nroles: {orders: {groups: [managers]}}",
+            "every container of managers could assume it"),
         error("defaultGroup: wbe", "defaultGroup: wbe: there is no such group"),
         error("registryMirror: http://a/b", "registryMirror: http://a/b: is not a URL such as"),
         error("image: {docker: latest}", "image.docker: latest: is not a version such as 28.5"),

@@ -26,6 +26,16 @@ public final class Stacks {
   /** The configuration at the repository's root. */
   public static final Path EXAMPLE = Path.of("..", "apiarist.yaml");
 
+  /** A cluster with both kinds of roles for containers. */
+  public static final String ROLES =
+      """
+      cluster: hive
+      groups: {web: {max: 2}}
+      roles:
+        orders: {policies: ["arn:aws:iam::aws:policy/AmazonSQSFullAccess"]}
+        billing: {arn: "arn:aws:iam::123456789012:role/billing"}
+      """;
+
   /** A cluster with non-default values for most settings. */
   public static final String RICH =
       """
