@@ -1010,7 +1010,7 @@ class NodeScriptTest {
 
       assertThat(machine.lines("calls.log"))
           .containsExactly(
-              "dnf -q -y install docker",
+              "dnf -q -y install docker nftables",
               "systemctl disable --now docker.socket docker.service",
               "service docker start");
     }
