@@ -6,10 +6,13 @@ import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.ServiceRole;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +41,8 @@ class ServiceRolesTest {
       """;
 
   private static final String ROLE = " --env " + ServiceRole.VARIABLE + "=/";
+  private static final String MOUNTS =
+      " --mount type=bind,source=/usr,target=/usr,ro --mount type=bind,source=/opt,target=/opt,ro";
   private static final String CURL = "curl -sS -m 5 http://169.254.170.2/";
 
   @AutoClose private static SmallCloud cloud;
@@ -124,6 +129,41 @@ class ServiceRolesTest {
           String next = in("brief", CURL + "orders");
           return next.contains("SecretAccessKey") && !next.equals(first);
         });
+  }
+
+  @Test
+  void theSdkForJavaGetsCredentialsAndRenewsThem(@TempDir Path folder) throws IOException {
+    for (String jar : System.getProperty("java.class.path").split(":", -1)) {
+      if (jar.matches(".*/(awssdk|slf4j-api|reactive-streams)/.*")) {
+        Files.copy(Path.of(jar), folder.resolve(Path.of(jar).getFileName()));
+      }
+    }
+    Path program = folder.resolve(PrintAccessKey.class.getName().replace('.', '/') + ".class");
+    Files.createDirectories(program.getParent());
+    try (InputStream bytes = PrintAccessKey.class.getResourceAsStream("PrintAccessKey.class")) {
+      Files.copy(Objects.requireNonNull(bytes), program);
+    }
+    cloud.engine().copy(folder, node, "/opt/app");
+    cloud.engine().copy(Path.of(System.getProperty("java.home")), node, "/opt/jdk");
+    cloud.cloud().services().identities().serviceSession(Duration.ofSeconds(90));
+
+    create(
+        "java",
+        "--network back --env AWS_EC2_METADATA_DISABLED=true" + MOUNTS + ROLE + "orders",
+        "/opt/jdk/bin/java -cp \"/opt/app:/opt/app/*\" " + PrintAccessKey.class.getName() + ";");
+
+    awaitTwoKeys("java");
+  }
+
+  private static void awaitTwoKeys(String service) {
+    cloud.await(
+        "two keys of " + service,
+        () -> {
+          String log = onNode("docker logs " + container(service));
+          assertThat(log).doesNotContain("none");
+          return log.lines().distinct().count() > 1;
+        });
+    cloud.run("docker service rm " + service);
   }
 
   @Test
