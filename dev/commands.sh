@@ -163,5 +163,6 @@ start_junit() {
   export AWS_EC2_METADATA_DISABLED=true
   [[ "$PWD" == */infra-cdk ]] || export CDK_VALIDATION=false
   exec "$JAVA_HOME/bin/java" -ea --enable-native-access=ALL-UNNAMED -cp "$class_path" -Djunit.jupiter.execution.parallel.enabled=true \
-    -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool "$@"
+    -Djunit.jupiter.execution.parallel.config.executor-service=worker_thread_pool \
+    -Djunit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer\$OrderAnnotation "$@"
 }
