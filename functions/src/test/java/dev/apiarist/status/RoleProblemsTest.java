@@ -20,7 +20,7 @@ class RoleProblemsTest {
   private final TestCluster cluster = new TestCluster().nodes("n1").group("web", 0, 3, "n1");
 
   private List<String> problems(String path, String... constraints) {
-    cluster.service("worker", 1, 1, constraints).service("worker", it -> it.awsRole(path));
+    cluster.service("worker", it -> it.constraints(List.of(constraints)).awsRole(path));
     ClusterSnapshot snapshot = cluster.snapshot();
     return new RoleProblems(ROLES, snapshot.swarm(), snapshot.groups())
         .find().stream().map(ClusterStatus.Problem::what).toList();
