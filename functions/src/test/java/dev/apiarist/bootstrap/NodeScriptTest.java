@@ -261,6 +261,7 @@ class NodeScriptTest {
       Machine machine = cluster.launch("managers", Node.Role.MANAGER, 1, Map.of()).getFirst();
       machine.systemd("debian-13");
       machine.program("nft", "");
+      machine.program("python3", "");
 
       assertBoots(machine);
       assertBoots(machine);
