@@ -25,7 +25,7 @@ class ProductionPageTest {
       version: "3.8"
       x-app: &app {image: IMAGE, deploy: {endpoint_mode: dnsrr}}
       services:
-        web: {<<: *app, healthcheck: {test: [CMD, cat, /run/secrets/db]}}
+        web: *app
         worker: *app
         report: *app
         migrate: {<<: *app, entrypoint: [sh, -c, cat /run/secrets/db]}
@@ -47,7 +47,9 @@ class ProductionPageTest {
       aws.json("sqs", "1.0", "AmazonSQS.CreateQueue", Map.of("QueueName", "orders"));
       Map<String, String> secret = Map.of("Name", "/shop/db", "Value", "secret", "Type", "String");
       aws.json("ssm", "1.1", "AmazonSSM.PutParameter", secret);
-      Files.writeString(folder.resolve("shop.yml"), blocks.getFirst());
+      Files.writeString(
+          folder.resolve("shop.yml"),
+          blocks.getFirst().replaceFirst("curl, .*?]", "cat, /run/secrets/db]"));
       Files.writeString(
           folder.resolve("local.yml"),
           STAND_INS.replace("IMAGE", cloud.images().publishWhoami("1")));

@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -181,20 +180,23 @@ class ServiceRolesTest {
 
   @Test
   void aServiceOnPort80NeverSeesTheRequest() {
-    for (String mode : List.of("host", "ingress")) {
-      cloud.run(
-          "docker service create --quiet --name web --publish mode=%s,published=80,target=80 %s"
-              .formatted(mode, cloud.images().publishWhoami("1")));
-      cloud.await(
-          mode,
-          () -> onNode("iptables -t nat -S").contains("--dport 80 -j DNAT --to-destination 172."));
+    cloud.deploy("web", 1, "--publish mode=host,published=80,target=80");
+    cloud.awaitReplicas("web", 1);
+    assertThat(onNode("iptables -t nat -S DOCKER")).contains("--dport 80 -j DNAT");
 
-      assertThat(in("orders", CURL + "orders")).contains("SecretAccessKey");
-      cloud.run("docker service rm web");
-      cloud.await(
-          "no port",
-          () -> !onNode("iptables -t nat -S").contains("--dport 80 -j DNAT --to-destination 172."));
-    }
+    assertThat(in("orders", CURL + "orders")).contains("SecretAccessKey");
+    cloud.run("docker service rm web");
+  }
+
+  /** The routing mesh needs IPVS. This is the rule that it would put before all others. */
+  @Test
+  void theRuleOfTheRoutingMeshDoesNotTakeTheRequest() {
+    String rule =
+        " PREROUTING -m addrtype --dst-type LOCAL -p tcp --dport 80 -j DNAT --to-destination 172.18.0.2:80";
+    onNode("iptables -t nat -I" + rule);
+
+    assertThat(in("orders", CURL + "orders")).contains("SecretAccessKey");
+    onNode("iptables -t nat -D" + rule);
   }
 
   @Test

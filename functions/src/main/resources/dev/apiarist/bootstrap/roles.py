@@ -210,7 +210,9 @@ def containers_at(address: str) -> Iterator[str]:
             if network not in owners:
                 owners[network] = has_address((process / "net/fib_trie").read_text(), address)
             if owners[network]:
-                yield from re.findall("[0-9a-f]{64}", (process / "cgroup").read_text())[-1:]
+                # A node of the local cloud is a container too, and some lines name only that one.
+                lines = (process / "cgroup").read_text().splitlines()
+                yield from max((re.findall("[0-9a-f]{64}", line) for line in lines), key=len)[-1:]
 
 
 def inspect(kind: str, name: str) -> Any:
