@@ -74,7 +74,8 @@ record FunctionEnvironment(
       copy(config.settings(), path, settings);
     }
     if (kind == FunctionKind.ENROLL || kind == FunctionKind.WEBHOOK) {
-      addRoles(kind == FunctionKind.ENROLL ? Set.of("groups", "arn") : Set.of("groups"), settings);
+      addRoles(
+          kind == FunctionKind.ENROLL ? List.of("groups", "arn") : List.of("groups"), settings);
     }
     if (!settings.isEmpty()) {
       variables.put("APIARIST_SETTINGS", Json.write(settings));
@@ -98,7 +99,7 @@ record FunctionEnvironment(
   }
 
   /** Adds every role, also one that has none of these keys. */
-  private void addRoles(Set<String> keys, Map<String, @Nullable Object> settings) {
+  private void addRoles(List<String> keys, Map<String, @Nullable Object> settings) {
     Map<String, Object> roles = new LinkedHashMap<>();
     for (String name : Json.objectAt(config.settings(), "roles").keySet()) {
       var role = new LinkedHashMap<>(Json.objectAt(config.settings(), "roles", name));
