@@ -3,7 +3,7 @@
 # this role. The image needs `sleep`. Fails if the ratio is above 2.
 set -euo pipefail
 role=${1:?the name of a role} image=${2:?an image on this node}
-ip -o address | grep -qF ' 169.254.170.2/' || { echo 'this machine does not have the program for roles' >&2 && exit 2; }
+[[ $(ip -o address) == *' 169.254.170.2/'* ]] || { echo 'this machine does not have the program for roles' >&2 && exit 2; }
 trap 'docker ps --all --quiet --filter label=roles-benchmark | xargs -r docker rm --force >/dev/null' EXIT
 
 start() {
