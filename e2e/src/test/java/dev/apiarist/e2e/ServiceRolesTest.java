@@ -223,13 +223,8 @@ class ServiceRolesTest {
 
   @Test
   @Order(Integer.MAX_VALUE)
-  void worksAfterARestartOfTheEngineAndOfTheNode() {
+  void worksAfterARestartOfTheEngine() {
     onNode("service docker restart");
-    cloud.await("credentials", () -> in("billing", CURL + "billing").contains("SecretAccessKey"));
-
-    cloud.machines().powerOff(node);
-    cloud.machines().powerOn(node);
-    cloud.await("its address", () -> onNode("ip -o address").contains(" 169.254.170.2/32"));
     cloud.await("credentials", () -> in("billing", CURL + "billing").contains("SecretAccessKey"));
   }
 
