@@ -6,9 +6,10 @@
 role=@ROLE@
 data_port=@DATA_PORT@
 longest=@STOP_SECONDS@
-until_down=20 # seconds; the managers wait for three heartbeats of up to 5.5
-before_down=10 # seconds in which no replacement can start
-cut_off=''    # set when the managers no longer hear of this node's tasks
+until_down=20  # seconds; the managers wait for three heartbeats of up to 5.5
+before_down=10 # seconds after the cut in which no replacement can start
+cut_at=''      # the second since which the managers no longer hear of this node's tasks
+handled=''     # the IDs of the tasks that have been told to stop
 
 . ./lib.sh
 . ./kernel.sh
@@ -25,10 +26,13 @@ keep_volumes() {
   done
 }
 
-# list_tasks: prints a line "<task> <container> [<grace period> [stopping|on-failure]]" for each task.
-list_tasks() {
+# list_tasks: prints a line "<task> <container>" for each task.
+list_tasks() { timeout 30 docker ps --filter label=com.docker.swarm.task.id --format '{{.Label "com.docker.swarm.task.id"}} {{.Names}}'; }
+
+# describe_new_tasks: prints a line "<task> <container> [<grace period> [stopping|on-failure]]" for each task that is not handled.
+describe_new_tasks() {
   local tasks
-  tasks=$(timeout 30 docker ps --filter label=com.docker.swarm.task.id --format '{{.Label "com.docker.swarm.task.id"}} {{.Names}}')
+  tasks=$(list_tasks | while read -r task container; do [[ $handled == *" $task "* ]] || echo "$task $container"; done)
   [[ -n $tasks ]] || return 0
   timeout 30 python3 -I "$root/usr/local/lib/apiarist/grace.py" "$root/var/lib/docker/swarm/worker/tasks.db" "$tasks" || echo "$tasks"
 }
@@ -41,43 +45,72 @@ writes_shared_files() {
   grep -qsE "$shared" "$root/proc/$process/mounts"
 }
 
+# call_container <seconds> <container>/<call>
+call_container() {
+  curl -sS -m "$1" --noproxy '*' --unix-socket "$root/run/docker.sock" -X POST -o /dev/null "http://engine/containers/$2"
+}
+
+# outlasts <seconds> <container>: waits for its exit. 28 is curl's status for a timeout.
+outlasts() {
+  call_container "$1" "$2/wait"
+  (($? == 28))
+}
+
 # stop_task <container> <grace period> <kind>: Swarm does not wait for the task of a node that is Down. So a task must not outlast that
 # moment if its replacement could write the same files. A task that Swarm is already stopping gets no second signal, which many programs
 # take as an order to exit at once.
 stop_task() {
-  local container=$1 period=$2 call left=$((longest - SECONDS))
+  local container=$1 period=$2 kind=$3 end=$longest left
+  if [[ -n $cut_at ]] && writes_shared_files "$container"; then end=$((cut_at + before_down)); fi
+  left=$((end > SECONDS ? end - SECONDS : 0))
   ((${period:=$left} <= left)) || period=$left
-  [[ $3 == stopping ]] && call='wait' || call="stop?t=$period"
-  if [[ -n $cut_off ]] && ((period > before_down)) && writes_shared_files "$container"; then
-    period=$before_down call="stop?t=$before_down"
-  fi
   log "$container has $period s to stop"
-  curl -sS -m $((period + 5)) --noproxy '*' --unix-socket "$root/run/docker.sock" -X POST -o /dev/null \
-    "http://engine/containers/$container/$call"
+  if [[ $kind != stopping ]]; then
+    call_container $((period + 5)) "$container/stop?t=$period"
+  elif ((period == 0)) || outlasts "$period" "$container"; then
+    call_container 5 "$container/kill"
+  fi
 }
 
-# stop_tasks: Swarm never replaces a task with on-failure if it hears of its clean exit before the node is Down. So the node stays away for that
-# long. If it is not cut off, it leaves the task to the engine, which ends its session first.
+# stop_tasks <descriptions>: stops them in the background. Swarm never replaces a task with on-failure if it hears of its clean exit before the
+# node is Down. So the node stays away for that long. If it is not cut off, it leaves the task to the engine, which ends its session first.
 stop_tasks() {
-  list_tasks | {
-    while read -r _ container period kind && ((SECONDS < longest)); do
-      if [[ $kind == on-failure ]]; then
-        [[ -n $cut_off ]] || continue
-        sleep "$until_down" &
-      fi
-      stop_task "$container" "$period" "$kind" &
-    done
-    wait
-  }
+  local task container period kind
+  while read -r task container period kind && [[ -n $task ]]; do
+    handled+=" $task "
+    if [[ $kind == on-failure ]]; then
+      [[ -n $cut_at ]] || continue
+      sleep "$until_down" &
+    fi
+    stop_task "$container" "$period" "$kind" &
+  done <<<"$1"
+}
+
+# stop_late_tasks: a task that was assigned before the cut can start at any time, for example after a long pull.
+stop_late_tasks() {
+  while stop_tasks "$(describe_new_tasks)" && [[ -n $(jobs -rp) ]] && ((SECONDS < longest)); do sleep 2; done
+}
+
+log_result() {
+  local tasks
+  if ! tasks=$(list_tasks); then
+    log 'the engine does not list its tasks, so they may get only 10 s'
+  elif [[ -n $tasks ]]; then
+    log "these tasks still run, and the engine gives them 10 s: ${tasks//$'\n'/, }"
+  else
+    log 'the tasks have stopped'
+  fi
 }
 
 # systemd also runs this after the engine has crashed. A request to its socket would then wait for the next engine.
 [[ -n ${MAINPID:-} ]] || exit 0
+first_tasks=$(describe_new_tasks) # before the cut, after which time is short
 # A manager's agent uses no network, and its vote may be needed.
 if [[ $role == worker ]] && reject_managers -I; then
-  cut_off=yes
+  cut_at=$SECONDS
   keep_volumes &
-  stop_tasks # the second round is for tasks that were starting
 fi
-stop_tasks
-log 'the tasks have stopped'
+stop_tasks "$first_tasks"
+[[ -z $cut_at ]] || stop_late_tasks
+wait
+log_result
