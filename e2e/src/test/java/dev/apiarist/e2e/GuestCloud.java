@@ -174,19 +174,10 @@ final class GuestCloud implements AutoCloseable {
   /** Waits for a condition. It counts as false while it throws a runtime exception. */
   static void await(String what, Duration limit, BooleanSupplier condition) {
     say("waiting for " + what);
-    Instant timeout = Instant.now().plus(limit);
-    while (true) {
-      String failure = "";
-      try {
-        if (condition.getAsBoolean()) {
-          return;
-        }
-      } catch (RuntimeException failed) {
-        failure = ": " + failed;
-      }
-      assertThat(Instant.now()).as("timed out waiting for %s%s", what, failure).isBefore(timeout);
-      Polling.pause(INTERVAL);
-    }
+    TolerantCondition fulfilled = new TolerantCondition(condition);
+    assertThat(Polling.until(limit, INTERVAL, fulfilled))
+        .withFailMessage(() -> fulfilled.describeTimeout(what))
+        .isTrue();
   }
 
   static void say(String progress) {

@@ -54,7 +54,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -473,21 +472,11 @@ final class SmallCloud implements AutoCloseable {
    * its schedule starts it once a minute. Here it starts more often.
    */
   void await(String what, BooleanSupplier condition) {
-    AtomicReference<String> failure = new AtomicReference<>("");
-    BooleanSupplier fulfilled =
-        () -> {
-          try {
-            failure.set("");
-            return condition.getAsBoolean();
-          } catch (RuntimeException failed) {
-            failure.set("\n" + failed);
-            return false;
-          }
-        };
+    TolerantCondition fulfilled = new TolerantCondition(condition);
     Instant timeout = Instant.now().plus(TIMEOUT);
     while (!Polling.until(SCHEDULE, fulfilled)) {
       assertThat(Instant.now())
-          .as(() -> "timed out waiting for " + what + failure + "\n" + diagnosis())
+          .as(() -> fulfilled.describeTimeout(what) + "\n" + diagnosis())
           .isBefore(timeout);
       wakeController();
     }

@@ -11,12 +11,17 @@ public final class Polling {
 
   /** Waits until the condition is true, and returns whether that happened within the limit. */
   public static boolean until(Duration limit, BooleanSupplier condition) {
+    return until(limit, INTERVAL, condition);
+  }
+
+  /** Like {@link #until(Duration, BooleanSupplier)}, with another pause between the tries. */
+  public static boolean until(Duration limit, Duration interval, BooleanSupplier condition) {
     long deadline = System.nanoTime() + limit.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() >= deadline) {
         return false;
       }
-      pause(INTERVAL);
+      pause(interval);
     }
     return true;
   }
