@@ -2,6 +2,7 @@ package dev.apiarist.bootstrap;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.use.Disk;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.controller.volume.VolumeRequests;
 import java.nio.charset.StandardCharsets;
@@ -68,6 +69,8 @@ record NodeScript(
     words.put("MERGE", ScriptFiles.read("merge.py"));
     words.put("GRACE_PY", ScriptFiles.read("grace.py"));
     words.put("STOP_SECONDS", Long.toString(LONGEST_GRACE_PERIOD.toSeconds()));
+    words.put("FULL_PERCENT", Integer.toString(Disk.NEARLY_FULL_PERCENT));
+    words.put("FULL_FREE_GIB", Integer.toString(Disk.NEARLY_FULL_FREE_GIB));
     words.put("PROGRAM_PREPARE", render("apiarist-prepare.sh", words));
     words.put("PROGRAM_STOP", render("apiarist-stop.sh", words));
     words.put("PROGRAM_LOGS", render("apiarist-logs.sh", words));

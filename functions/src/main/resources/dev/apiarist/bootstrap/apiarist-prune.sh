@@ -2,6 +2,9 @@
 # Removes ended containers and unused images. Like the kubelet, it removes images only when the disk fills, because the login to pull
 # one again may have expired: https://kubernetes.io/docs/concepts/architecture/garbage-collection/#container-image-lifecycle
 # It never prunes volumes: an unused one may have the data of a service that is not running.
+full_percent=@FULL_PERCENT@
+full_free_gib=@FULL_FREE_GIB@
+
 . ./disk.sh
 
 # look: sets $used to the percentage of the disk's blocks or inodes, and $nearly_full as the class Disk defines it.
@@ -9,7 +12,7 @@ look() {
   local blocks free inodes
   read -r blocks free inodes < <(measure_disk)
   used=$((blocks > inodes ? blocks : inodes))
-  nearly_full=$(((blocks >= 90 && free < 10240) || inodes >= 90))
+  nearly_full=$(((blocks >= full_percent && free < full_free_gib * 1024) || inodes >= full_percent))
 }
 
 engine() { timeout 600 docker "$@"; }

@@ -5,6 +5,9 @@ package dev.apiarist.cluster.use;
  * A large disk has room also at a high percentage.
  */
 public record Disk(int blocksPercent, long freeMib, int inodesPercent) {
+  public static final int NEARLY_FULL_PERCENT = 90;
+  public static final int NEARLY_FULL_FREE_GIB = 10;
+
   public Disk {
     if (Math.max(blocksPercent, inodesPercent) > 100) {
       throw new IllegalArgumentException("a disk cannot be more than full");
@@ -17,7 +20,7 @@ public record Disk(int blocksPercent, long freeMib, int inodesPercent) {
 
   /** Whether {@code apiarist-prune.sh} removes all that it may. */
   public boolean isNearlyFull() {
-    return reaches(90, 10);
+    return reaches(NEARLY_FULL_PERCENT, NEARLY_FULL_FREE_GIB);
   }
 
   /** Whether a pull is likely to fail. A failed pull frees its files, so 100 % need not last. */
