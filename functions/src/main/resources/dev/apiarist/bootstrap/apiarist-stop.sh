@@ -7,7 +7,7 @@ role=@ROLE@
 data_port=@DATA_PORT@
 longest=@STOP_SECONDS@
 until_down=20  # seconds; the managers wait for three heartbeats of up to 5.5
-before_down=10 # seconds after the cut in which no replacement can start
+before_down=8  # seconds after the cut; two heartbeats of at least 4.5 are still to come
 cut_at=''      # the second since which the managers no longer hear of this node's tasks
 handled=''     # the IDs of the tasks that have been told to stop
 
@@ -40,7 +40,7 @@ describe_new_tasks() {
 # writes_shared_files <container>: whether it has a writable network file system, or may have one.
 writes_shared_files() {
   local process shared='^[^ ]+ [^ ]+ (nfs4?|cifs|smb3|lustre|ceph|fuse\.glusterfs) rw'
-  grep -qsE "$shared" "$root/proc/mounts" || return
+  grep -qsE "$shared" "$root"/proc/*/mounts || return # not only the host's, which systemd removes early in a shutdown
   process=$(timeout 5 docker inspect --format '{{.State.Pid}}' "$1") || return 0
   grep -qsE "$shared" "$root/proc/$process/mounts"
 }

@@ -218,7 +218,8 @@ class NodeProtectionTest {
               "slow.1/stop?t=longest",
               "old.1/wait",
               "unknown.1/stop?t=longest");
-      assertThat(worker.lines("calls.log")).containsSubsequence("iptables -w -I" + RULE, "listed");
+      assertThat(worker.lines("calls.log")).containsSubsequence("listed", "iptables -w -I" + RULE);
+      assertThat(worker.file("stop.log")).contains("the tasks have stopped");
       assertThat(worker.file(HOOKS))
           .contains("ExecStop=-/usr/local/sbin/apiarist-stop\n", "=215\n");
       assertThat(isKnownToStop()).isFalse();
@@ -243,12 +244,41 @@ class NodeProtectionTest {
     void aWriterOfSharedFilesEndsBeforeItsReplacementStarts() throws IOException {
       boot(worker);
       store(worker, task("db", RUNNING, period(130)) + task("reader", RUNNING, period(130)));
-      worker.write("proc/mounts", ":/ /var/lib/docker/volumes/data/_data nfs4 rw,hard 0 0\n");
-      worker.write("proc/db.1/mounts", ":/ /data nfs4 rw,hard 0 0\n");
-      worker.write("proc/reader.1/mounts", ":/ /data nfs4 ro,hard 0 0\n");
+      shareFiles("db.1", "rw");
+      shareFiles("reader.1", "ro");
 
       assertThat(stop(worker, "MAINPID=1", "db reader"))
-          .containsExactlyInAnyOrder("db.1/stop?t=10", "reader.1/stop?t=130");
+          .map(call -> call.replaceFirst("=[0-8]$", "=short"))
+          .containsExactlyInAnyOrder("db.1/stop?t=short", "reader.1/stop?t=130");
+    }
+
+    @Test
+    void aWriterThatIsFoundLateHasNoTimeLeft() throws IOException {
+      boot(worker);
+      store(worker, task("new", RUNNING, period(130)) + task("old", SHUTDOWN, period(130)));
+      shareFiles("new.1", "rw");
+      shareFiles("old.1", "rw");
+      String late =
+          "mkdir late 2>/dev/null && "
+              + Machine.find("sleep")
+              + " 8; echo new new.1; echo old old.1";
+
+      assertThat(stop(worker, "MAINPID=1", "", late))
+          .containsExactlyInAnyOrder("new.1/stop?t=0", "old.1/kill");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"echo db db.1, these tasks still run", "false, the engine does not list its tasks"})
+    void itReportsOnlyAStopThatItHasSeen(String laterListing, String result) throws IOException {
+      boot(worker);
+
+      assertThat(stop(worker, "MAINPID=1", "db", laterListing)).hasSize(1);
+
+      assertThat(worker.file("stop.log")).contains(result).doesNotContain("have stopped");
+    }
+
+    private void shareFiles(String container, String mode) throws IOException {
+      worker.write("proc/" + container + "/mounts", ":/ /data nfs4 " + mode + ",hard 0 0\n");
     }
 
     @Test
@@ -282,18 +312,22 @@ class NodeProtectionTest {
     /** Returns the calls for the containers of these tasks. */
     private static List<String> stop(Machine machine, String variable, String tasks)
         throws IOException {
+      return stop(machine, variable, tasks, "true");
+    }
+
+    private static List<String> stop(
+        Machine machine, String variable, String tasks, String laterListing) throws IOException {
       machine.program("iptables", Machine.call("iptables"));
       machine.program(
           "docker",
           """
           [[ $1 != inspect ]] || { echo "$4" && exit; } # its name stands for its process
-          grep -q listed calls.log && exit
+          grep -q listed calls.log && { %s; exit; }
           echo listed >>calls.log
           for task in %s; do echo "$task $task.1"; done
           """
-              .formatted(tasks));
-      // cat waits for the program's background jobs.
-      machine.write("stop", variable + " usr/local/sbin/apiarist-stop | cat");
+              .formatted(laterListing, tasks));
+      machine.write("stop", variable + " usr/local/sbin/apiarist-stop >stop.log 2>&1");
       machine.run("stop");
       return machine.lines("curl.log").stream()
           .filter(line -> line.contains("engine/containers/"))
