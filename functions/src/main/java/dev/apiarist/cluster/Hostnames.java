@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,6 +54,13 @@ public final class Hostnames {
   /** Whether a user may mean this hostname. A short form can mean several. */
   public static boolean isCalled(String hostname, String typed) {
     return !typed.isEmpty() && (hostname.equals(typed) || shortForm(hostname).equals(typed));
+  }
+
+  /** Returns the nodes with this whole hostname, or else those with this short form. */
+  public static <T> List<T> find(String typed, List<T> nodes, Function<T, String> hostname) {
+    List<T> called = nodes.stream().filter(it -> isCalled(hostname.apply(it), typed)).toList();
+    List<T> whole = called.stream().filter(it -> hostname.apply(it).equals(typed)).toList();
+    return whole.isEmpty() ? called : whole;
   }
 
   /** Returns a hostname as people read it. An unknown name stays as it is. */

@@ -130,14 +130,12 @@ public final class TakeoverCommand implements Callable<Integer> {
   }
 
   private Node find(String name, List<Node> own) {
-    boolean isWhole = own.stream().anyMatch(node -> node.hostname().equals(name));
+    List<Node> called = Hostnames.find(name, own, Node::hostname);
     List<Node> found =
         own.stream()
             .filter(
                 node ->
-                    (isWhole
-                            ? node.hostname().equals(name)
-                            : Hostnames.isCalled(node.hostname(), name))
+                    called.contains(node)
                         || node.address().equals(name)
                         || node.id().value().startsWith(name))
             .toList();

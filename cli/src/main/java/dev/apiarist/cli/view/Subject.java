@@ -63,8 +63,7 @@ public record Subject(
 
   /** Finds a node by the form of its hostname that is not shown. */
   private static Optional<Subject> host(Overview cluster, String name) {
-    List<NodeView> called =
-        cluster.nodes().stream().filter(it -> Hostnames.isCalled(it.hostname(), name)).toList();
+    List<NodeView> called = Hostnames.find(name, cluster.nodes(), NodeView::hostname);
     return called.size() == 1 ? Optional.of(node(cluster, called.getFirst())) : Optional.empty();
   }
 

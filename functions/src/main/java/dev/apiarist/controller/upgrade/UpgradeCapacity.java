@@ -56,7 +56,7 @@ record UpgradeCapacity(ClusterClients clients, ClusterState state) {
     int pool = state.pool(group).desired();
     int step =
         group.role() == Node.Role.MANAGER ? 1 : requested > 0 ? requested : Math.max(1, pool / 10);
-    int room = group.max() + Group.REPLACEMENTS - pool;
+    int room = state.pool(group).roomForReplacements();
     int to = group.desired() + Math.min(room, Math.min(old, step));
     Optional<String> refusal = GroupCapacity.suspension(clients.groups(), group, "Launch");
     if (refusal.isEmpty()) {
