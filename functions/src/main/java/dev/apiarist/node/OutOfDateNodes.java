@@ -76,8 +76,8 @@ public record OutOfDateNodes(
       reasons.add("the node script is too old for this version of Apiarist");
     } else if (unprotected.contains(member.instance())) {
       reasons.add(
-          "new nodes get a memory reserve, grace periods at a reboot, higher kernel limits and"
-              + " protection from a full disk");
+          "new nodes get grace periods at a reboot, higher kernel limits and protection from a"
+              + " full disk, and workers by default a memory reserve");
     } else if (unmeasured.contains(member.instance())) {
       reasons.add("the node lacks the program that reports its use");
     }
