@@ -476,6 +476,12 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     removeEngineLabel(instance, LabelKeys.USAGE);
   }
 
+  public void reserveMemory(NodeId id, int mib) {
+    FakeNode node = existing(id);
+    node.engineLabels = new LinkedHashMap<>(node.engineLabels);
+    node.engineLabels.put(LabelKeys.MEMORY_RESERVE, Integer.toString(mib));
+  }
+
   private void removeEngineLabel(InstanceId instance, String key) {
     FakeNode node = existing(nodesOf(instance).getFirst().id());
     node.engineLabels = new LinkedHashMap<>(node.engineLabels);

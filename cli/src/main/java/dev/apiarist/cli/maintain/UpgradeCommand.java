@@ -64,7 +64,8 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "Upgrade even if the old and new Docker versions are not fully compatible.")
+      description =
+          "Upgrade even if the old and new Docker versions are not fully compatible, or new nodes leave tasks too little memory.")
   private boolean force;
 
   @Override

@@ -93,6 +93,7 @@ public final class PlanningContext {
   private @Nullable TaskNeeds needs;
   private @Nullable NodeRecheck recheck;
   private @Nullable Rejections rejections;
+  private @Nullable MemoryReserves reserves;
   private @Nullable KnownPlatforms platforms;
   private @Nullable Map<ServiceId, Set<NodeId>> nodesByService;
 
@@ -163,6 +164,13 @@ public final class PlanningContext {
       rejections = Rejections.of(observed);
     }
     return rejections;
+  }
+
+  public MemoryReserves reserves() {
+    if (reserves == null) {
+      reserves = new MemoryReserves(this);
+    }
+    return reserves;
   }
 
   public KnownPlatforms platforms() {

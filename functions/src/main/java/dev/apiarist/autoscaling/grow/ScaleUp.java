@@ -8,6 +8,7 @@ import dev.apiarist.autoscaling.forecast.GroupForecast;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.forecast.PoolForecast;
 import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.scheduler.SimulationResult.TaskGroupResult;
@@ -132,7 +133,8 @@ public final class ScaleUp {
     Map<List<String>, TaskBatch> batches = new LinkedHashMap<>();
     for (TaskGroupResult taskResult : candidate.result().groups()) {
       if (taskResult.shortfall() > 0 && !unschedulable.contains(taskResult.revision())) {
-        List<GroupForecast> groups = groups(taskResult.revision());
+        List<GroupForecast> groups =
+            preferLargeEnough(groups(taskResult.revision()), taskResult.revision());
         batches
             .computeIfAbsent(
                 groups.stream().map(GroupForecast::name).toList(),
@@ -160,6 +162,22 @@ public final class ScaleUp {
     return reliable.stream().allMatch(it -> context.caution(it).doubt().isPresent())
         ? all
         : reliable;
+  }
+
+  /** A node that is too small is better than none, or than one with GPUs that no task uses. */
+  private List<GroupForecast> preferLargeEnough(
+      List<GroupForecast> groups, TaskSpecRevision pending) {
+    // In a takeover or an upgrade, the pending revision may reserve a stand-in with a margin.
+    TaskSpecRevision task =
+        context.service(pending.service()).map(Service::currentRevision).orElse(pending);
+    List<GroupForecast> large =
+        groups.stream().filter(it -> !context.reserves().isTooSmall(it, task)).toList();
+    return large.stream().allMatch(it -> wastesGpus(it, task)) ? groups : large;
+  }
+
+  private static boolean wastesGpus(GroupForecast group, TaskSpecRevision task) {
+    return task.template().reservation().generic().isEmpty()
+        && !group.template().orElseThrow().resources().generic().isEmpty();
   }
 
   private void grow(TaskBatch batch) {

@@ -150,16 +150,20 @@ public final class RestartTrial {
                   .filter(it -> counts.getOrDefault(it, 0) > 0)
                   .flatMap(it -> context.service(it).stream())
                   .toList();
-          if (!gained.isEmpty() && isUnsuitable(node, counts, gained)) {
+          if (!gained.isEmpty() && isUnsuitable(node, counts, gained, purchase)) {
             found.add(id);
           }
         });
     return found;
   }
 
-  private boolean isUnsuitable(Node node, Map<ServiceId, Integer> changes, List<Service> gained) {
+  private boolean isUnsuitable(
+      Node node,
+      Map<ServiceId, Integer> changes,
+      List<Service> gained,
+      Optional<Purchase> purchase) {
     return NodeLoads.shareOf(node, loads.after(node.id(), changes)) > limit
-        || gained.stream().anyMatch(it -> mayFail(it, node));
+        || gained.stream().anyMatch(it -> mayFail(it, node, purchase));
   }
 
   /**
@@ -193,7 +197,7 @@ public final class RestartTrial {
 
   private boolean mustAvoid(Service service, Node node) {
     return Constraint.areMet(node, service.constraints())
-        && isUnsuitable(node, Map.of(service.id(), 1), List.of(service));
+        && isUnsuitable(node, Map.of(service.id(), 1), List.of(service), Optional.empty());
   }
 
   private static boolean couldRunOn(List<Service> services, List<Node> nodes) {
@@ -207,9 +211,12 @@ public final class RestartTrial {
   }
 
   /** The rules of {@code MoveCheck}. */
-  private boolean mayFail(Service service, Node node) {
+  private boolean mayFail(Service service, Node node, Optional<Purchase> purchase) {
     long memory = node.resources().memoryBytes();
     return context.rejections().has(service.id(), node.id())
+        || context
+            .reserves()
+            .isTooSmall(node, purchase.map(Purchase::group), service.currentRevision())
         || node.platform()
             .flatMap(it -> context.platforms().obstacle(service.currentRevision(), it))
             .isPresent()

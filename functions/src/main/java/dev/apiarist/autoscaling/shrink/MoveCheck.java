@@ -225,6 +225,7 @@ final class MoveCheck {
         .flatMap(platform -> context.platforms().obstacle(revision, platform))
         .map(it -> it.of("its tasks could move to " + node.name() + ", but "))
         .or(() -> belowLimit(revision, node))
+        .or(() -> belowReservation(revision, node))
         .or(() -> rejection(service, node));
   }
 
@@ -234,6 +235,15 @@ final class MoveCheck {
             new Obstacle(
                 "%s could move to %s, which has rejected it"
                     .formatted(context.name(service.id()), node.name())))
+        : Optional.empty();
+  }
+
+  private Optional<Obstacle> belowReservation(TaskSpecRevision revision, Node node) {
+    return context.reserves().isTooSmall(node, replacement, revision)
+        ? Optional.of(
+            new Obstacle(
+                "%s could move to %s, which cannot give it all the memory that it reserves"
+                    .formatted(context.name(revision.service()), node.name())))
         : Optional.empty();
   }
 

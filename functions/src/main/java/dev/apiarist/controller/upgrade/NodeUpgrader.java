@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -399,7 +400,10 @@ public record NodeUpgrader(ClusterClients clients) {
     }
 
     private String skipForRoom(Group group, String cause) {
-      String why = cause + ", so the group needs a higher max";
+      return refuse(group, cause + ", so the group needs a higher max");
+    }
+
+    private String refuse(Group group, String why) {
       clients
           .journalWriter(DecisionKind.UPGRADE)
           .record(Subject.of(group), Outcome.REFUSED, why, Map.of());
@@ -459,6 +463,15 @@ public record NodeUpgrader(ClusterClients clients) {
       return refusal.orElse("launching new nodes");
     }
 
+    private Map<InstanceId, String> tooFull(Group group, List<Group.Member> old) {
+      Map<InstanceId, String> reasons = new LinkedHashMap<>();
+      if (upgrade.filter(it -> it.request().force()).isEmpty()) {
+        UpgradeMemory memory = new UpgradeMemory(state, group, outOfDate);
+        old.forEach(it -> memory.obstacle(it).ifPresent(why -> reasons.put(it.instance(), why)));
+      }
+      return reasons;
+    }
+
     private String removeWorkers(Group group, int count) {
       List<Group.Member> free = oldInService(group).stream().filter(staying::mayLeave).toList();
       Map<InstanceId, Service> lacking = new UpgradeRoom(state, clients.now()).lacking(group, free);
@@ -466,8 +479,15 @@ public record NodeUpgrader(ClusterClients clients) {
         return skipForRoom(
             group, "no other node has room for " + lacking.values().iterator().next().name());
       }
+      Map<InstanceId, String> tooFull = tooFull(group, free);
       Predicate<Group.Member> which =
-          it -> outOfDate.contains(it) && !lacking.containsKey(it.instance());
+          it ->
+              outOfDate.contains(it)
+                  && !lacking.containsKey(it.instance())
+                  && !tooFull.containsKey(it.instance());
+      if (!tooFull.isEmpty() && free.stream().noneMatch(which)) {
+        return refuse(group, tooFull.values().iterator().next());
+      }
       new WorkerChooser(clients)
           .removeOutOfDate(state, group, which, count)
           .ifPresent(it -> skip(group, it.why(), it.isBlocked()));

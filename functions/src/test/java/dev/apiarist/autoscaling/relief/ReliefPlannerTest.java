@@ -95,6 +95,18 @@ class ReliefPlannerTest {
   }
 
   @Test
+  void movesNoTaskToANodeThatCannotGiveItItsReservation() {
+    cluster.nodes("n1", "n2").group("web", 2, 2, "n1", "n2");
+    run("large", 1, it -> it.template(TestCluster.reserving(0, 3.5)), "n1");
+    run("small", 0.9, "n1");
+    assertThat(moves()).containsExactly("large");
+
+    cluster.swarm.reserveMemory(new NodeId("n2"), 529);
+
+    assertThat(moves()).containsExactly("small");
+  }
+
+  @Test
   void waitsForTheEndOfAnUpgrade() {
     cluster.nodes("n1", "n2").group("web", 2, 9, "n1", "n2");
     run("a", 0.95, "n1");

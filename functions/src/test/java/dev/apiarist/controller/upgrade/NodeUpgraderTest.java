@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.NodeChange;
@@ -12,6 +13,7 @@ import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.cluster.group.Pool;
+import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.CapacityShortageDetector.Shortage;
 import dev.apiarist.pass.ClusterState;
@@ -28,9 +30,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeUpgraderTest {
@@ -580,6 +584,53 @@ class NodeUpgraderTest {
 
       assertThat(upgrade().progress()).isEqualTo("all nodes are up to date");
       assertThat(members(cluster.web)).isEqualTo(workers);
+    }
+  }
+
+  @Nested
+  class AnUpgradeToNodesWithAMemoryReserve {
+    private final InstanceId old = cluster.workers(1).getFirst();
+
+    AnUpgradeToNodesWithAMemoryReserve() {
+      cluster.swarm.createService("db", 1, Map.of(), List.of());
+      cluster.swarm.settle();
+      cluster.measureUsage(true);
+      cluster.asg.setTemplateVersion(cluster.web, "2");
+    }
+
+    @Test
+    void keepsANodeWhoseTaskNeedsThatMemory() {
+      upgradeWhileUsing(3600, false);
+
+      assertThat(members(cluster.web)).containsExactly(old);
+      assertThat(upgrade().status()).isEqualTo(Status.STOPPED);
+      assertThat(upgrade().progress()).contains("3600M", "only 3567M", "memoryReserve: false");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3500, false", "3600, true"})
+    void goesOnIfTheTaskFitsOrWithForce(int mib, boolean force) {
+      upgradeWhileUsing(mib, force);
+
+      assertThat(members(cluster.web)).doesNotContain(old);
+      assertThat(upgrade().status()).isEqualTo(Status.DONE);
+    }
+
+    private void upgradeWhileUsing(int mib, boolean force) {
+      Resources use = Resources.ofMilliAndMib(100, mib);
+      String id = cluster.swarm.tasks().getFirst().container().orElseThrow();
+      var containers = Map.of(UsageReports.shortId(id), new UsageReports.Container(use, 0));
+      for (int step = 0; step < 180; step++) {
+        if (step == 72) {
+          start(force);
+        }
+        cluster.usageReports.put(
+            old, new UsageReports.Report(cluster.clock.instant(), use, containers, Set.of()));
+        cluster.swarm.nodes().stream()
+            .filter(it -> !it.isBoundTo(old))
+            .forEach(it -> cluster.swarm.reserveMemory(it.id(), 529));
+        cluster.step();
+      }
     }
   }
 

@@ -1,0 +1,72 @@
+package dev.apiarist.autoscaling.forecast;
+
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.TaskSpecRevision;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the nodes whose memory reserve leaves less than a single task reserves. Swarm's scheduler
+ * accepts them, and the task is killed when it uses its reservation.
+ *
+ * <p>Once any node has a reserve, new workers are expected to have one too. The exception is a pool
+ * with a node that has the same node script but no reserve.
+ */
+public final class MemoryReserves {
+  /** The {@code worker_reserve} of {@code memory.sh}. */
+  private static final long BASE_BYTES = 448L << 20;
+
+  private final PlanningContext context;
+  private final Set<String> scriptsWithReserve;
+
+  MemoryReserves(PlanningContext context) {
+    this.context = context;
+    this.scriptsWithReserve =
+        context.swarm.nodes().stream()
+            .filter(it -> it.memoryReserveBytes() > 0)
+            .map(MemoryReserves::script)
+            .collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether a node of a simulation is too small for a task.
+   *
+   * @param added the group of the nodes that the simulation adds
+   */
+  public boolean isTooSmall(Node node, Optional<GroupForecast> added, TaskSpecRevision task) {
+    return context.node(node.id()).isPresent()
+        ? leavesTooLittle(node.resources(), node.memoryReserveBytes(), task)
+        : isTooSmall(added.orElseThrow(), task);
+  }
+
+  /** Whether the next node of a group of workers is too small for a task. */
+  public boolean isTooSmall(GroupForecast group, TaskSpecRevision task) {
+    Resources node = group.template().orElseThrow().resources();
+    return leavesTooLittle(node, workerReserve(node.memoryBytes()), task) && getsReserve(group);
+  }
+
+  private static boolean leavesTooLittle(Resources node, long reserve, TaskSpecRevision task) {
+    return reserve > 0
+        && task.template().reservation().memoryBytes() > node.memoryBytes() - reserve;
+  }
+
+  /** As {@code memory.sh} computes it. */
+  private static long workerReserve(long memory) {
+    return Math.min(BASE_BYTES + memory / 50, memory / 2);
+  }
+
+  private boolean getsReserve(GroupForecast group) {
+    return !scriptsWithReserve.isEmpty()
+        && context.pool(group).groups().stream()
+            .flatMap(it -> it.nodes().stream())
+            .noneMatch(
+                it -> it.memoryReserveBytes() == 0 && scriptsWithReserve.contains(script(it)));
+  }
+
+  private static String script(Node node) {
+    return node.engineLabels().getOrDefault(LabelKeys.NODE_SCRIPT, "");
+  }
+}
