@@ -4,6 +4,7 @@
 
 # In MiB. The engine, containerd, systemd and the kernel need this much with their programs' pages. Without those pages they wait
 # for the disk, and miss Swarm's heartbeats. A worker adds 2 % of its memory, for the shims and networks of more containers.
+# The class MemoryReserves predicts the result for new workers.
 worker_reserve=448
 manager_reserve=768
 

@@ -2,6 +2,7 @@ package dev.apiarist.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.autoscaling.forecast.MemoryReserves;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.NodeChange;
@@ -62,6 +63,7 @@ class NodeProtectionTest {
 
       boot(worker);
 
+      assertThat(MemoryReserves.workerReserve((long) mebibytes << 20) >> 20).isEqualTo(reserve);
       String limit = (mebibytes - reserve) * 1024 + "K\n";
       assertThat(worker.file(SLICE))
           .isEqualTo("[Unit]\nDefaultDependencies=no\n[Slice]\nMemoryMax=" + limit);

@@ -53,8 +53,8 @@ public final class MemoryReserves {
         && task.template().reservation().memoryBytes() > node.memoryBytes() - reserve;
   }
 
-  /** As {@code memory.sh} computes it. */
-  private static long workerReserve(long memory) {
+  /** Predicts the bytes that {@code memory.sh} keeps. A test compares the two. */
+  public static long workerReserve(long memory) {
     return Math.min(BASE_BYTES + memory / 50, memory / 2);
   }
 
