@@ -1,5 +1,6 @@
 package dev.apiarist.pass;
 
+import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
@@ -120,7 +121,7 @@ public final class LongJobs {
     Optional<Instant> started = Optional.of(Instant.parse(note[3]));
     return new Task(
         id,
-        Long.MAX_VALUE,
+        FinishingTasks.DELETED_SLOT,
         new TaskSpecRevision(
             new ServiceId(note[0]),
             DELETED,

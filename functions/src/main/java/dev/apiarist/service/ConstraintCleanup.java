@@ -1,6 +1,7 @@
 package dev.apiarist.service;
 
 import dev.apiarist.cluster.EvacuationConstraints;
+import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.UpdateStatus;
 import dev.apiarist.cluster.Task;
@@ -24,10 +25,16 @@ public final class ConstraintCleanup {
   public static void run(ClusterState state, Guard guard) {
     for (Service service : state.services()) {
       Set<String> removable = removable(service, state.tasksOf(service));
-      if (!removable.isEmpty()) {
+      if (!removable.isEmpty() && !waitsForTask(state, service)) {
         guard.run(Subject.of(service), () -> state.swarm().removeConstraints(service, removable));
       }
     }
+  }
+
+  /** Only the constraints of an evacuation do harm while they stay. */
+  private static boolean waitsForTask(ClusterState state, Service service) {
+    return service.evacuation().isEmpty()
+        && !new FinishingTasks(state.swarmState(), state.gate().now()).allowWrite(service);
   }
 
   private static Set<String> removable(Service service, List<Task> tasks) {

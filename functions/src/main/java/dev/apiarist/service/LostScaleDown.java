@@ -1,5 +1,6 @@
 package dev.apiarist.service;
 
+import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
@@ -37,7 +38,8 @@ public record LostScaleDown(JournalWriter.Factory journals, InstantSource clock)
         String key = service.id() + "#" + service.version();
         found.add(key);
         if (state.memory().hasLasted(ClusterState.MINUTE, TOO_MANY_TASKS, key)
-            && !hasTaskOnDrainedNode(state, service)) {
+            && !hasTaskOnDrainedNode(state, service)
+            && new FinishingTasks(state.swarmState(), clock.instant()).allowWrite(service)) {
           guard.run(Subject.of(service), () -> repeat(state, service));
         }
       }

@@ -7,6 +7,7 @@ import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.plan.ReliefPlan;
 import dev.apiarist.autoscaling.stay.EvictionBlockers;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -89,6 +90,7 @@ final class RestartBlockers {
                 .or(() -> keepsNode(service))
                 .or(() -> updateConfig(service))
                 .or(() -> state(service))
+                .or(() -> finishingTask(service))
                 .or(() -> rest(service, ReliefPlan.REPEAT_AFTER)));
   }
 
@@ -212,6 +214,12 @@ final class RestartBlockers {
     return tasks.stream().allMatch(it -> usage.of(it).isEmpty())
         ? because(service, "has not been measured yet", "wait for the next report")
         : Optional.empty();
+  }
+
+  private Optional<Obstacle> finishingTask(Service service) {
+    return new FinishingTasks(context.observed, context.now)
+        .atRisk(service)
+        .map(it -> new Obstacle(it.describe(), "wait until the task has stopped"));
   }
 
   /** Present while relief has restarted the service too often to do so again. */

@@ -2,6 +2,7 @@ package dev.apiarist.autoscaling.shrink;
 
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.shrink.Consolidation.Candidate;
+import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -12,6 +13,7 @@ import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.group.Pool;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -115,6 +117,7 @@ final class RemovalWaits {
     return otherActivity(candidate)
         .or(() -> update(candidate))
         .or(() -> idlePurchases(candidate, time))
+        .or(() -> finishingTask(candidate, time))
         .filter(_ -> isOwnChoice)
         .or(() -> run(candidate).filter(it -> it.until().orElseThrow().isAfter(time)))
         .or(
@@ -124,6 +127,18 @@ final class RemovalWaits {
                     .at(time)
                     .whyWait(candidate.group().pool())
                     .filter(_ -> candidate.tasks() > 0));
+  }
+
+  /** The removal would wait for the task too, but with a paused node, which holds up reliefs. */
+  private Optional<Gate.Wait> finishingTask(Candidate candidate, Instant time) {
+    FinishingTasks finishing =
+        new FinishingTasks(context.observed, Collections.max(List.of(time, context.now)));
+    return candidate.moves().keySet().stream()
+        .flatMap(id -> context.service(id).stream())
+        .filter(Service::allowsAdditionalTasks)
+        .flatMap(it -> finishing.atRisk(it, due(candidate).orElse(time)).stream())
+        .max(Comparator.comparing(UnfinishedWork::until))
+        .map(it -> new Gate.Wait("waits, because " + it.describe(), Optional.of(it.until())));
   }
 
   private Optional<Gate.Wait> idlePurchases(Candidate candidate, Instant time) {

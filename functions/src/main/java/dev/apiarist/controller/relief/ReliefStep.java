@@ -9,6 +9,7 @@ import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.autoscaling.stay.RestartOrder;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
@@ -208,6 +209,7 @@ public final class ReliefStep {
   private boolean isUnchanged(Service service) {
     return !service.isUpdating()
         && !service.hasSurge()
+        && new FinishingTasks(state.swarmState(), now).allowWrite(service)
         && service.deployedAt().filter(it -> !it.isBefore(relief.since())).isEmpty()
         && !StackDeployment.isInProgress(service, state.services(), now);
   }

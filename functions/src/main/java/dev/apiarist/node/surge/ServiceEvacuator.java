@@ -3,6 +3,7 @@ package dev.apiarist.node.surge;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -157,6 +158,7 @@ public record ServiceEvacuator(
           // https://github.com/moby/moby/issues/53722
           .filter(_ -> state.tasksOf(service).stream().noneMatch(Task::isPending))
           .filter(_ -> !StackDeployment.isInProgress(service, state.services(), now))
+          .filter(_ -> new FinishingTasks(state.swarmState(), now).allowWrite(service))
           .ifPresent(
               surge -> {
                 state.swarm().beginSurge(service, surge.extra(), now.plus(Surge.TIMEOUT));

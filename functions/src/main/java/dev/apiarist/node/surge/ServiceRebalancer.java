@@ -2,6 +2,7 @@ package dev.apiarist.node.surge;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -65,7 +66,7 @@ public final class ServiceRebalancer {
     /** Without a reason if tasks were moved to this node and the service is balanced now. */
     record Keep(String reason) implements Balance {}
 
-    /** The tasks move when the {@link Gate} opens. */
+    /** The tasks move when the {@link Gate} is open, and no task is finishing a job. */
     record Postponed(String reason) implements Balance {}
 
     /** The decision must wait, maybe because Apiarist is moving tasks to this node. */
@@ -248,8 +249,22 @@ public final class ServiceRebalancer {
             .anyMatch(service -> decide(state, service, newNode) instanceof Balance.Postponed);
   }
 
+  private Optional<String> whyWait(ClusterState state, Service service) {
+    if (hasFinishingTask(state, service)) {
+      return Optional.of("waits, because a task is finishing its work");
+    }
+    return askGate(state, service).map(Gate.Wait::why);
+  }
+
+  /** If this pass has scaled the service down, it still shows the surplus tasks as running. */
+  private boolean hasFinishingTask(ClusterState state, Service service) {
+    long active = state.tasksOf(service).stream().filter(Task::isActive).count();
+    return (service.currentRevision().stopsSlowly() && active > service.tasks().orElse(0))
+        || !new FinishingTasks(state.swarmState(), clock.instant()).allowWrite(service);
+  }
+
   /** Any task of the service may be stopped, so the groups of all its nodes must allow it. */
-  private static Optional<Gate.Wait> whyWait(ClusterState state, Service service) {
+  private static Optional<Gate.Wait> askGate(ClusterState state, Service service) {
     return state
         .gate()
         .whyWait(
@@ -272,9 +287,7 @@ public final class ServiceRebalancer {
                   again.taskDistribution().onNewNode(), again.taskDistribution().onBusiestNode()));
     }
     if (balance instanceof Balance.Move) {
-      return whyWait(state, service)
-          .<Balance>map(it -> new Balance.Postponed(it.why()))
-          .orElse(balance);
+      return whyWait(state, service).<Balance>map(Balance.Postponed::new).orElse(balance);
     }
     return balance instanceof Balance.Keep && move.isPresent() ? new Balance.Keep("") : balance;
   }

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.toCollection;
 
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
@@ -64,7 +65,8 @@ public record SurgeCleanup(JournalWriter.Factory journals, InstantSource clock) 
           && !service.isUpdating()
           // A label that no longer matches the replicas must go before they match it again.
           && (service.surge().isEmpty() || !ServiceEvacuator.awaitsDrain(state, service))
-          && !waitsForDeployment(state, service)) {
+          && !waitsForDeployment(state, service)
+          && new FinishingTasks(state.swarmState(), clock.instant()).allowWrite(service)) {
         guard.run(Subject.of(service), () -> end(state, service));
       }
     }
