@@ -170,6 +170,8 @@ public final class LocalCloud implements AutoCloseable {
             clock);
     closing.push(lambda);
     Sns sns = new Sns(lambda, resourcePolicies, clock);
+    CloudWatch cloudWatch = new CloudWatch(ACCOUNT, REGION, sns, lambda, resourcePolicies, clock);
+    nodeEndpoint.add(pessimistic(cloudWatch, clock));
     CloudServices services =
         new CloudServices(
             place,
@@ -189,7 +191,7 @@ public final class LocalCloud implements AutoCloseable {
             events,
             lambda,
             sns,
-            new CloudWatch(ACCOUNT, REGION, sns, lambda, resourcePolicies, clock),
+            cloudWatch,
             logs);
     addToEndpoint(services);
     return services;

@@ -46,9 +46,7 @@ public final class Identities implements Authenticator {
     return assume(roleName, sessionName, Instant.MAX);
   }
 
-  /**
-   * Issues credentials for a container. Its role's policies are unknown here, and SQS accepts it.
-   */
+  /** Issues credentials for a container. Its role's policies are unknown here. */
   Credentials assumeForService(String roleName, String sessionName, Instant expires) {
     serviceRoles.add(roleName);
     return assume(roleName, sessionName, expires);
@@ -123,7 +121,7 @@ public final class Identities implements Authenticator {
     keys.put(RolePolicies.USER_ID, List.of(caller.userId()));
     if (session != null
         && !action.equals(Sts.GET_CALLER_IDENTITY)
-        && !(serviceRoles.contains(session.role()) && action.startsWith("sqs:"))
+        && !(serviceRoles.contains(session.role()) && isOpenToServices(action))
         && !policies.allows(session.role(), action, resource, keys)) {
       throw new AwsException(
           403,
@@ -132,6 +130,11 @@ public final class Identities implements Authenticator {
               .formatted(
                   caller.arn(), action, resource.equals("*") ? "" : " on resource: " + resource));
     }
+  }
+
+  /** What queue workers and their reporters need. */
+  private static boolean isOpenToServices(String action) {
+    return action.startsWith("sqs:") || action.equals("cloudwatch:PutMetricData");
   }
 
   private String randomHex(int bytes) {
