@@ -94,12 +94,20 @@ record CloudWatchMetrics(AwsRetryClient aws) {
           ? new LoadReading.Value(metric.ifEmpty().getAsDouble())
           : new LoadReading.Missing(
               metric.text()
-                  + " has no recent value: check its name and dimensions. If they are correct, set apiarist.metricIfEmpty=0");
+                  + " has no recent value: check its name and dimensions. If they are correct, "
+                  + advice(metric));
     }
     // Samples still arrive for the newest minute, so its sum would be too low at every reading.
     Map.Entry<Instant, Double> newest = minutes.lastEntry();
     double before = minutes.getOrDefault(newest.getKey().minusSeconds(60), 0.0);
     return new LoadReading.Value(Math.max(newest.getValue(), before));
+  }
+
+  /** AWS omits the values of idle resources. Any other gap may hide waiting work. */
+  private static String advice(LoadSource.Metric metric) {
+    return metric.namespace().startsWith("AWS/")
+        ? "set apiarist.metricIfEmpty=0"
+        : "check the program that sends it";
   }
 
   private static boolean isStale(NavigableMap<Instant, Double> minutes, Instant end) {

@@ -148,6 +148,15 @@ class AwsLoadSourcesTest {
     assertThat(readings).containsEntry(WAIT, new Value(3));
   }
 
+  @ParameterizedTest
+  @CsvSource({"AWS/Kinesis, set apiarist.metricIfEmpty=0", "Shop, check the program that sends it"})
+  void advisesZeroOnlyForAnEmptyMetricOfAws(String namespace, String advice) {
+    Metric metric = new Metric(namespace, "Jobs", "Sum", Map.of());
+    cloudWatch.answers(200, page(result("m0", "Complete", ""), ""));
+
+    assertThat(read(metric).get(metric)).asString().contains("If they are correct, " + advice);
+  }
+
   @Test
   void acceptsAnOlderValueOfAMetricWithOneValueInFiveMinutes() {
     String results = result("m0", "Complete", "00=8 55=9").replace("08:55", "07:55");

@@ -900,6 +900,26 @@ class ServiceAutoscalerTest {
 
   @Nested
   class ByAQueue {
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0"})
+    void raisesAnAlarmAfterTenMinutesWithoutANumberAtZero(int replicas, int alarms) {
+      service(replicas, "metric=Shop Jobs Maximum", "metricPerTask=1", "scaleMin=0");
+      minutes(10);
+      assertThat(cluster.journal.decisions(DecisionKind.ALARM)).isEmpty();
+
+      minutes(2);
+      assertThat(cluster.journal.decisions(DecisionKind.ALARM))
+          .hasSize(alarms)
+          .allMatch(
+              it -> it.reason().endsWith("work may be waiting: the metric Jobs has no value"));
+
+      cluster.loads.set("Jobs", 0);
+      minutes(20);
+      assertThat(cluster.journal.decisions(DecisionKind.ALARM))
+          .filteredOn(it -> it.outcome() == Decision.Outcome.DONE)
+          .hasSize(alarms);
+    }
+
     @Test
     void severalQueuesAddUp() {
       service(1, "queue=urgent", "queue.2=bulk", "scaleMin=0");
