@@ -1,0 +1,33 @@
+package dev.apiarist;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the manual's wrapper for workers. */
+class FirstSignalTest {
+  /** Signals its own wrapper, and prints each signal that comes back. */
+  private static final String WORKER =
+      """
+      trap 'printf TERM' TERM
+      for _ in $(seq "$0"); do sleep 0.3; kill "$PPID"; done
+      sleep 0.5
+      exit 7
+      """;
+
+  @ParameterizedTest
+  @CsvSource({"sh, 0, ''", "sh, 3, TERM", "bash, 3, TERM"})
+  void forwardsOneSignalAndExitsWithTheWorkersStatus(String shell, String signals, String received)
+      throws IOException, InterruptedException {
+    String script = new ManualPage("queues.md").file("first-signal.sh");
+
+    Process wrapper =
+        new ProcessBuilder(shell, "-c", script, "wrapper", "sh", "-c", WORKER, signals).start();
+
+    assertThat(wrapper.getInputStream()).asString(UTF_8).isEqualTo(received);
+    assertThat(wrapper.waitFor()).isEqualTo(7);
+  }
+}
