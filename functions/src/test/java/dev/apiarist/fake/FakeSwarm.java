@@ -729,6 +729,15 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
         .toList();
   }
 
+  /** Returns how many signals each stopping container of a service has got. */
+  public List<Integer> stopSignals(ServiceId service) {
+    return Stream.concat(store.tasks.stream(), store.unlisted.stream())
+        .filter(it -> it.view().service().equals(service) && it.state() == Task.State.RUNNING)
+        .map(it -> it.stopSignals)
+        .filter(it -> it > 0)
+        .toList();
+  }
+
   /** Adds a service or replaces the one with the same ID. */
   public void put(Service service) {
     FakeService old = store.services.putIfAbsent(service.id(), new FakeService(service));

@@ -39,6 +39,9 @@ final class FakeTask {
   /** Whether Swarm will replace it after its delay, even if its node has come back by then. */
   boolean wasEvicted;
 
+  /** How often its container has been signalled to stop. */
+  int stopSignals;
+
   private Task view;
 
   FakeTask(int number, long slot, long specVersion, int login, Task view) {
@@ -94,6 +97,9 @@ final class FakeTask {
   }
 
   void desire(Task.State desired, Instant now) {
+    if (desired != desired() && desired.compareTo(Task.State.SHUTDOWN) >= 0) {
+      stopSignals++;
+    }
     change(state(), desired, view.error(), view.statusUpdatedAt(), now);
   }
 

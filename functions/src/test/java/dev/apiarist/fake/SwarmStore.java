@@ -187,6 +187,8 @@ final class SwarmStore {
       copy.changedAt = task.changedAt;
       unlisted.add(copy);
       stop(List.of(copy));
+      // It does so even if the container is already stopping.
+      copy.stopSignals = task.stopSignals + 1;
     }
   }
 

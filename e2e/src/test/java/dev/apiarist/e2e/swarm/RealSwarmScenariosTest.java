@@ -180,6 +180,14 @@ class RealSwarmScenariosTest extends SwarmScenarios {
       return onWorkers("ls " + App.STARTS + " | sed -n 's/^" + service.value() + ".//p'");
     }
 
+    @Override
+    public List<Integer> stopSignals(ServiceId service) {
+      String sizes =
+          "find %s -name '%s.*' -size +0 -printf '%%s %%f\\n'"
+              .formatted(App.STARTS, service.value());
+      return onWorkers(sizes).stream().map(it -> Integer.valueOf(it.split(" ", 2)[0])).toList();
+    }
+
     private Set<String> onWorkers(String script) {
       return WORKERS.stream()
           .flatMap(worker -> engines.on(instance(worker), script).lines())

@@ -12,11 +12,13 @@ import dev.apiarist.fake.TestCluster;
 import dev.apiarist.json.Json;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.SwarmReader;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,14 +41,27 @@ class RestartBlockersTest {
           1 | "Parallelism": 0, "FailureAction": "continue" |
           """)
   void movesOnlyAServiceWhoseUpdateIsSafe(int replicas, String updateConfig, String why) {
-    ReliefPlan plan = plan(replicas, updateConfig);
+    ReliefPlan plan = plan(cluster(replicas, updateConfig));
 
     assertThat(plan.hot().getFirst().cause())
         .isEqualTo(Optional.ofNullable(why).map("web "::concat));
     assertThat(plan.isDue()).isEqualTo(why == null);
   }
 
-  private static ReliefPlan plan(int replicas, String updateConfig) {
+  @Test
+  void waitsForATaskThatFinishesItsJob() {
+    TestCluster cluster = cluster(4, "");
+    cluster.swarm.ignoreStopSignals(new NodeId("n1"));
+    cluster.swarm.scale(cluster.swarm.tasks().getFirst().service(), 3);
+    cluster.swarm.orchestrate();
+
+    ReliefPlan plan = plan(cluster);
+
+    assertThat(plan.isDue()).isFalse();
+    assertThat(plan.hot().getFirst().cause().orElseThrow()).contains("is finishing its work");
+  }
+
+  private static TestCluster cluster(int replicas, String updateConfig) {
     Service read =
         SwarmReader.readService(
             Json.parseObject(
@@ -58,10 +73,16 @@ class RestartBlockersTest {
         it ->
             (read.startsFirst() ? it.startsFirst() : it)
                 .replicas(replicas)
+                .stopGracePeriod(Duration.ofMinutes(2))
                 .updateConfig(read.updateConfig()));
     cluster.running("web", Collections.nCopies(replicas, "n1").toArray(String[]::new));
+    return cluster;
+  }
+
+  private static ReliefPlan plan(TestCluster cluster) {
     Map<String, Usage.TaskUse> tasks = new HashMap<>();
-    Usage.TaskUse one = new Usage.TaskUse(Resources.ofMilliAndMib(1400 / replicas, 1), 0);
+    Usage.TaskUse one =
+        new Usage.TaskUse(Resources.ofMilliAndMib(1400 / cluster.swarm.tasks().size(), 1), 0);
     cluster.swarm.tasks().forEach(it -> tasks.put(it.id(), one));
     Optional<Instant> since = Optional.of(cluster.clock.instant().minusSeconds(600));
     Usage.NodeUse idle = new Usage.NodeUse(Resources.NONE, Optional.empty(), Optional.empty());

@@ -145,6 +145,13 @@ public final class App {
         .run(new Program(program.runsFor, program.status, seconds, program.home));
   }
 
+  /** Lets it use its whole grace period, and add a byte to its file for each {@code SIGTERM}. */
+  App countsSignals() {
+    String script =
+        "trap 'echo >>/starts/$TASK' TERM; : >/starts/$TASK; while :; do sleep 3600 & wait; done";
+    return stopsIn(90).set("TaskTemplate.ContainerSpec.Command", List.of("sh", "-c", script));
+  }
+
   /** Makes the other nodes reject it. The scheduler does not know that. */
   App worksOnlyOn(String worker) {
     return run(new Program(program.runsFor, program.status, program.stopsIn, worker));

@@ -122,6 +122,11 @@ class FakeSwarmScenariosTest extends SwarmScenarios {
       return ids(started, service);
     }
 
+    @Override
+    public List<Integer> stopSignals(ServiceId service) {
+      return swarm.stopSignals(service);
+    }
+
     private static Set<String> ids(List<Task> tasks, ServiceId service) {
       return tasks.stream()
           .filter(task -> task.service().equals(service))

@@ -10,10 +10,12 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.port.RegistryLogin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The scenarios that change nodes, and need the swarm for themselves. */
@@ -110,7 +112,7 @@ final class NodeScenarios extends Script {
 
   public void aNewLeaderChecksAllNodesAndDeletesDeadSlots() {
     App shop = app().startsFirst();
-    App worker = app().stopsIn(60);
+    App worker = app().countsSignals();
     ServiceId shopId = stage.deploy(shop);
     ServiceId workerId = start(worker, 1);
     awaitRunning(shopId, 1);
@@ -118,12 +120,14 @@ final class NodeScenarios extends Script {
     stage.deploy(worker.replicas(0));
     awaitTask(shopId, Task::hasNoSuitableNode);
     Task stopping = awaitTask(workerId, Script::isStopping);
+    awaitSignals(workerId, 1);
 
     stage.electLeader();
 
     awaitTask(shopId, task -> task.state() == Task.State.REJECTED);
     eventually(() -> assertThat(listed(workerId)).isEmpty());
     assertThat(stage.containers(workerId)).containsExactly(stopping.id());
+    awaitSignals(workerId, 2);
   }
 
   public void aNewLeaderRepeatsOnlyAFailedRunInAJobMode() {
@@ -268,6 +272,53 @@ final class NodeScenarios extends Script {
     assertThat(running(id)).isEqualTo(staying);
     assertThat(ids(id, Script::isStopping)).isEqualTo(old);
     assertThat(stage.started(id)).hasSize(4).doesNotContain(replacement.id());
+  }
+
+  /** Each service goes from three tasks to one, and then meets another change. */
+  public void eachWriteOfAServiceSignalsTheStoppingTasksOfItsDeadSlotsOnceMore() {
+    Function<String, App> worker = node -> app().replicas(3).on(node).countsSignals();
+    App labelled = worker.apply("a");
+    App released = worker.apply("a");
+    ServiceId label = stage.deploy(labelled);
+    ServiceId release = stage.deploy(released);
+    ServiceId down = stage.deploy(worker.apply("a"));
+    ServiceId up = stage.deploy(worker.apply("b"));
+    ServiceId surge = stage.deploy(worker.apply("b"));
+    ServiceId login = stage.deploy(worker.apply("b"));
+    ServiceId drain = stage.deploy(worker.apply("c"));
+    List<ServiceId> all = List.of(label, release, down, up, surge, login, drain);
+    all.forEach(id -> awaitRunning(id, 3));
+    all.forEach(id -> stage.scale(id, 1));
+    all.forEach(id -> awaitSignals(id, 1, 1));
+
+    stage.deploy(labelled.replicas(1).relabelled());
+    stage.deploy(released.replicas(1).released());
+    stage.scale(down, 0);
+    stage.scale(up, 2);
+    swarm.beginSurge(service(surge), 1, stage.now().plusSeconds(300));
+    swarm.renewRegistryLogin(service(login), new RegistryLogin("localhost:1", "user", "new"));
+    set(DRAIN, "c");
+
+    rest();
+    List.of(label, login).forEach(id -> awaitSignals(id, 2, 2));
+    List.of(down, release).forEach(id -> awaitSignals(id, 1, 2, 2));
+    // The new task revives one slot.
+    List.of(up, surge).forEach(id -> awaitSignals(id, 1, 2));
+    awaitSignals(drain, 1, 1, 1);
+
+    stage.deploy(labelled.relabelled());
+    stage.scale(drain, 0);
+
+    rest();
+    // No write reaches a deleted task, or the drained one while it has a successor.
+    awaitSignals(label, 2, 2);
+    awaitSignals(drain, 1, 2, 2);
+    assertThat(listed(label)).hasSize(1);
+    assertThat(stage.containers(label)).hasSize(3);
+  }
+
+  private void awaitSignals(ServiceId id, Integer... counts) {
+    eventually(() -> assertThat(stage.stopSignals(id)).containsExactlyInAnyOrder(counts));
   }
 
   private void set(Node.Availability availability, String... workers) {

@@ -40,6 +40,9 @@ public interface Stage extends AutoCloseable {
   /** Returns the IDs of the tasks whose containers have ever started. */
   Set<String> started(ServiceId service);
 
+  /** Returns how many signals each stopping container has got: see {@link App#countsSignals}. */
+  List<Integer> stopSignals(ServiceId service);
+
   Instant now();
 
   /** Lets at least this time pass. */
