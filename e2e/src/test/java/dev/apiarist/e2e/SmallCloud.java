@@ -25,6 +25,7 @@ import dev.apiarist.local.cloud.TemplateVersions;
 import dev.apiarist.local.ec2.LaunchTemplate;
 import dev.apiarist.local.ec2.Machines;
 import dev.apiarist.local.engine.DemoImages;
+import dev.apiarist.local.engine.DjangoImage;
 import dev.apiarist.local.engine.DockerMachines;
 import dev.apiarist.local.engine.EngineFixture;
 import dev.apiarist.local.engine.ExistingNodes;
@@ -459,6 +460,11 @@ final class SmallCloud implements AutoCloseable {
 
   DemoImages images() {
     return new DemoImages(engine.docker(), registry.address());
+  }
+
+  /** Publishes the {@link DjangoImage} and returns its name for services. */
+  String publishDjango() {
+    return DjangoImage.publish(engine.docker(), registry.address());
   }
 
   /** Publishes PostgreSQL and returns the image name for services. */

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** Django, gunicorn, RQ, PostgreSQL and Redis from Debian's packages, in one image. */
+/** Django, gunicorn, RQ, boto3, PostgreSQL and Redis from Debian's packages, in one image. */
 public final class DjangoImage {
   private static final List<String> RECIPE = List.of("django-image.sh", "program-image.sh");
   private static final Duration LIMIT = Duration.ofMinutes(15);
@@ -30,15 +30,29 @@ public final class DjangoImage {
    * @param engine the variables that lead Docker's command to that engine
    */
   public static String loadInto(Map<String, String> engine) {
+    String image = onThisHost();
+    ProcessBuilder load = new ProcessBuilder("docker", "load", "--quiet");
+    load.environment().putAll(engine);
+    Command.run(LIMIT, List.of(new ProcessBuilder("docker", "save", image), load))
+        .required("cannot load " + image);
+    return image;
+  }
+
+  /** Publishes the image, and returns its name for services in the swarm. */
+  public static String publish(Docker docker, ImageRegistry.Address registry) {
+    String pushed = registry.forThisHost() + "/django:1";
+    docker.run("tag", onThisHost(), pushed);
+    docker.run("push", "--quiet", pushed);
+    docker.attempt("rmi", pushed);
+    return registry.forMachines() + "/django:1";
+  }
+
+  private static String onThisHost() {
     int recipe = Arrays.deepHashCode(RECIPE.stream().map(ResourceFolder::read).toArray());
     String image = "apiarist-django:" + Integer.toHexString(recipe);
     if (!new Docker().attempt("tag", image, image).succeeded()) {
       make(image);
     }
-    ProcessBuilder load = new ProcessBuilder("docker", "load", "--quiet");
-    load.environment().putAll(engine);
-    Command.run(LIMIT, List.of(new ProcessBuilder("docker", "save", image), load))
-        .required("cannot load " + image);
     return image;
   }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Writes the file system of an image as a tar: Django, gunicorn, RQ, PostgreSQL and Redis from Debian's packages.
+# Writes the file system of an image as a tar: Django, gunicorn, RQ, boto3, PostgreSQL and Redis from Debian's packages.
 # This runs in a container of the node image that can reach Debian's mirror.
 set -euo pipefail
 
@@ -7,11 +7,13 @@ library=/usr/lib/postgresql/17 modules=/usr/lib/python3/dist-packages
 cd "$(mktemp -d)"
 apt-get update >&2
 apt-get install --yes --download-only --no-install-recommends -o Dir::Cache::archives="$PWD" \
-  python3-django python3-gunicorn python3-psycopg2 python3-rq redis-server >&2
+  python3-boto3 python3-django python3-gunicorn python3-psycopg2 python3-rq redis-server >&2
 # PostgreSQL's other dependencies are large, and it runs without them.
 apt-get download postgresql-17 postgresql-client-17 libedit2 libicu76 libxml2 >&2
 for package in *.deb; do dpkg-deb --fsys-tarfile "$package" | tar -C / -x --keep-directory-symlink \
   --exclude={bitcode,'llvmjit*',django/contrib,'*.po',./usr/share/{doc,man,locale}}; done
+# The models of AWS's other services are large.
+find $modules/botocore/data -mindepth 1 -maxdepth 1 -type d ! -name cloudwatch -exec rm -r {} +
 python3 -m compileall -q $modules >&2
 
 root="$(mktemp -d)"
