@@ -147,9 +147,10 @@ public final class EnrollHandler {
     return switch (phase) {
       case "configure" -> instanceAuthorizer.ifListed(caller, it -> configure(caller, it));
       case "roles" ->
-          instanceAuthorizer.ifListed(
+          instanceAuthorizer.ifMember(
               caller,
-              it -> new EnrollResponse.Text("application/json", Map.of(), roles(caller, it)));
+              (group, _) ->
+                  new EnrollResponse.Text("application/json", Map.of(), roles(caller, group)));
       case "certificate" ->
           ifAuthorized(caller, instance -> certify(instance, request.text("csr")));
       case "images" -> instanceAuthorizer.ifListed(caller, this::images);
@@ -255,10 +256,10 @@ public final class EnrollHandler {
   }
 
   /** Returns the ARNs of the roles that the containers of a node may have, as JSON. */
-  private String roles(CallerIdentity caller, JoiningInstance instance) {
+  private String roles(CallerIdentity caller, Group group) {
     Map<String, String> arns = new TreeMap<>();
     settings.roles().stream()
-        .filter(it -> it.isFor(instance.group().pool()))
+        .filter(it -> it.isFor(group.pool()))
         .forEach(it -> arns.put(it.name(), it.arnIn(caller.iamPrefix(), settings.cluster())));
     return Json.write(arns);
   }
@@ -296,7 +297,7 @@ public final class EnrollHandler {
             settings.retryPeriod(),
             instance.warm(),
             clients.volumes().isPresent(),
-            hasRoles ? roles(caller, instance) : "");
+            hasRoles ? roles(caller, instance.group()) : "");
     record(instance, Outcome.WAITING, "it got its node script");
     return new EnrollResponse.Text("text/x-shellscript", Map.of(), script.text());
   }

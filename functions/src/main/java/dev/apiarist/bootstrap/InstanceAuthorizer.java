@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Decides whether an instance may join, based only on information from AWS. */
@@ -50,15 +51,30 @@ final class InstanceAuthorizer {
    * an instance of the cluster: see {@link IdentityCheck}.
    */
   EnrollResponse ifListed(CallerIdentity caller, Function<JoiningInstance, EnrollResponse> action) {
+    return ifMember(caller, (group, member) -> ifInService(caller, group, member, action));
+  }
+
+  /** Answers a request if the instance is in a group, also while it is being terminated. */
+  EnrollResponse ifMember(
+      CallerIdentity caller, BiFunction<Group, Group.Member, EnrollResponse> action) {
     InstanceId id = caller.instance();
     for (Group group : groups(caller)) {
       Optional<Group.Member> member =
           group.allInstances().filter(it -> it.instance().equals(id)).findFirst();
       if (member.isPresent()) {
-        return ifInService(caller, group, member.get(), action);
+        return caller.role() == group.role()
+            ? action.apply(group, member.get())
+            : wrongRole(caller, group);
       }
     }
     return answerUnlisted(id);
+  }
+
+  private static EnrollResponse wrongRole(CallerIdentity caller, Group group) {
+    return new EnrollResponse.Refused(
+        Refusal.WRONG_ROLE,
+        "it has the IAM role of a %s, but group %s is for %ss"
+            .formatted(caller.role().word(), group.shortName(), group.role().word()));
   }
 
   /** Managers change the quorum, and new or warm instances wait for a change: they read again. */
@@ -79,12 +95,6 @@ final class InstanceAuthorizer {
       Group group,
       Group.Member member,
       Function<JoiningInstance, EnrollResponse> action) {
-    if (caller.role() != group.role()) {
-      return new EnrollResponse.Refused(
-          Refusal.WRONG_ROLE,
-          "it has the IAM role of a %s, but group %s is for %ss"
-              .formatted(caller.role().word(), group.shortName(), group.role().word()));
-    }
     if (member.isTerminating()) {
       return new EnrollResponse.Refused(
           Refusal.LEAVING, "it is " + member.lifecycleState() + " in its group");

@@ -110,6 +110,15 @@ class InstanceAuthorizerTest {
     }
 
     @Test
+    void learnTheirRolesWhileTheirLastTasksFinish() {
+      Instance worker = cluster.launch("web", Node.Role.WORKER, 1).getFirst();
+      cluster.asg.terminate(worker.id(), false);
+
+      assertThat(cluster.ask(worker, Node.Role.WORKER, "roles"))
+          .isInstanceOf(EnrollResponse.Text.class);
+    }
+
+    @Test
     void waitUntilTheirGroupAndEc2ListThem() {
       Instance manager = cluster.launch("managers", Node.Role.MANAGER, 1).getFirst();
       cluster.hide(id -> true);
