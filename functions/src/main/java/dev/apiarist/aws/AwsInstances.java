@@ -253,6 +253,7 @@ final class AwsInstances implements Instances {
   }
 
   private static Instance read(XmlElement item) {
+    String hops = item.at("metadataOptions", "httpPutResponseHopLimit").text();
     return new Instance(
         new InstanceId(item.text("instanceId")),
         item.at("instanceState", "name").text(),
@@ -260,7 +261,8 @@ final class AwsInstances implements Instances {
         item.text("instanceType"),
         item.at("placement", "availabilityZone").text(),
         item.text("instanceLifecycle").equals("spot"),
-        Instant.parse(item.text("launchTime")));
+        Instant.parse(item.text("launchTime")),
+        hops.isEmpty() ? 1 : Integer.parseInt(hops));
   }
 
   private static Instance.NetworkInterface network(XmlElement item) {

@@ -37,6 +37,7 @@ import java.util.Set;
  * @param losesIdleConnections whether it is a database whose virtual address drops idle
  *     connections. A snapshot lacks the settings that prevent this
  * @param awsRole the path at which its containers ask for an AWS role. A snapshot has none
+ * @param misspeltRoleVariable a variable that seems meant to choose that role. A snapshot has none
  */
 public record Service(
     ServiceId id,
@@ -67,7 +68,8 @@ public record Service(
     String templateHash,
     UpdateConfig updateConfig,
     boolean losesIdleConnections,
-    Optional<String> awsRole) {
+    Optional<String> awsRole,
+    Optional<String> misspeltRoleVariable) {
   public Service {
     labels = Map.copyOf(labels);
     containerLabels = Set.copyOf(containerLabels);
@@ -112,7 +114,8 @@ public record Service(
         templateHash,
         updateConfig,
         losesIdleConnections,
-        awsRole);
+        awsRole,
+        misspeltRoleVariable);
   }
 
   public List<String> constraints() {

@@ -18,6 +18,9 @@ public record ServiceRole(
   private static final String MANAGERS = "managers";
   private static final String NAME = "[a-z][a-z0-9_-]{0,29}";
 
+  /** Enough edits to leave out a word of {@link #VARIABLE}, such as {@code CONTAINER_}. */
+  private static final int MOST_TYPING_ERRORS = 10;
+
   /** Reads the section {@code roles}. */
   public static List<ServiceRole> readAll(Section root) {
     return List.copyOf(root.sections("roles", ServiceRole::read).values());
@@ -61,6 +64,29 @@ public record ServiceRole(
         .filter(_ -> !path.matches("/+" + NAME + "/*"));
   }
 
+  /**
+   * Finds a variable that stands in the place of {@link #VARIABLE}: its name is similar, and its
+   * value could name a role.
+   *
+   * @param environment entries such as {@code NAME=value}
+   */
+  public static Optional<String> misspeltVariable(List<String> environment) {
+    if (environment.stream().anyMatch(it -> it.startsWith(VARIABLE + "="))) {
+      return Optional.empty();
+    }
+    return environment.stream()
+        .filter(it -> Math.abs(it.indexOf('=') - VARIABLE.length()) <= MOST_TYPING_ERRORS)
+        .filter(it -> it.matches("[^=]+=/*" + NAME + "/*"))
+        .map(it -> it.substring(0, it.indexOf('=')))
+        .filter(it -> KeySuggestion.distance(it, VARIABLE) <= MOST_TYPING_ERRORS)
+        .findFirst();
+  }
+
+  /** Describes a result of {@link #misspeltVariable}. */
+  public static String problemOfName(String variable) {
+    return "its variable '%s' gives it no role; did you mean %s?".formatted(variable, VARIABLE);
+  }
+
   /** Whether a group's nodes get the program, which spares workers an upgrade for a later role. */
   public static boolean hasProgram(List<ServiceRole> roles, String group) {
     return group.equals(MANAGERS)
@@ -72,7 +98,10 @@ public record ServiceRole(
     return groups.isEmpty() ? !group.equals(MANAGERS) : groups.contains(group);
   }
 
-  /** With dots, because {@code enroll} takes some names with hyphens for those of nodes. */
+  /**
+   * With dots, because {@code enroll} takes some names with hyphens for those of nodes. {@code
+   * roles.py} knows this form too.
+   */
   public String iamName(String cluster) {
     return "apiarist." + cluster + "." + name;
   }

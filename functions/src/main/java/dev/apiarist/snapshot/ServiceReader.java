@@ -81,8 +81,10 @@ record ServiceReader(
     String templateHash = templateHash(tree);
     UpdateConfig updateConfig = readUpdateConfig(Json.objectAt(spec, "UpdateConfig"));
     boolean losesIdleConnections = IdleConnectionReader.losesIdleConnections(tree);
+    List<String> environment = Json.textsAt(template, "ContainerSpec", "Env");
+    Optional<String> misspeltRoleVariable = ServiceRole.misspeltVariable(environment);
     Optional<String> awsRole =
-        Json.textsAt(template, "ContainerSpec", "Env").stream()
+        environment.stream()
             .filter(it -> it.startsWith(ServiceRole.VARIABLE + "="))
             .map(it -> it.substring(it.indexOf('=') + 1))
             .reduce((_, last) -> last)
@@ -124,7 +126,8 @@ record ServiceReader(
                 templateHash,
                 updateConfig,
                 losesIdleConnections,
-                awsRole));
+                awsRole,
+                misspeltRoleVariable));
   }
 
   static String templateHash(@Nullable Object service) {

@@ -226,6 +226,7 @@ public record ClusterStatus(
         costs = GroupCost.of(observation.snapshot().groups(), plan, instances);
         new ProblemDetector(clients, swarm, observation, plan, facts.journal(), problems).detect();
         problems.addAll(new RoleProblems(roles, state, observation.snapshot().groups()).find());
+        problems.addAll(new ExposedRoles(roles, state.nodes(), groups).find(clients.instances()));
         for (Service service : state.services()) {
           ServiceAutoscaler.unread(service, facts.memory(), clients.now())
               .ifPresent(why -> problems.add(unreadLoad(service, why)));

@@ -18,9 +18,15 @@ import java.util.stream.Collectors;
 /** Finds services that may not get the AWS role that they ask for. */
 record RoleProblems(List<ServiceRole> roles, SwarmState swarm, List<Group> groups) {
   List<Problem> find() {
-    return swarm.services().stream()
-        .flatMap(service -> service.awsRole().flatMap(name -> check(service, name)).stream())
-        .toList();
+    return swarm.services().stream().flatMap(service -> check(service).stream()).toList();
+  }
+
+  Optional<Problem> check(Service service) {
+    return service
+        .misspeltRoleVariable()
+        .map(name -> ServiceRole.problemOfName(Excerpt.printable(name)))
+        .flatMap(what -> problem(service, what, "correct the variable's name"))
+        .or(() -> service.awsRole().flatMap(path -> check(service, path)));
   }
 
   private Optional<Problem> check(Service service, String path) {

@@ -153,7 +153,8 @@ class AwsAdaptersTest {
                       "t4g.small",
                       "eu-west-1b",
                       true,
-                      Instant.parse("2026-11-21T08:00:00Z"))));
+                      Instant.parse("2026-11-21T08:00:00Z"),
+                      2)));
       assertThat(aws.received.getFirst().form())
           .containsEntry("InstanceId.1", ONE.value())
           .containsEntry("InstanceId.2", GONE.value())
@@ -238,6 +239,7 @@ class AwsAdaptersTest {
         <reservationSet><item><instancesSet><item>
           <instanceId>i-0123456789abcdef0</instanceId>
           <instanceState><code>16</code><name>running</name></instanceState>
+          <metadataOptions><httpPutResponseHopLimit>2</httpPutResponseHopLimit></metadataOptions>
           <privateIpAddress>10.0.1.5</privateIpAddress>
           <instanceType>t4g.small</instanceType>
           <launchTime>2026-11-21T08:00:00.000Z</launchTime>
@@ -397,7 +399,7 @@ class AwsAdaptersTest {
       Instance.NetworkInterface network =
           new Instance.NetworkInterface("eni-1", "subnet-1", List.of("10.0.1.5"));
       return new Instance(
-          new InstanceId(id), "running", network, type, "eu-west-1b", spot, Instant.EPOCH);
+          new InstanceId(id), "running", network, type, "eu-west-1b", spot, Instant.EPOCH, 1);
     }
 
     private static String answer(String request) {

@@ -28,6 +28,7 @@ public final class FakeInstances implements Instances {
   private final Set<String> disruptedZones = new HashSet<>();
   private Runnable beforePrice = () -> {};
   private int launched;
+  private int metadataHops = 1;
   private String console = "";
   private Optional<ErrorCode> setFailure = Optional.empty();
 
@@ -112,6 +113,11 @@ public final class FakeInstances implements Instances {
     return launch(zone, MutableClock.START);
   }
 
+  /** Sets the hop limit of the instances that launch from now on. */
+  public void setMetadataHops(int hops) {
+    metadataHops = hops;
+  }
+
   /** Launches an instance at a time. */
   public Instance launch(String zone, Instant now) {
     return launch(zone, now, TYPE, false);
@@ -125,7 +131,7 @@ public final class FakeInstances implements Instances {
             "eni-" + launched,
             "subnet-" + zone,
             List.of("10.0.%d.%d".formatted(launched / 256, launched % 256)));
-    Instance instance = new Instance(id, "running", network, type, zone, spot, now);
+    Instance instance = new Instance(id, "running", network, type, zone, spot, now, metadataHops);
     instances.put(id, instance);
     return instance;
   }
@@ -158,7 +164,14 @@ public final class FakeInstances implements Instances {
     instances.put(
         old.id(),
         new Instance(
-            old.id(), state, network, old.type(), old.zone(), old.spot(), old.launchedAt()));
+            old.id(),
+            state,
+            network,
+            old.type(),
+            old.zone(),
+            old.spot(),
+            old.launchedAt(),
+            old.metadataHops()));
   }
 
   /** Removes an instance from EC2's list, as happens about an hour after its termination. */

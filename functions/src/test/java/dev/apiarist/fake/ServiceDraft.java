@@ -329,6 +329,7 @@ public final class ServiceDraft {
         Long.toHexString(template.hashCode() + releases),
         updateConfig,
         false,
-        awsRole);
+        awsRole,
+        Optional.empty());
   }
 }

@@ -62,7 +62,8 @@ class ClusterStateTest {
             now.type(),
             now.zone(),
             false,
-            now.launchedAt());
+            now.launchedAt(),
+            now.metadataHops());
     ClusterState state =
         new ClusterState(cluster.cluster(), new HashMap<>(Map.of(worker, before)), true);
 

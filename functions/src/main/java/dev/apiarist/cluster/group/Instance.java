@@ -10,6 +10,7 @@ import java.util.List;
  * @param state the state as AWS writes it: pending, running, shutting-down, terminated, stopping or
  *     stopped
  * @param network its primary network interface; without addresses once the instance is terminated
+ * @param metadataHops the hop limit of its metadata; above 1, containers can use its IAM role
  */
 public record Instance(
     InstanceId id,
@@ -18,7 +19,8 @@ public record Instance(
     String type,
     String zone,
     boolean spot,
-    Instant launchedAt) {
+    Instant launchedAt,
+    int metadataHops) {
 
   /** Returns the primary private IPv4 address; empty once the instance is terminated. */
   public String privateAddress() {

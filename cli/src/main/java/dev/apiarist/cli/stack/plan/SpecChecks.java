@@ -122,6 +122,7 @@ record SpecChecks(Situation situation) {
         new ArrayList<>(
             IneffectiveLabels.of(service, situation.merger().scaling().labelsOf(service)));
     service.awsRole().flatMap(ServiceRole::problemOfPath).ifPresent(warnings::add);
+    service.misspeltRoleVariable().map(ServiceRole::problemOfName).ifPresent(warnings::add);
     return Stream.concat(
         warnings.stream().map(it -> service.name() + ": " + it), pausedNodes(spec));
   }

@@ -1,0 +1,75 @@
+package dev.apiarist.status;
+
+import dev.apiarist.autoscaling.plan.ResourceText;
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.port.Instances;
+import dev.apiarist.settings.ServiceRole;
+import dev.apiarist.status.ClusterStatus.Problem;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds old nodes on which a container may get an AWS role that it should not have. */
+record ExposedRoles(List<ServiceRole> roles, List<Node> nodes, List<Group> groups) {
+  private static final String SUBJECT = "roles";
+  private static final String PAGE = "docs/roles.md#old-nodes";
+  private static final String SCRIPT_OF_0_4 = "2";
+  private static final int MAX_NAMES = 5;
+
+  List<Problem> find(Instances ec2) {
+    return Stream.concat(openMetadata(ec2).stream(), oldEndpoints().stream()).toList();
+  }
+
+  /** Asks about all instances, because a failed upgrade can make an old template current again. */
+  private Optional<Problem> openMetadata(Instances ec2) {
+    List<InstanceId> instances = instancesWith(_ -> true);
+    if (instances.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return problem(
+          "every container can assume all roles of its group on nodes that still have metadataHops: 2",
+          ec2.describe(instances).values().stream()
+              .filter(it -> it.metadataHops() > 1 && !it.isTerminating())
+              .map(it -> nodeOf(it.id()).map(Node::name).orElse(it.id().value())));
+    } catch (DependencyException failed) {
+      String what = "the nodes' metadataHops cannot be read: " + failed.reason();
+      return Optional.of(Problem.see(SUBJECT, what, "try again in a minute: ", PAGE));
+    }
+  }
+
+  /** They learn of a change only if STS refuses, which it does not while any entry has the ARN. */
+  private Optional<Problem> oldEndpoints() {
+    return problem(
+        "nodes of version 0.4 may keep serving a role's former ARN",
+        instancesWith(role -> role.arn().isPresent()).stream()
+            .flatMap(it -> nodeOf(it).stream())
+            .filter(it -> it.engineLabels().containsKey(LabelKeys.ROLES))
+            .filter(it -> SCRIPT_OF_0_4.equals(it.engineLabels().get(LabelKeys.NODE_SCRIPT)))
+            .map(Node::name));
+  }
+
+  private List<InstanceId> instancesWith(Predicate<ServiceRole> kind) {
+    return groups.stream()
+        .filter(group -> roles.stream().filter(kind).anyMatch(it -> it.isFor(group.pool())))
+        .flatMap(Group::allInstances)
+        .map(Group.Member::instance)
+        .toList();
+  }
+
+  private Optional<Node> nodeOf(InstanceId instance) {
+    return nodes.stream().filter(it -> it.isBoundTo(instance)).findFirst();
+  }
+
+  private static Optional<Problem> problem(String what, Stream<String> names) {
+    return Optional.of(names.sorted().toList())
+        .filter(it -> !it.isEmpty())
+        .map(it -> "%s (%s)".formatted(what, ResourceText.some(it, MAX_NAMES)))
+        .map(it -> Problem.see(SUBJECT, it, "./apiarist upgrade replaces them: ", PAGE));
+  }
+}
