@@ -13,6 +13,10 @@ if ! cmp -s environment.yml target/python/environment.yml; then
   cp environment.yml target/python
 fi
 
+# The oldest Python of a node's image, that of Amazon Linux 2023.
+[[ -x target/node-python/bin/python3.9 ]] ||
+  micromamba create --yes --quiet --override-channels --channel conda-forge --prefix "$PWD/target/node-python" python=3.9
+
 if ! cmp -s package-lock.json node_modules/installed-lock.json; then
   npm ci --ignore-scripts --no-audit --no-fund
   cp package-lock.json node_modules/installed-lock.json

@@ -9,7 +9,7 @@ ruff check
 ruff format --check
 mypy
 # These programs run on nodes, whose Python may be old.
-programs=(../functions/src/main/resources/dev/apiarist/bootstrap/{roles,grace}.py)
+programs=(../functions/src/main/resources/dev/apiarist/bootstrap/{roles,grace}.py ../functions/src/test/python/*.py)
 ruff check --config pyproject.toml --target-version py39 "${programs[@]}"
 ruff format --check --config pyproject.toml --target-version py39 "${programs[@]}"
 mypy "${programs[@]}"

@@ -19,6 +19,9 @@ status=0
 node iam/main.js "$@" target/decoded target/stacks/*/*.template.json || status=1
 
 "$PYTHON" -m unittest discover --start-directory test || status=1
+# RolesProgramTest runs these tests with this machine's Python.
+PYTHONPATH=../functions/src/main/resources/dev/apiarist/bootstrap \
+  target/node-python/bin/python3.9 ../functions/src/test/python/test_roles.py || status=1
 JUDGED="$*" node --test test/*.test.js || status=1
 echo "the judges took $SECONDS s"
 exit "$status"

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -99,11 +100,26 @@ class ServiceRolesTest {
 
   @Test
   void learnsOfARoleThatWasAddedAfterItsBoot() {
-    onNode(
-        "echo {} >/etc/apiarist/roles.json; kill $(pgrep --oldest --full '^python3 .*roles.py')");
+    restartEndpoint(Map.of());
 
     cloud.await("credentials", () -> in("orders", CURL + "orders").contains("SecretAccessKey"));
     assertThat(onNode("cat /etc/apiarist/roles.json")).contains("orders", "billing");
+  }
+
+  /** The node may still assume the former ARN, for billing. */
+  @Test
+  void learnsOfAnArnThatWasChangedAfterItsBoot() {
+    restartEndpoint(Map.of("orders", "arn:aws:iam::000000000000:role/team/billing"));
+
+    cloud.await(
+        "the new ARN", () -> in("orders", CURL + "orders").contains("role/apiarist.small.orders"));
+    assertThat(onNode("cat /etc/apiarist/roles.json")).contains("role/apiarist.small.orders");
+  }
+
+  private static void restartEndpoint(Map<String, String> knownArns) {
+    onNode(
+        "echo '%s' >/etc/apiarist/roles.json; kill $(pgrep --oldest --full '^python3 .*roles.py')"
+            .formatted(Json.write(knownArns)));
   }
 
   @Test
@@ -179,6 +195,16 @@ class ServiceRolesTest {
   }
 
   @Test
+  void answersAHundredRequestsAtOnce() {
+    String answers =
+        in(
+            "billing",
+            CURL + "billing#[1-100] -m 60 --parallel --parallel-immediate --parallel-max 100");
+
+    assertThat(Pattern.compile("SecretAccessKey").matcher(answers).results()).hasSize(100);
+  }
+
+  @Test
   void aServiceOnPort80NeverSeesTheRequest() {
     cloud.deploy("web", 1, "--publish mode=host,published=80,target=80");
     cloud.awaitReplicas("web", 1);
@@ -219,6 +245,7 @@ class ServiceRolesTest {
     assertThat(new WatchedCloud(cloud).problems("orders"))
         .containsExactly("it can run in the group batch, which lacks its role orders");
     assertThat(new WatchedCloud(cloud).problems("billing")).isEmpty();
+    assertThat(new WatchedCloud(cloud).problems("roles")).isEmpty();
   }
 
   @Test

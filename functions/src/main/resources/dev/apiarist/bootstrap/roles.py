@@ -23,15 +23,24 @@ import sys
 import threading
 import time
 import urllib.parse
-from collections.abc import Iterator
-from dataclasses import dataclass, field
+import weakref
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 VARIABLE = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI"
-# How long a failure of STS, and an answer of enroll, is remembered, in seconds.
+# Times are in seconds. After a failed renewal, STS and enroll are not asked again for so long.
 STS_BACKOFF, ENROLL_BACKOFF = 5, 30
-MOST_CONNECTIONS = 64
+# The timeout of each attempt. A call of STS that hangs is repeated while the SDK still waits. enroll may start cold.
+STS_TIMEOUTS, ENROLL_TIMEOUTS = (1, 3, 10), (10, 10)
+# How long requests wait for a renewal: with credentials, with credentials that end soon, and without any.
+# Most SDKs wait for a second or two, and then ask again.
+SHORT_WAIT, LONG_WAIT, LONGEST_WAIT = 0.5, 4, 15
+# How long a renewal waits for enroll to confirm an ARN.
+CONFIRMATION_WAIT = 3
+# For each source address.
+MOST_THREADS, MOST_QUEUED = 16, 1024
 # Loading the certificates takes a part of the second for which SDKs wait.
 TLS = ssl.create_default_context()
 
@@ -42,20 +51,22 @@ class Refusal(Exception):
         self.status = status
 
 
-def request(url: str, method: str = "GET", body: str = "", headers: dict[str, str] | None = None) -> tuple[int, str]:
-    """Sends a request without a proxy. The scheme unix stands for the engine's socket."""
+def request(
+    url: str, method: str = "GET", body: str = "", headers: dict[str, str] | None = None, timeout: float = 10
+) -> tuple[int, str]:
+    """Sends a request without a proxy. With the scheme unix, the fragment is the path of a socket."""
     parts = urllib.parse.urlsplit(url)
     connection = (
-        http.client.HTTPSConnection(parts.netloc, timeout=10, context=TLS)
+        http.client.HTTPSConnection(parts.netloc, timeout=timeout, context=TLS)
         if parts.scheme == "https"
-        else http.client.HTTPConnection(parts.netloc, timeout=10)
+        else http.client.HTTPConnection(parts.netloc, timeout=timeout)
     )
     try:
         with contextlib.closing(connection):
             if parts.scheme == "unix":
                 connection.sock = socket.socket(socket.AF_UNIX)
-                connection.sock.settimeout(10)
-                connection.sock.connect(ROOT + "/run/docker.sock")
+                connection.sock.settimeout(timeout)
+                connection.sock.connect(parts.fragment)
             connection.request(method, parts.path or "/", body or None, headers or {})
             response = connection.getresponse()
             return response.status, response.read().decode()
@@ -63,115 +74,205 @@ def request(url: str, method: str = "GET", body: str = "", headers: dict[str, st
         raise Refusal(f"{parts.netloc} does not answer: {error}", 503) from error
 
 
-def read(url: str, method: str = "GET", headers: dict[str, str] | None = None) -> str:
-    status, body = request(url, method, "", headers)
-    if status != 200:
-        raise Refusal(f"{url} answers {status}", 503)
-    return body
-
-
-def post_as_node(service: str, url: str, content_type: str, body: str) -> tuple[int, str]:
-    """Signs with the node's role: https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv.html"""
-    token = read(IMDS + "/latest/api/token", "PUT", {"X-aws-ec2-metadata-token-ttl-seconds": "60"})
-    roles, session = IMDS + "/latest/meta-data/iam/security-credentials/", {"X-aws-ec2-metadata-token": token}
-    node = json.loads(read(roles + read(roles, headers=session).strip(), headers=session))
-    parts, now = urllib.parse.urlsplit(url), time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
-    headers = {"content-type": content_type, "host": parts.netloc, "x-amz-date": now}
-    headers["x-amz-security-token"] = node["Token"]
-    names, scope = ";".join(headers), f"{now[:8]}/{REGION}/{service}/aws4_request"
-    lines = ["POST", parts.path or "/", "", *map(":".join, headers.items()), "", names, sha256(body)]
-    key = ("AWS4" + node["SecretAccessKey"]).encode()
-    for part in [*scope.split("/"), "\n".join(["AWS4-HMAC-SHA256", now, scope, sha256("\n".join(lines))])]:
-        key = hmac.digest(key, part.encode(), "sha256")
-    signature = f"Credential={node['AccessKeyId']}/{scope}, SignedHeaders={names}, Signature={key.hex()}"
-    return request(url, "POST", body, {**headers, "authorization": "AWS4-HMAC-SHA256 " + signature})
-
-
 def sha256(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
+
+
+@dataclass(frozen=True)
+class Credentials:
+    arn: str = ""
+    answer: str = ""
+    issued: float = 0
+    expires: float = 0
+
+    def has_left(self, share: float) -> bool:
+        """Whether more than this share of their life is left."""
+        return self.expires - time.time() > share * (self.expires - self.issued)
+
+
+@dataclass(frozen=True)
+class Aws:
+    """Calls STS and enroll with the node's role."""
+
+    region: str
+    imds: str
+    enroll: str
+    sts: str
+
+    def roles(self) -> dict[str, str]:
+        status, body = self.post("lambda", self.enroll, "application/json", '{"phase":"roles"}', ENROLL_TIMEOUTS)
+        if status != 200:
+            raise Refusal(f"enroll answers {status}", 503)
+        return dict(json.loads(body))
+
+    def assume(self, arn: str, name: str) -> Credentials:
+        form = urllib.parse.urlencode(
+            {"Action": "AssumeRole", "Version": "2011-06-15", "RoleArn": arn, "RoleSessionName": name}
+        )
+        status, body = self.post("sts", self.sts, "application/x-www-form-urlencoded", form, STS_TIMEOUTS)
+        found = collections.defaultdict(str, re.findall(r"<(\w+)>([^<]*)</\1>", body))
+        if status != 200:
+            raise Refusal(f"STS answers {status} {found['Code']}: {found['Message']}", 403 if status == 403 else 503)
+        answer = {key: found[key] for key in ("AccessKeyId", "SecretAccessKey", "Expiration")}
+        answer.update(Token=found["SessionToken"], RoleArn=arn)
+        expires = calendar.timegm(time.strptime(found["Expiration"][:19], "%Y-%m-%dT%H:%M:%S"))
+        return Credentials(arn, json.dumps(answer), time.time(), expires)
+
+    def post(self, service: str, url: str, content_type: str, body: str, timeouts: tuple[int, ...]) -> tuple[int, str]:
+        """Repeats a call that has failed but was not denied. Some SDKs never repeat their own request."""
+
+        def attempt(timeout: int) -> tuple[int, str]:
+            headers = self.sign(self.node_credentials(timeout), service, url, content_type, body)
+            return request(url, "POST", body, headers, timeout)
+
+        for failures, timeout in enumerate(timeouts[:-1], 1):
+            with contextlib.suppress(Refusal):
+                status, answer = attempt(timeout)
+                if status in (200, 403):
+                    return status, answer
+            time.sleep(0.1 * failures)
+        return attempt(timeouts[-1])
+
+    def node_credentials(self, timeout: int) -> Any:
+        def read(method: str, path: str, headers: dict[str, str]) -> str:
+            status, body = request(f"{self.imds}/latest/{path}", method, "", headers, timeout)
+            if status != 200:
+                raise Refusal(f"the instance's metadata answers {status} for {path}", 503)
+            return body
+
+        token = read("PUT", "api/token", {"X-aws-ec2-metadata-token-ttl-seconds": "60"})
+        roles, session = "meta-data/iam/security-credentials/", {"X-aws-ec2-metadata-token": token}
+        return json.loads(read("GET", roles + read("GET", roles, session).strip(), session))
+
+    def sign(self, node: Any, service: str, url: str, content_type: str, body: str) -> dict[str, str]:
+        """Returns the headers: https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv.html"""
+        parts, now = urllib.parse.urlsplit(url), time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
+        headers = {"content-type": content_type, "host": parts.netloc, "x-amz-date": now}
+        headers["x-amz-security-token"] = node["Token"]
+        names, scope = ";".join(headers), f"{now[:8]}/{self.region}/{service}/aws4_request"
+        lines = ["POST", parts.path or "/", "", *map(":".join, headers.items()), "", names, sha256(body)]
+        key = ("AWS4" + node["SecretAccessKey"]).encode()
+        for part in [*scope.split("/"), "\n".join(["AWS4-HMAC-SHA256", now, scope, sha256("\n".join(lines))])]:
+            key = hmac.digest(key, part.encode(), "sha256")
+        signature = f"Credential={node['AccessKeyId']}/{scope}, SignedHeaders={names}, Signature={key.hex()}"
+        return {**headers, "authorization": "AWS4-HMAC-SHA256 " + signature}
+
+
+class Background:
+    """Work that runs in one thread at a time. Its callers share a run, and can stop waiting for it."""
+
+    def __init__(self, work: Callable[[], None]) -> None:
+        self.work, self.lock, self.thread = work, threading.Lock(), threading.Thread()
+        self.began = self.ended = float("-inf")
+
+    def run(self, backoff: float, wait: float) -> None:
+        """Starts a run, unless one has ended within the backoff. The wait counts from the run's start."""
+        with self.lock:
+            if not self.thread.is_alive() and time.monotonic() >= self.ended + backoff:
+                self.thread, self.began = threading.Thread(target=self.run_once, daemon=True), time.monotonic()
+                self.thread.start()
+            thread, deadline = self.thread, self.began + wait
+        thread.join(deadline - time.monotonic())
+
+    def run_once(self) -> None:
+        try:
+            self.work()
+        finally:
+            self.ended = time.monotonic()
 
 
 class RoleList:
     """The roles of the node's group. The node script writes them, and enroll knows later changes."""
 
-    def __init__(self) -> None:
-        self.file, self.lock, self.next = Path(ROOT + "/etc/apiarist/roles.json"), threading.Lock(), 0.0
-        self.arns: dict[str, str] = json.loads(self.file.read_text())
+    def __init__(self, file: Path, aws: Aws) -> None:
+        self.file, self.aws, self.refresh = file, aws, Background(self.read)
+        self.arns: dict[str, str] = json.loads(file.read_text())
 
-    def refresh(self) -> None:
-        with self.lock, contextlib.suppress(Refusal, OSError):  # the known roles work without the functions
-            if time.monotonic() >= self.next:
-                self.next = time.monotonic() + ENROLL_BACKOFF
-                status, body = post_as_node("lambda", ENROLL, "application/json", '{"phase":"roles"}')
-                if status == 200:
-                    self.arns = json.loads(body)
-                    self.file.with_suffix(".new").write_text(body)
-                    self.file.with_suffix(".new").replace(self.file)
+    def read(self) -> None:
+        try:
+            self.arns = self.aws.roles()
+            if self.arns != json.loads(self.file.read_text()):
+                self.file.with_suffix(".new").write_text(json.dumps(self.arns))
+                self.file.with_suffix(".new").replace(self.file)
+        except (Refusal, OSError, ValueError) as error:  # the known roles work without the functions
+            log(f"cannot update the list of roles: {error}")
 
-    def arn(self, role: str) -> str:
-        if role not in self.arns:
-            self.refresh()
-        if role not in self.arns:
-            raise Refusal(f"this node's group has no role '{role}': check its name and groups in the cluster's roles")
-        return self.arns[role]
+    def arn(self, role: str, backoff: float, was_denied: bool = False) -> str:
+        """STS denies a role that the stack has created as soon as its entry changes, so that role needs no function.
+
+        A role of the user can stay allowed for another entry, and only enroll knows of the change.
+        """
+        known = self.arns.get(role)
+        if was_denied or not known:
+            self.refresh.run(backoff, LONGEST_WAIT)
+        elif not re.search(rf":role/apiarist\.[^./]+\.{re.escape(role)}$", known):  # see ServiceRole.iamName
+            self.refresh.run(backoff, CONFIRMATION_WAIT)
+        if arn := self.arns.get(role):
+            return arn
+        raise Refusal(f"this node's group has no role '{role}': check its name and groups in the cluster's roles")
 
 
-@dataclass
 class Session:
     """The credentials of one service. A request in the second half of their life renews them."""
 
-    role: str
-    name: str
-    answer: str = ""
-    expires: float = 0
-    renews: float = 0
-    refusal: tuple[str, int] = ("STS has not answered yet", 503)
-    renewal: threading.Thread | None = None
-    lock: threading.Lock = field(default_factory=threading.Lock)
+    def __init__(self, role: str, name: str, roles: RoleList, aws: Aws) -> None:
+        self.role, self.name, self.roles, self.aws = role, name, roles, aws
+        self.last, self.renewal = Credentials(), Background(self.renew)
+        self.failure: tuple[str, int] | None = None
 
-    def credentials(self) -> str:
-        with self.lock:
-            if time.time() >= self.renews and not (self.renewal and self.renewal.is_alive()):
-                self.renewal = threading.Thread(target=self.renew)
-                self.renewal.start()
-                # SDKs wait for about a second, and valid credentials are better than none.
-                self.renewal.join(0.5)
-        if self.renewal and time.time() >= self.expires:
-            self.renewal.join(10)
-        if time.time() >= self.expires:
-            raise Refusal(*self.refusal)
-        return self.answer
+    def current(self) -> Credentials:
+        """Credentials for a former ARN count as expired."""
+        last = self.last
+        return last if last.arn == self.roles.arns.get(self.role) else Credentials()
+
+    def answer(self) -> str:
+        held, backoff = self.current(), STS_BACKOFF if self.failure else 0
+        if not held.has_left(1 / 2):
+            # Some tools read their credentials only once. But in an outage, short ones are better than a timeout.
+            self.renewal.run(backoff, SHORT_WAIT if held.has_left(1 / 4) or self.failure else LONG_WAIT)
+        if not self.current().has_left(0):
+            self.renewal.run(STS_BACKOFF, LONGEST_WAIT)
+        held = self.current()
+        if not held.has_left(0):
+            raise Refusal(*self.failure or ("STS has not answered yet", 503))
+        return held.answer
 
     def renew(self) -> None:
-        self.renews = time.time() + STS_BACKOFF
+        if self.current().has_left(1 / 2):  # the run before has just ended
+            return
         try:
-            self.assume(ROLES.arn(self.role))
-            self.renews = (time.time() + self.expires) / 2
+            self.last, self.failure = self.assume(), None
+        except (Refusal, KeyError, ValueError) as error:
+            self.failure = str(error), error.status if isinstance(error, Refusal) else 503
+            log(f"cannot renew the role {self.role} for {self.name}: {error}")
+
+    def assume(self) -> Credentials:
+        backoff = ENROLL_BACKOFF if self.failure else 1
+        arn = self.roles.arn(self.role, backoff)
+        try:
+            return self.aws.assume(arn, self.name)
         except Refusal as refusal:
-            self.refusal = str(refusal), refusal.status
-            log(f"cannot renew the role {self.role} for {self.name}: {refusal}")
-            if refusal.status == 403:
-                ROLES.refresh()  # its ARN may have changed
-
-    def assume(self, arn: str) -> None:
-        form = {"Action": "AssumeRole", "Version": "2011-06-15", "RoleArn": arn, "RoleSessionName": self.name}
-        status, body = post_as_node("sts", STS, "application/x-www-form-urlencoded", urllib.parse.urlencode(form))
-        found = collections.defaultdict(str, re.findall(r"<(\w+)>([^<]*)</\1>", body))
-        if status != 200:
-            raise Refusal(f"STS answers {status} {found['Code']}: {found['Message']}", 403 if status == 403 else 503)
-        answer = {key: found[key] for key in ("AccessKeyId", "SecretAccessKey", "Expiration")}
-        self.answer = json.dumps({**answer, "Token": found["SessionToken"], "RoleArn": arn})
-        self.expires = calendar.timegm(time.strptime(found["Expiration"][:19], "%Y-%m-%dT%H:%M:%S"))
+            if refusal.status != 403:
+                raise
+        return self.aws.assume(self.roles.arn(self.role, backoff, was_denied=True), self.name)
 
 
-@dataclass
-class Container:
-    """The process's folder in /proc stays open, so a later process with its ID is never taken for it."""
+@dataclass(frozen=True)
+class Connection:
+    address: str
+    port: int
+    endpoint: str
+    accepted: float
 
-    folder: int
-    name: str
-    path: str
-    problem: str
+
+class Network:
+    """A process's network namespace. Its folder in /proc stays open, so a later process is never taken for it."""
+
+    def __init__(self, process: Path) -> None:
+        self.folder = os.open(process, os.O_DIRECTORY)
+        weakref.finalize(self, os.close, self.folder)
+        self.sources: set[str] = set()
+        self.read = float("-inf")
 
     def file(self, name: str) -> str:
         try:
@@ -180,43 +281,92 @@ class Container:
         except OSError:
             return ""
 
-    def has_address(self, address: str) -> bool:
-        return has_address(self.file("net/fib_trie"), address)
-
-    def has_connection(self, address: str, port: int) -> bool:
+    def has_opened(self, connection: Connection) -> bool:
         """An address alone can be forged. Java connects with IPv6 sockets, whose addresses end the same."""
-        source, target = (socket.inet_aton(it)[::-1].hex().upper() for it in (address, ENDPOINT))
-        connection = re.compile(f"{source}:{port:04X} [0F]*{target}:0050 0[145] ")  # the client may have half closed it
-        # The kernel may skip a row while others change.
-        return any(connection.search(self.file("net/" + name)) for name in ("tcp", "tcp6") * 2)
+        if not has_address(self.file("net/fib_trie"), connection.address):
+            return False
+        source = f"{hexadecimal(connection.address)}:{connection.port:04X}"
+        # A busy container's table is long, so one reading serves all connections that were accepted before it.
+        if self.read > connection.accepted and source in self.sources:
+            return True
+        # The client may have half closed it.
+        row = re.compile(rf"(\w{{8}}:\w{{4}}) [0F]*{hexadecimal(connection.endpoint)}:0050 0[145] ")
+        self.read, self.sources = time.monotonic(), set()
+        for table in ("tcp", "tcp6") * 2:  # the kernel may skip a row while others change
+            lines = self.file("net/" + table).splitlines()
+            self.sources.update(found for line in lines if ":0050 " in line for found in row.findall(line))
+            if source in self.sources:
+                return True
+        return False
 
-    def session(self) -> Session:
-        if self.problem:
-            raise Refusal(self.problem)
-        key = self.path.strip("/"), self.name
-        return SESSIONS.setdefault(key, Session(*key))
+
+def hexadecimal(address: str) -> str:
+    return socket.inet_aton(address)[::-1].hex().upper()
 
 
 def has_address(routes: str, address: str) -> bool:
     return re.search(rf"-- {re.escape(address)}\n +/32 host LOCAL", routes) is not None
 
 
-def containers_at(address: str) -> Iterator[str]:
-    """Asks the kernel, because the engine lists a container only some time after its start."""
-    owners = {os.readlink("/proc/self/ns/net"): False}
-    for process in Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):  # it has ended
-            network = os.readlink(process / "ns/net")
-            if network not in owners:
-                owners[network] = has_address((process / "net/fib_trie").read_text(), address)
-            if owners[network]:
-                # A node of the local cloud is a container too, and some lines name only that one.
-                lines = (process / "cgroup").read_text().splitlines()
-                yield from max((re.findall("[0-9a-f]{64}", line) for line in lines), key=len)[-1:]
+@dataclass(frozen=True)
+class Container:
+    network: Network
+    name: str
+    role: str
+    problem: str
 
 
-def inspect(kind: str, name: str) -> Any:
-    return json.loads(read(f"unix://engine/{kind}/{name}/json"))
+@dataclass(frozen=True)
+class Containers:
+    """Finds the container that has opened a connection."""
+
+    proc: Path
+    engine: str
+
+    def caller(self, connection: Connection) -> Container:
+        """Others can have its address in networks of their own, for example with a nested engine or a VPN."""
+        problem = "the request comes from no container with a network of its own"
+        for identifier in dict.fromkeys(self.at(connection.address)):
+            found = self.inspect("containers", identifier)
+            if found and not found["HostConfig"]["NetworkMode"].startswith("container:"):
+                problem = "the container with this address has not sent the request"
+                with contextlib.suppress(OSError):  # it has ended
+                    network = Network(self.proc / str(found["State"]["Pid"]))
+                    if network.has_opened(connection):
+                        return self.describe(found, network)
+        raise Refusal(problem)
+
+    def at(self, address: str) -> Iterator[str]:
+        """Asks the kernel, because the engine lists a container only some time after its start."""
+        owners = {os.readlink(self.proc / "self/ns/net"): False}
+        for process in self.proc.glob("[0-9]*"):
+            with contextlib.suppress(OSError):  # it has ended
+                network = os.readlink(process / "ns/net")
+                if network not in owners:
+                    owners[network] = has_address((process / "net/fib_trie").read_text(), address)
+                if owners[network]:
+                    # A node of the local cloud is a container too, and some lines name only that one.
+                    lines = (process / "cgroup").read_text().splitlines()
+                    yield from max((re.findall("[0-9a-f]{64}", line) for line in lines), key=len)[-1:]
+
+    def describe(self, found: Any, network: Network) -> Container:
+        path, problem = ["", *paths(found)][-1], ""
+        if not path:
+            problem = f"this container was not started with {VARIABLE}"
+        elif (image := self.inspect("images", found["Image"])) is None:
+            raise Refusal("the engine does not know this container's image", 503)
+        elif path in paths(image):
+            problem = f"{VARIABLE} must come from the service: remove it from the image"
+        name = (found["Config"].get("Labels") or {}).get("com.docker.swarm.service.name", found["Name"][1:])
+        name = re.sub(r"[^\w+=,.@-]", "-", name, flags=re.A)[:64].ljust(2, "_")
+        return Container(network, name, path.strip("/"), problem)
+
+    def inspect(self, kind: str, name: str) -> Any:
+        """Returns None if the engine does not know it."""
+        status, body = request(f"unix://engine/{kind}/{name}/json#{self.engine}")
+        if status not in (200, 404):
+            raise Refusal(f"the engine answers {status} for {kind}/{name}", 503)
+        return json.loads(body) if status == 200 else None
 
 
 def paths(inspected: Any) -> list[str]:
@@ -225,94 +375,131 @@ def paths(inspected: Any) -> list[str]:
     return [value for name, _, value in pairs if name == VARIABLE]
 
 
-def find_container(address: str) -> Container:
-    for identifier in dict.fromkeys(containers_at(address)):
-        found = inspect("containers", identifier)
-        if found["HostConfig"]["NetworkMode"].startswith("container:"):
-            continue
-        path, problem = ["", *paths(found)][-1], ""
-        if not path:
-            problem = f"this container was not started with {VARIABLE}"
-        elif path in paths(inspect("images", found["Image"])):
-            problem = f"{VARIABLE} must come from the service: remove it from the image"
-        name = (found["Config"].get("Labels") or {}).get("com.docker.swarm.service.name", found["Name"][1:])
-        with contextlib.suppress(OSError):  # it has ended
-            folder = os.open(f"/proc/{found['State']['Pid']}", os.O_DIRECTORY)
-            return Container(folder, re.sub(r"[^\w+=,.@-]", "-", name, flags=re.A)[:64].ljust(2, "_"), path, problem)
-    raise Refusal("the request comes from no container with a network of its own")
-
-
 class Client:
-    """A source address. Its requests take turns, so a flood delays only itself."""
+    """A source address. It has its own queue and threads, so a flood delays only itself."""
 
-    def __init__(self, address: str) -> None:
-        self.address, self.turn = address, threading.Lock()
-        self.places = threading.Semaphore(MOST_CONNECTIONS)
+    def __init__(self, containers: Containers) -> None:
+        self.containers, self.lock, self.queue = containers, threading.Lock(), WorkQueue()
         self.container: Container | None = None
-        self.logged = 0.0
+        self.next_log = 0.0
 
-    def answer(self, port: int, path: str) -> tuple[int, str]:
-        with self.turn:
-            try:
-                return 200, self.credentials(port, path)
-            except Refusal as refusal:
-                if time.time() > self.logged + 60:
-                    self.logged = time.time()
-                    log(f"refused {self.container.name if self.container else self.address}: {refusal}")
-                error = {"Code": "AccessDenied" if refusal.status == 403 else "Unavailable", "Message": str(refusal)}
-                # SDKs differ in the letter case that they read.
-                return refusal.status, json.dumps({**error, **{key.lower(): text for key, text in error.items()}})
+    def caller(self, connection: Connection) -> Container:
+        with self.lock:
+            if not (self.container and self.container.network.has_opened(connection)):
+                self.container, self.next_log = self.containers.caller(connection), 0
+            return self.container
 
-    def credentials(self, port: int, path: str) -> str:
-        if self.container and not self.container.has_address(self.address):
-            os.close(self.container.folder)
-            self.container, self.logged = None, 0
-        self.container = self.container or find_container(self.address)
-        if not self.container.has_connection(self.address, port):
-            raise Refusal("the container with this address has not sent the request")
-        session = self.container.session()
-        if path.strip("/") != session.role:
-            raise Refusal(f"this container was started with the role '{session.role}'")
-        return session.credentials()
+    def log_rarely(self, line: str) -> None:
+        if time.monotonic() >= self.next_log:
+            self.next_log = time.monotonic() + 60
+            log(line)
+
+
+class WorkQueue:
+    """Unlike a ThreadPoolExecutor, it has a limit, and its threads end when it is empty."""
+
+    def __init__(self) -> None:
+        self.lock, self.threads = threading.Lock(), 0
+        self.waiting: collections.deque[Callable[[], None]] = collections.deque()
+
+    def offer(self, work: Callable[[], None]) -> bool:
+        with self.lock:
+            if len(self.waiting) >= MOST_QUEUED:
+                return False
+            if self.threads < MOST_THREADS:
+                threading.Thread(target=self.drain, daemon=True).start()
+                self.threads += 1
+            self.waiting.append(work)
+            return True
+
+    def drain(self) -> None:
+        while True:
+            with self.lock:
+                if not self.waiting:
+                    self.threads -= 1
+                    return
+                work = self.waiting.popleft()
+            work()
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
     timeout = 2
+    server: Server
+
+    def __init__(self, request: Any, source: Connection, server: Server) -> None:
+        self.source = source
+        super().__init__(request, (source.address, source.port), server)
 
     def do_GET(self) -> None:
-        address, port = self.client_address
-        status, body = CLIENTS[address].answer(port, self.path)
+        status, body = self.server.answer(self.source, self.path)
         self.send_response(status)
         self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body.encode())
 
-    def handle(self) -> None:
-        try:
-            with contextlib.suppress(OSError):  # the client has gone
-                super().handle()
-        finally:
-            CLIENTS[self.client_address[0]].places.release()
-
     def log_message(self, *_: Any) -> None:
         """A flood would fill the log."""
 
 
-class Server(socketserver.ThreadingTCPServer):
-    allow_reuse_address = daemon_threads = True
+class Server(socketserver.TCPServer):
+    allow_reuse_address = True
     request_queue_size = 4096
 
-    def verify_request(self, request: Any, client_address: Any) -> bool:
-        return CLIENTS.setdefault(client_address[0], Client(client_address[0])).places.acquire(blocking=False)
+    def __init__(self, address: tuple[str, int], containers: Containers, roles: RoleList, aws: Aws) -> None:
+        super().__init__(address, Handler)
+        self.endpoint, self.containers, self.roles, self.aws = address[0], containers, roles, aws
+        self.clients: dict[str, Client] = {}
+        self.sessions: dict[tuple[str, str], Session] = {}
+
+    def process_request(self, request: Any, client_address: Any) -> None:
+        address, port = client_address
+        connection = Connection(address, port, self.endpoint, time.monotonic())
+        client = self.clients.setdefault(address, Client(self.containers))
+        if not client.queue.offer(lambda: self.serve(request, connection)):
+            client.log_rarely(f"refused {address}: {MOST_QUEUED} of its requests are waiting")
+            self.shutdown_request(request)
+
+    def serve(self, request: Any, connection: Connection) -> None:
+        try:
+            with contextlib.suppress(OSError):  # the client has gone
+                Handler(request, connection, self)
+        except Exception:  # the thread must go on with its queue
+            self.handle_error(request, connection.address)
+        finally:
+            self.shutdown_request(request)
+
+    def answer(self, connection: Connection, path: str) -> tuple[int, str]:
+        client, name = self.clients[connection.address], connection.address
+        try:
+            container = client.caller(connection)
+            name = container.name
+            return 200, self.session(container, path).answer()
+        except Refusal as refusal:
+            client.log_rarely(f"refused {name}: {refusal}")
+            error = {"Code": "AccessDenied" if refusal.status == 403 else "Unavailable", "Message": str(refusal)}
+            # SDKs differ in the letter case that they read.
+            return refusal.status, json.dumps({**error, **{key.lower(): text for key, text in error.items()}})
+
+    def session(self, container: Container, path: str) -> Session:
+        if container.problem:
+            raise Refusal(container.problem)
+        if path.strip("/") != container.role:
+            raise Refusal(f"this container was started with the role '{container.role}'")
+        key = container.role, container.name
+        return self.sessions.get(key) or self.sessions.setdefault(key, Session(*key, self.roles, self.aws))
 
 
 def log(line: str) -> None:
     print("apiarist-roles:", ascii(line)[1:-1], file=sys.stderr, flush=True)
 
 
-ENDPOINT, PORT, ROOT, REGION, IMDS, ENROLL, STS = sys.argv[1:]
-ROLES = RoleList()
-CLIENTS: dict[str, Client] = {}
-SESSIONS: dict[tuple[str, str], Session] = {}
-Server((ENDPOINT, int(PORT)), Handler).serve_forever()
+def main() -> None:
+    endpoint, port, root, region, imds, enroll, sts = sys.argv[1:]
+    aws = Aws(region, imds, enroll, sts)
+    roles = RoleList(Path(root + "/etc/apiarist/roles.json"), aws)
+    Server((endpoint, int(port)), Containers(Path("/proc"), root + "/run/docker.sock"), roles, aws).serve_forever()
+
+
+if __name__ == "__main__":
+    main()
