@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * <p>The rules are those of Vixie's cron. If both kinds of days are restricted, either may match. A
  * time that daylight saving skips is due when the clocks change. A time that comes twice is due
- * once, unless the line names every hour.
+ * once. Neither applies to a line that names every hour, which follows the clocks.
  */
 public final class Cron {
   public static final String EXAMPLE = "0 3 * * * Europe/Berlin";
@@ -62,21 +62,44 @@ public final class Cron {
    */
   public static Cron parse(String text) {
     // In a stack file's list of labels, quotes are part of the value.
-    String[] line = text.strip().replaceFirst("^([\"'])\\s*(.*?)\\s*\\1$", "$2").split("\\s+", 2);
-    line[0] = MACROS.getOrDefault(line[0].toLowerCase(Locale.ROOT), line[0]);
-    List<String> words = List.of(String.join(" ", line).split("\\s+", -1));
-    boolean hasZone =
-        words.size() == 6 && words.getLast().matches("(?i)(?!sun|mon|tue|wed|thu|fri|sat)[a-z+].*");
-    if (words.size() != 5 && !hasZone) {
+    String line =
+        text.strip().replaceFirst("^([\"'])\\s*(.*?)\\s*\\1$", "$2").replaceAll("\\s+", " ");
+    List<String> words = words(line);
+    if (!hasFiveFields(words)) {
       throw new IllegalArgumentException(
-          "must be five fields (minute, hour, day, month, weekday) and an optional time zone, as in %s, not %s"
-              .formatted(EXAMPLE, text.strip()));
+          "must be five fields (minute, hour, day, month, weekday) and an optional time zone, as in %s, not %s%s"
+              .formatted(EXAMPLE, text.strip(), CronHints.of(line).map(". "::concat).orElse("")));
     }
     Cron cron = new Cron(words);
-    if (cron.after(Instant.EPOCH).findFirst().isEmpty()) {
+    if (!cron.isEverDue()) {
       throw new IllegalArgumentException("is never due, because its months have no such day");
     }
     return cron;
+  }
+
+  static boolean isValid(String line) {
+    try {
+      return hasFiveFields(words(line)) && new Cron(words(line)).isEverDue();
+    } catch (IllegalArgumentException wrong) {
+      return false;
+    }
+  }
+
+  private static List<String> words(String line) {
+    String[] parts = line.split(" ", 2);
+    parts[0] = MACROS.getOrDefault(parts[0].toLowerCase(Locale.ROOT), parts[0]);
+    return List.of(String.join(" ", parts).split(" ", -1));
+  }
+
+  private static boolean hasFiveFields(List<String> words) {
+    boolean hasZone =
+        words.size() == 6
+            && words.getLast().matches("(?i)(?!sun|mon|tue|wed|thu|fri|sat)[a-z+-].*");
+    return words.size() == 5 || hasZone;
+  }
+
+  private boolean isEverDue() {
+    return after(Instant.EPOCH).findFirst().isPresent();
   }
 
   /** Returns the due times after this one, in order. */
@@ -107,11 +130,12 @@ public final class Cron {
 
   private Stream<Instant> instants(LocalDateTime time) {
     ZoneOffsetTransition change = zone.getRules().getTransition(time);
-    if (change != null && change.isGap()) {
+    boolean isHourly = hours.cardinality() == 24;
+    if (change != null && change.isGap() && !isHourly) {
       return Stream.of(change.getInstant());
     }
     return zone.getRules().getValidOffsets(time).stream()
-        .limit(hours.cardinality() == 24 ? 2 : 1)
+        .limit(isHourly ? 2 : 1)
         .map(time::toInstant);
   }
 

@@ -18,6 +18,8 @@ class CronTest {
           0 3 * * *                      | 2027-01-01T03:00 | 2027-01-02T03:00 2027-01-03T03:00
           "0 3 * * * europe/berlin"      | 2027-01-01T00:00 | 2027-01-01T02:00 2027-01-02T02:00
           00  03 ? * * +01:00            | 2027-01-01T00:00 | 2027-01-01T02:00
+          0 3 * * * -05:00               | 2027-01-01T00:00 | 2027-01-01T08:00
+          10,44 * * * * America/Havana   | 2027-03-14T04:30 | 2027-03-14T04:44 2027-03-14T05:10
           @DAILY Asia/Tokyo              | 2027-01-01T00:00 | 2027-01-01T15:00
           */20 9-10 * * *                | 2027-01-01T10:30 | 2027-01-01T10:40 2027-01-02T09:00
           5/30,1 * * * *                 | 2027-01-01T00:00 | 2027-01-01T00:01 2027-01-01T00:05 2027-01-01T00:35
@@ -66,5 +68,37 @@ class CronTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Cron.parse(line))
         .withMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0 3 ? * 2-6 *                   | the weekday 1 is Monday: write 0 3 * * mon-fri
+          cron(0 3 ? * 1,7 *)             | write 0 3 * * sun,sat
+          cron(0/15 * 1 * ? *)            | write 0/15 * 1 * *
+          0 3 ? * 6L *                    | the weekday 1 is Monday
+          0 3 ? * 2/2 *                   | the weekday 1 is Monday
+          0 3 1 1 ? 2028                  | there is no year, and the weekday 1 is Monday
+          0 0 3 * * *                     | no field for seconds: write 0 3 * * *
+          0 0 3 ? * 2                     | write 0 3 * * 2. Unlike in Quartz, the weekday 1 is Monday
+          */10 * * * * *                  | no field for seconds
+          @every 5m                       | write */5 * * * *
+          @every 24h                      | write 0 0 * * *
+          rate(2 hours)                   | write 0 */2 * * *
+          rate(1 minute)                  | write * * * * *
+          @every 7m                       | not an interval
+          @every 90s                      | not an interval
+          @every 0s                       | not an interval
+          CRON_TZ=Europe/Berlin 0 3 * * * | comes last: write 0 3 * * * Europe/Berlin
+          CRON_TZ=UTC 0 3 * * mon         | write 0 3 * * mon UTC
+          TZ=Asia/Tokyo 0 0 3 * * *       | write 0 3 * * * Asia/Tokyo
+          TZ=Nowhere @daily               | comes last
+          """)
+  void showsTheLineForTheFormOfAnotherScheduler(String line, String hint) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Cron.parse(line))
+        .withMessageEndingWith(hint);
   }
 }
