@@ -22,7 +22,7 @@ public final class ServiceLabels {
   private static final String SINGLE =
       """
       scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter autoscale
-      requests cpu memory warmUp cron reschedule protect evacuate kind migration
+      requests cpu memory warmUp cron runTimeout reschedule protect evacuate kind migration
       evacuating surge relieved previousImage promotedFrom resumed
       scrapePort scrapeInterval scrapeTimeout scrapeType metricsPath
       notify distribute shortName nodeInfo\

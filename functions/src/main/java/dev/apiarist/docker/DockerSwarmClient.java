@@ -127,6 +127,12 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
   }
 
   @Override
+  public String log(Task task, int lines) {
+    String path = "/tasks/" + EngineClient.segment(task.id()) + "/logs?stdout=1&stderr=1&tail=";
+    return managers.call(engine -> engine.log(path + lines));
+  }
+
+  @Override
   public Node changeNode(NodeId node, NodeChange change) {
     return SwarmReader.readNode(change(SpecEdit.node(node, change)));
   }

@@ -113,6 +113,10 @@ final class EngineClient {
     return Json.objectAt(exchange("POST", path, tree, headers));
   }
 
+  String log(String path) {
+    return send("GET", pinned(path), null, Map.of(), LogStream::read);
+  }
+
   void delete(String path) {
     send("DELETE", pinned(path), null, Map.of(), EngineClient::text);
   }

@@ -178,6 +178,7 @@ public final class HttpApi {
       case ALERTS -> alerts.handle(body);
       case STATUS -> reportEndpoints.status();
       case DECISIONS -> reportEndpoints.decisions(query);
+      case RUN_LOG -> reportEndpoints.runLog(query);
       case METRICS -> metrics.handle();
       case ROUTES ->
           configurations.routes(

@@ -3,6 +3,7 @@ package dev.apiarist.http;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.StrictCliSnapshot;
+import dev.apiarist.controller.job.RunLog;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.request.IntegerParser;
@@ -18,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The read-only endpoints: status, decisions and plan. */
+/** The read-only endpoints: status, decisions, plan, and the log of a failed run. */
 record ReportEndpoints(ClusterClients clients, ClusterObserver observer, RequestSettings settings) {
   private static final int DEFAULT_LIMIT = 20;
   private static final int MAX_LIMIT = 500;
@@ -136,5 +137,24 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
         Json.write(
             new StatusReport(settings.cluster(), settings.ingressAddress(), settings.ingressPorts())
                 .write(cluster, clients.now())));
+  }
+
+  /** {@code GET /v1/run-log?service=}: the last lines of a scheduled job's last failed run. */
+  HttpResponse runLog(QueryString query) {
+    String service = query.get("service");
+    if (service.isEmpty()) {
+      throw new InvalidRequestException("Missing service: it must name a scheduled job");
+    }
+    try {
+      return clients
+          .swarm()
+          .findService(service)
+          .flatMap(it -> RunLog.read(clients.memory(), it.id()))
+          .map(it -> HttpResponse.json("{\"status\":\"OK\"}").with(it.tree()))
+          .orElseGet(() -> HttpResponse.nok(404, "No failed run of this service is known"))
+          .with("Cache-Control", "no-store");
+    } catch (DependencyException failed) {
+      return HttpResponse.nok(500, "Unable to read the log: " + failed.getMessage());
+    }
   }
 }

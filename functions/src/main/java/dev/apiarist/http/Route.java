@@ -16,6 +16,7 @@ enum Route {
   ALERTS("POST", "/v1/alerts"),
   STATUS("GET", "/v1/status"),
   DECISIONS("GET", "/v1/decisions"),
+  RUN_LOG("GET", "/v1/run-log"),
   METRICS("GET", "/v1/metrics"),
   ROUTES("GET", "/v1/routes"),
   RULES("GET", "/v1/rules/api/v1/label/files/values"),
@@ -49,9 +50,9 @@ enum Route {
     return path.substring(0, id).endsWith(REPLICATE.path + "/") ? path.substring(id) : "";
   }
 
-  /** These routes start containers, create tokens, or show labels with password hashes. */
+  /** These routes start containers, create tokens, or show password hashes or logs. */
   boolean needsOwner() {
-    return this == PROMOTE || this == APP_TOKEN || this == ROUTES;
+    return this == PROMOTE || this == APP_TOKEN || this == ROUTES || this == RUN_LOG;
   }
 
   boolean accepts(String sent) {

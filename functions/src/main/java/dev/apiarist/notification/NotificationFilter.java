@@ -1,5 +1,6 @@
 package dev.apiarist.notification;
 
+import dev.apiarist.store.Alarms;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -9,7 +10,8 @@ import java.util.Set;
 /**
  * Selects the decisions to send.
  *
- * @param kinds the kinds of decisions; empty means all that are not routine
+ * @param kinds the kinds of decisions; empty means all that are not routine, without decisions that
+ *     only repeat an alarm
  */
 public record NotificationFilter(Set<NotificationResult> results, Set<String> kinds) {
   /**
@@ -28,7 +30,9 @@ public record NotificationFilter(Set<NotificationResult> results, Set<String> ki
   public boolean matches(Decision decision) {
     boolean kindMatches =
         kinds.isEmpty()
-            ? ROUTINE.stream().noneMatch(decision::is) && !isOrdinaryRun(decision)
+            ? ROUTINE.stream().noneMatch(decision::is)
+                && !isOrdinaryRun(decision)
+                && !decision.inputs().containsKey(Alarms.DURING)
             : kinds.contains(decision.kind());
     return kindMatches && results.contains(NotificationResult.of(decision));
   }

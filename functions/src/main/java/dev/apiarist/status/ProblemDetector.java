@@ -12,7 +12,9 @@ import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.health.HealthAlarms;
 import dev.apiarist.controller.health.IncompleteServices;
+import dev.apiarist.controller.job.JobScheduler;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
+import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.controller.repair.FailingNodes;
 import dev.apiarist.node.lifecycle.LifecycleActions;
 import dev.apiarist.node.lifecycle.NodeGarbageCollector;
@@ -67,7 +69,11 @@ final class ProblemDetector {
 
   /** The topics of alarms whose problems the checks here usually find too. */
   private static final Set<String> CHECKED_TOPICS =
-      Set.of(HealthAlarms.TASKS, HealthAlarms.NODE_DOWN, HealthAlarms.NODE_HOT);
+      Set.of(
+          HealthAlarms.TASKS,
+          HealthAlarms.NODE_DOWN,
+          HealthAlarms.NODE_HOT,
+          ServiceAutoscaler.NO_DATA);
 
   /** The subject of the problem that the controller does not run. */
   static final String CONTROLLER = "controller";
@@ -139,6 +145,10 @@ final class ProblemDetector {
       if (alarm.topic().equals(HealthAlarms.NO_MANAGER)
           && swarm.state().nodes().stream().anyMatch(Node::isLeader)) {
         // They have answered since.
+        continue;
+      }
+      if (alarm.topic().equals(JobScheduler.TOPIC)) {
+        // The job's record has the same problem.
         continue;
       }
       Subject subject = alarm.subject();

@@ -23,7 +23,6 @@ import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
 import dev.apiarist.controller.job.CronLabel;
-import dev.apiarist.controller.job.JobRecord;
 import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
@@ -304,9 +303,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
         .or(() -> CronLabel.read(service).flatMap(it -> it.after(now).findFirst()))
         .ifPresent(at -> shown.put("nextRun", at.truncatedTo(ChronoUnit.SECONDS).toString()));
     Optional.ofNullable(cluster.jobs().get(service.id()))
-        .map(JobRecord::lastRun)
-        .filter(it -> !it.isEmpty())
-        .ifPresent(it -> shown.put("lastRun", it));
+        .ifPresent(it -> shown.putAll(it.report(now)));
     Optional.ofNullable(cluster.scaling().get(service.id()))
         .ifPresent(why -> shown.put("scaling", why));
     if (service.labels().containsKey(Service.PREVIOUS_IMAGE)) {

@@ -21,6 +21,9 @@ public record Alarms(JournalWriter.Factory journals, ControllerMemory memory, In
   /** The input of a decision that has the topic. */
   public static final String TOPIC = "problem";
 
+  /** The input of another decision that has the topic of its subject's announced problem. */
+  public static final String DURING = "duringAlarm";
+
   private static final Duration REMINDER = Duration.ofDays(1);
 
   /** How long a problem must be absent to end, by how often it has returned after its end. */
@@ -55,6 +58,14 @@ public record Alarms(JournalWriter.Factory journals, ControllerMemory memory, In
     stored(memory).stream()
         .filter(it -> it.topic().equals(topic) && !causes.containsKey(it.subject()))
         .forEach(this::noteAbsence);
+  }
+
+  /** Whether the beginning of a problem has been announced, and its end has not. */
+  public boolean isAnnounced(String topic, Subject subject) {
+    return memory
+        .get(ALARM, keyOf(topic, subject))
+        .filter(it -> it.state() == State.RAISED || it.state() == State.ABSENT)
+        .isPresent();
   }
 
   /** Returns the problems that have been announced and were in their topic's last report. */
@@ -111,6 +122,10 @@ public record Alarms(JournalWriter.Factory journals, ControllerMemory memory, In
     return !now.isBefore(start.plus(time));
   }
 
+  private static String keyOf(String topic, Subject subject) {
+    return String.join("#", topic, subject.type().word(), subject.name(), subject.size());
+  }
+
   private static String text(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
@@ -143,7 +158,7 @@ public record Alarms(JournalWriter.Factory journals, ControllerMemory memory, In
       Instant gone,
       int count) {
     private String key() {
-      return String.join("#", topic, subject.type().word(), subject.name(), subject.size());
+      return keyOf(topic, subject);
     }
 
     private Alarm seen(String why, Instant now) {

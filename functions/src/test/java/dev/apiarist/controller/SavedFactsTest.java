@@ -68,6 +68,7 @@ class SavedFactsTest {
           "READY_AGAIN": {"since":"2026-12-31T12:00:00Z"},
           "RETURNED": {"since":"2026-12-31T12:00:00Z"},
           "UPDATE_SEEN": {"since":"2026-12-31T12:00:00Z"},
+          "RUN_LOG": {"at":"2026-12-31T12:00:00Z","lines":["no such database"],"missing":""},
           "SPREADING": {},
           "NODE_STOPPING": {},
           "DOUBT": {"pool":"web","cause":"TASKS","first":"2026-12-31T12:00:00Z",

@@ -73,6 +73,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   private final List<ServiceId> renewedLogins = new ArrayList<>();
   private final List<SwarmClient.Network> networks = new ArrayList<>();
   private final Map<String, ContainerInspection> containers = new LinkedHashMap<>();
+  private final Map<String, List<String>> logs = new HashMap<>();
   private final Set<String> dropped = new HashSet<>();
   private final Map<String, Instant> stackLocks = new HashMap<>();
   private final List<ServiceId> surges = new ArrayList<>();
@@ -226,6 +227,15 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   public List<Task> tasksOn(NodeId node) {
     failIfRequested();
     return tasks().stream().filter(task -> task.node().equals(Optional.of(node))).toList();
+  }
+
+  @Override
+  public String log(Task task, int lines) {
+    if (tasksOf(task.service()).stream().noneMatch(it -> it.id().equals(task.id()))) {
+      throw notFound("task " + task.id());
+    }
+    List<String> all = logs.getOrDefault(task.id(), List.of());
+    return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));
   }
 
   @Override
@@ -618,6 +628,11 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   /** Ends all tasks of a service successfully. Swarm replaces them at the next ticks. */
   public void complete(ServiceId service) {
     store.activeTasks(service).forEach(task -> store.report(task, Task.State.COMPLETE, ""));
+  }
+
+  /** Sets what the active tasks of a service have written. */
+  public void print(ServiceId service, String... lines) {
+    store.activeTasks(service).forEach(task -> logs.put(task.view().id(), List.of(lines)));
   }
 
   public void fail(ServiceId service, String error) {

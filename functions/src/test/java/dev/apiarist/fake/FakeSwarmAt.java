@@ -94,6 +94,11 @@ record FakeSwarmAt(FakeSwarm swarm, List<String> addresses) implements SwarmClie
   }
 
   @Override
+  public String log(Task task, int lines) {
+    return connected().log(task, lines);
+  }
+
+  @Override
   public Node changeNode(NodeId node, NodeChange change) {
     return connected().changeNode(node, change);
   }

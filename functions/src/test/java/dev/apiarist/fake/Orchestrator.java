@@ -153,7 +153,8 @@ final class Orchestrator {
                   .filter(it -> it.state != Node.State.DOWN && it.meets(service.view.constraints()))
                   .isEmpty());
     } else {
-      slots.removeIf(slot -> slot.getFirst().desired() == Task.State.REMOVE);
+      boolean hasSurplus = slots.size() > service.view.tasks().orElse(1);
+      slots.removeIf(slot -> hasSurplus && slot.getFirst().desired() == Task.State.REMOVE);
       slots.sort(Comparator.comparingLong(slot -> slot.getFirst().slot));
     }
     return slots;

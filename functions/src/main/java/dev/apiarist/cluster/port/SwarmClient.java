@@ -104,6 +104,9 @@ public interface SwarmClient {
   /** Returns all tasks on a node in Swarm's task history, also those of removed services. */
   List<Task> tasksOn(NodeId node);
 
+  /** Returns the last lines that a task has written. They may contain secrets: never log them. */
+  String log(Task task, int lines);
+
   /** Returns the changed node with its old version. Sends nothing if it has these settings. */
   Node changeNode(NodeId node, NodeChange change);
 

@@ -2,12 +2,16 @@ package dev.apiarist.controller.job;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.settings.Cron;
+import dev.apiarist.settings.Quantities;
+import java.time.Duration;
 import java.util.Optional;
 
-/** Reads the label {@code apiarist.cron} of a service. */
+/** Reads the labels {@code apiarist.cron} and {@code apiarist.runTimeout} of a service. */
 public final class CronLabel {
   public static final String FORM =
       "needs a replicated service with replicas: 0 and restart_policy: {condition: none}, and no scaleMin or scaleMax";
+
+  public static final String TIMEOUT = "runTimeout";
 
   private CronLabel() {}
 
@@ -32,5 +36,14 @@ public final class CronLabel {
     } catch (IllegalArgumentException wrong) {
       return Optional.of(String.valueOf(wrong.getMessage()));
     }
+  }
+
+  /** Returns the time limit of each run; empty without the label, and for a wrong one. */
+  public static Optional<Duration> timeout(Service service) {
+    return service
+        .label(TIMEOUT)
+        .map(String::strip)
+        .flatMap(Quantities.DURATION::read)
+        .filter(Duration::isPositive);
   }
 }

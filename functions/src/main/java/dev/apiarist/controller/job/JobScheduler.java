@@ -3,39 +3,58 @@ package dev.apiarist.controller.job;
 import static dev.apiarist.controller.job.JobRecord.JOB;
 
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.port.EngineCompatibility;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
-import dev.apiarist.pass.LongJobs;
 import dev.apiarist.service.RegistryLoginRenewer;
 import dev.apiarist.settings.Cron;
+import dev.apiarist.store.Alarms;
+import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Starts and ends the runs of scheduled jobs. A job that is not due costs no call. */
 public record JobScheduler(
     JournalWriter journal, InstantSource clock, RegistryLoginRenewer logins) {
+  /** The topic of the alarm that a job has from a failure until a run completes. */
+  public static final String TOPIC = "job";
+
   public void run(ClusterState state, Guard guard) {
     List<Service> jobs =
         state.services().stream().filter(it -> CronLabel.read(it).isPresent()).toList();
-    Set<String> ids = jobs.stream().map(it -> it.id().value()).collect(Collectors.toSet());
-    state.memory().retain(JOB, ids::contains);
-    jobs.forEach(job -> guard.run(Subject.of(job), () -> run(state, job)));
+    forgetOthers(state.memory(), jobs);
+    RunLogReader logs = new RunLogReader(state, clock);
+    Map<Subject, String> failures = new HashMap<>();
+    for (Service job : jobs) {
+      guard.run(Subject.of(job), () -> run(state, job, logs));
+      recordOf(state, job).failure().ifPresent(it -> failures.put(Subject.of(job), it));
+    }
+    alarms(state).report(TOPIC, failures);
   }
 
-  private void run(ClusterState state, Service seen) {
-    String id = seen.id().value();
-    JobRecord record = state.memory().get(JOB, id).orElse(JobRecord.NONE);
+  private static void forgetOthers(ControllerMemory memory, List<Service> jobs) {
+    Set<String> ids = jobs.stream().map(it -> it.id().value()).collect(Collectors.toSet());
+    for (String id : memory.subjects(JOB)) {
+      if (!ids.contains(id)) {
+        RunLog.forget(memory, new ServiceId(id));
+        memory.forget(JOB, id);
+      }
+    }
+  }
+
+  private void run(ClusterState state, Service seen, RunLogReader logs) {
+    JobRecord record = recordOf(state, seen);
     if (JobStep.isIdle(seen, CronLabel.read(seen).orElseThrow(), record, clock.instant())) {
       return;
     }
@@ -45,18 +64,37 @@ public record JobScheduler(
     if (cron == null) {
       return;
     }
-    List<Task> deleted = state.tasksOf(service).stream().filter(LongJobs::isDeleted).toList();
-    JobStep.Result step =
-        JobStep.decide(
-            service,
-            cron,
-            record,
-            Stream.concat(state.swarm().tasksOf(service.id()).stream(), deleted.stream()).toList(),
-            EngineCompatibility.whyNoEdits(state.nodes()),
-            clock.instant());
-    step.entries()
-        .forEach(
-            it -> journal.recordOnce(Subject.of(service), it.outcome(), it.reason(), Map.of()));
+    JobTasks tasks = JobTasks.read(state, service, record.run(), clock.instant());
+    Optional<String> obstacle = EngineCompatibility.whyNoEdits(state.nodes());
+    JobStep.Result step = JobStep.decide(service, cron, record, tasks, obstacle, clock.instant());
+    if (step.action() == JobStep.Action.START && tasks.hasAbandoned()) {
+      // A task without restarts keeps its slot until an update replaces it (moby/swarmkit
+      // manager/orchestrator/restart/restart.go: UpdatableTasksInSlot).
+      state.swarm().forceUpdate(service.id());
+      service = state.refresh(seen);
+      step = JobStep.decide(service, cron, record, tasks, obstacle, clock.instant());
+    }
+    step.failed().ifPresent(it -> logs.read(it, tasks.newest()).store(state.memory(), seen.id()));
+    recordEntries(state, Subject.of(service), step.entries());
+    apply(state, service, step);
+  }
+
+  private void recordEntries(ClusterState state, Subject job, List<JobStep.Entry> entries) {
+    Map<String, String> inputs =
+        alarms(state).isAnnounced(TOPIC, job) ? Map.of(Alarms.DURING, TOPIC) : Map.of();
+    entries.forEach(it -> journal.recordOnce(job, it.outcome(), it.reason(), inputs));
+  }
+
+  private Alarms alarms(ClusterState state) {
+    return new Alarms(journal.shared(), state.memory(), clock.instant());
+  }
+
+  private static JobRecord recordOf(ClusterState state, Service job) {
+    return state.memory().get(JOB, job.id().value()).orElse(JobRecord.NONE);
+  }
+
+  private void apply(ClusterState state, Service service, JobStep.Result step) {
+    String id = service.id().value();
     if (step.action() == JobStep.Action.START && logins.renewBeforeRun(state.swarm(), service)) {
       // The renewal has changed the service, so the next pass starts the run.
       state.memory().put(JOB, id, step.record().unstarted());
@@ -68,7 +106,9 @@ public record JobScheduler(
       }
     }
     if (step.action() != JobStep.Action.NONE) {
-      state.inProgress().put(service.name(), "a run begins or ends: " + step.record().lastRun());
+      state
+          .inProgress()
+          .put(service.name(), "a run begins or ends: " + step.record().run().report());
     }
   }
 

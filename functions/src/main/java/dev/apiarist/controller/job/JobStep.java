@@ -4,14 +4,14 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.controller.job.JobRecord.State;
+import dev.apiarist.controller.job.Run.State;
 import dev.apiarist.service.RolloutMonitor;
 import dev.apiarist.settings.Cron;
+import dev.apiarist.settings.Quantities;
 import dev.apiarist.store.Decision.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,18 +37,23 @@ final class JobStep {
 
   record Entry(Outcome outcome, String reason) {}
 
-  /** The entries go into the journal first, then the record is stored, and the action is last. */
-  record Result(List<Entry> entries, JobRecord record, Action action) {}
+  /**
+   * The entries go into the journal first, then the record is stored, and the action is last.
+   *
+   * @param failed the run that fails with this step
+   */
+  record Result(List<Entry> entries, JobRecord record, Action action, Optional<Run> failed) {}
 
   private final List<Entry> entries = new ArrayList<>();
   private JobRecord record;
   private Action action = Action.NONE;
+  private Optional<Run> failed = Optional.empty();
   private final Service service;
   private final Cron cron;
-  private final List<Task> tasks;
+  private final JobTasks tasks;
   private final Instant now;
 
-  private JobStep(Service service, Cron cron, JobRecord record, List<Task> tasks, Instant now) {
+  private JobStep(Service service, Cron cron, JobRecord record, JobTasks tasks, Instant now) {
     this.service = service;
     this.cron = cron;
     this.record = record;
@@ -59,33 +64,32 @@ final class JobStep {
   /** Whether there is nothing to decide, whatever the tasks are. */
   static boolean isIdle(Service service, Cron cron, JobRecord record, Instant now) {
     return !hasReplica(service)
-        && !record.isOpen()
-        && record.cron().equals(label(service))
-        && cron.after(record.handled()).findFirst().orElseThrow().isAfter(now);
+        && !record.run().isOpen()
+        && record.progress().cron().equals(label(service))
+        && cron.after(record.progress().handled()).findFirst().orElseThrow().isAfter(now);
   }
 
   /**
    * Decides without side effects.
    *
-   * @param tasks also those that have ended, and those that Swarm has deleted while they stop
    * @param obstacle why the service cannot be changed now
    */
   static Result decide(
       Service service,
       Cron cron,
       JobRecord record,
-      List<Task> tasks,
+      JobTasks tasks,
       Optional<String> obstacle,
       Instant now) {
     JobStep step = new JobStep(service, cron, record, tasks, now);
-    if (!record.cron().equals(label(service))) {
+    if (!record.progress().cron().equals(label(service))) {
       step.beginSchedule();
     }
-    if (hasReplica(service) || record.isOpen()) {
+    if (hasReplica(service) || record.run().isOpen()) {
       step.followRun();
     }
     step.handleDueTimes(obstacle);
-    return new Result(step.entries, step.record, step.action);
+    return new Result(step.entries, step.record, step.action, step.failed);
   }
 
   /**
@@ -93,67 +97,125 @@ final class JobStep {
    * since its task was created. Nothing is known of the time before.
    */
   private void beginSchedule() {
-    Optional<Instant> known = service.deployedAt().or(() -> newestTask().flatMap(Task::createdAt));
-    Instant earliest = now.minus(MAKES_UP);
-    record = record.handled(label(service), latest(record.handled(), earliest));
+    Optional<Instant> known =
+        service.deployedAt().or(() -> tasks.newest().flatMap(Task::createdAt));
+    Instant earliest = latest(handled(), now.minus(MAKES_UP));
+    record = record.with(new JobRecord.Progress(label(service), earliest, Optional.empty()));
     if (known.isEmpty() && !dueTimes().isEmpty()) {
       skip(dueTimes().getLast(), "it may have run already");
     }
-    record = record.handled(record.cron(), latest(record.handled(), known.orElse(now)));
+    record = record.handled(latest(handled(), known.orElse(now)));
   }
 
   private void followRun() {
-    Optional<Task> task = newestTask();
-    Instant startedAt =
-        record.isOpen()
-            ? record.startedAt()
-            : task.flatMap(Task::createdAt).orElse(now).truncatedTo(SECONDS);
-    boolean isAwaited = hasReplica(service) && now.isBefore(startedAt.plus(TASK_APPEARS));
-    if (record.state() == State.STARTING && !hasReplica(service) && task.isEmpty()) {
-      repeatStart();
-    } else if (task.map(Task::isDesired).orElse(isAwaited)) {
-      if (record.state() != State.RUNNING) {
-        record = record.run(State.RUNNING, startedAt, wrongStart());
-        entries.add(new Entry(Outcome.WAITING, "its run began at " + startedAt));
-      }
-    } else {
-      endRun(task, startedAt);
+    if (record.run().hasEnded() && record.version() == service.version()) {
+      // The result is recorded, but the write after it has not reached Swarm.
+      action = Action.CLEAR;
+      return;
     }
+    if (!record.run().isOpen()) {
+      adoptRun();
+    }
+    Optional<Task> task = tasks.newest();
+    if (record.run().state() == State.STARTING && !hasReplica(service) && task.isEmpty()) {
+      repeatStart();
+    } else if (task.map(Task::isDesired).orElseGet(this::awaitsTask) || isBeingReplaced()) {
+      continueRun(task);
+    } else if (task.filter(Task::isComplete).isPresent()) {
+      end(State.COMPLETED, Outcome.DONE, "has completed");
+    } else {
+      fail(whyEnded(task));
+    }
+  }
+
+  /** A run by hand only scales the service. */
+  private void adoptRun() {
+    open(tasks.newest().flatMap(Task::createdAt).orElse(now).truncatedTo(SECONDS));
+    if (service.deployedAt().isPresent() && record.problem().isEmpty()) {
+      record = record.withProblem(JobRecord.WRONG_START);
+    }
+  }
+
+  private void open(Instant at) {
+    record = record.with(new Run(at, State.STARTING, at)).withVersion(service.version());
+    record = record.withProblem(record.failure().orElse(""));
+  }
+
+  private boolean awaitsTask() {
+    return hasReplica(service) && isRecent(record.run().at());
+  }
+
+  /** {@code stack deploy} writes a waiting job without a replica, and then scales it to 1. */
+  private boolean isBeingReplaced() {
+    return record.run().state() == State.WAITING
+        && tasks.newest().flatMap(Task::node).isEmpty()
+        && tasks.writtenAt().filter(this::isRecent).isPresent();
+  }
+
+  private boolean isRecent(Instant time) {
+    return now.isBefore(time.plus(TASK_APPEARS));
   }
 
   /** A service that is unchanged has not run. Otherwise a deployment may have deleted the task. */
   private void repeatStart() {
-    Instant due = record.handled();
+    Instant due = handled();
     record = record.unstarted();
     if (service.version() != record.version()) {
       skip(due, "its service changed at that moment, so it may have run already");
     }
   }
 
-  private void endRun(Optional<Task> task, Instant startedAt) {
-    String run = "its run of " + startedAt;
-    if (task.filter(it -> it.state() == Task.State.COMPLETE).isPresent()) {
-      String problem = record.state() == State.RUNNING ? record.problem() : wrongStart();
-      record = record.run(State.COMPLETED, startedAt, problem);
-      entries.add(new Entry(Outcome.DONE, run + " has completed"));
-    } else {
-      String why =
-          task.filter(Task::hasFailed).isPresent()
-              ? " has failed: " + RolloutMonitor.errors(task.stream().toList())
-              : hasReplica(service)
-                  ? " was stopped, because its node was drained or went down"
-                  : " has no result, because it was scaled to 0, as docker stack deploy does";
-      record = record.run(State.FAILED, startedAt, run + why);
-      entries.add(new Entry(Outcome.FAILED, run + why));
+  private void continueRun(Optional<Task> task) {
+    Run run = record.run();
+    boolean hasNode = task.flatMap(Task::node).isPresent();
+    Optional<Duration> exceeded =
+        CronLabel.timeout(service).filter(it -> !now.isBefore(run.at().plus(it)));
+    if (exceeded.isPresent()) {
+      String limit = Quantities.DURATION.write(exceeded.get());
+      fail("has timed out after " + limit + (hasNode ? "" : " without a node"));
+    } else if (hasNode && run.state() == State.WAITING) {
+      enter(State.RUNNING, now, "its run of " + run.at() + " has got a node");
+    } else if (hasNode) {
+      enter(State.RUNNING, run.at(), "its run began at " + run.at());
+    } else if (task.isPresent()) {
+      enter(State.WAITING, run.at(), "its run of " + run.at() + " waits for a node");
     }
-    action = hasReplica(service) ? Action.CLEAR : Action.NONE;
   }
 
-  /** A run by hand only scales the service. */
-  private String wrongStart() {
-    return !record.isOpen() && service.deployedAt().isPresent()
-        ? "a deployment has started it outside its schedule: write replicas: 0"
-        : "";
+  private void enter(State state, Instant since, String reason) {
+    if (record.run().state() != state) {
+      record = record.with(new Run(record.run().at(), state, since)).unserved(Optional.empty());
+      entries.add(new Entry(Outcome.WAITING, reason));
+    }
+  }
+
+  private String whyEnded(Optional<Task> task) {
+    if (task.filter(Task::hasFailed).isPresent()) {
+      return "has failed: " + RolloutMonitor.errors(task.stream().toList());
+    }
+    return hasReplica(service)
+        ? "was stopped, because its node was drained or went down"
+        : "has no result, because it was scaled to 0, as docker stack deploy does";
+  }
+
+  private void fail(String what) {
+    end(State.FAILED, Outcome.FAILED, what);
+    failed = Optional.of(record.run());
+  }
+
+  private void end(State state, Outcome outcome, String what) {
+    Instant at = record.run().at();
+    Instant since = tasks.newest().filter(Task::hasEnded).map(Task::changed).orElse(now);
+    String reason = "its run of " + at + " " + what;
+    entries.add(new Entry(outcome, reason));
+    record = record.with(new Run(at, state, since.truncatedTo(SECONDS)));
+    record = record.withVersion(service.version()).unserved(Optional.empty());
+    if (state == State.FAILED) {
+      record = record.withProblem(reason);
+    } else if (record.failure().isPresent()) {
+      record = record.withProblem("");
+    }
+    action = hasReplica(service) ? Action.CLEAR : Action.NONE;
   }
 
   /** Only the latest due time is made up. */
@@ -162,49 +224,77 @@ final class JobStep {
     if (due.isEmpty()) {
       return;
     }
-    boolean isBusy = hasReplica(service) || !tasks.isEmpty();
-    String why =
-        obstacle.orElse(
-            isBusy ? "the run before had not ended" : "the controller could not start it in time");
-    Instant last = due.getLast();
-    if (!now.isBefore(last.plus(MAKES_UP))) {
-      skip(last, why);
+    String why = obstacle.orElseGet(this::whyLate);
+    if (isTooLate(due.getLast())) {
+      skip(due.getLast(), why);
       return;
     }
-    if (due.size() > 1) {
+    skipEarlier(due, why);
+    if (!hasReplica(service) && !record.run().isOpen() && obstacle.isEmpty()) {
+      start(due.getLast());
+    }
+  }
+
+  /** A due time that gives way to a later one is a failure only if no run follows in time. */
+  private void skipEarlier(List<Instant> due, String why) {
+    Instant oldest = record.progress().unserved().orElse(due.getFirst());
+    if (isTooLate(oldest)) {
+      skip(oldest, why);
+    } else if (due.size() > 1) {
       // Without the time, a job that is often slow is reported once in a while.
       entries.add(new Entry(Outcome.REFUSED, "a run is skipped, because " + why));
-      record = record.handled(record.cron(), due.get(due.size() - 2));
+      record = record.unserved(Optional.of(oldest));
     }
-    if (hasReplica(service) || record.isOpen() || obstacle.isPresent()) {
-      return;
+    if (due.size() > 1) {
+      record = record.handled(due.get(due.size() - 2));
     }
-    if (tasks.isEmpty()) {
-      record = new JobRecord(record.cron(), last, State.STARTING, now, service.version(), "");
+  }
+
+  private void start(Instant due) {
+    if (tasks.present().isEmpty()) {
+      record = record.handled(due);
+      open(now);
       action = Action.START;
-    } else {
+    } else if (tasks.present().stream().anyMatch(it -> it.desiredState() != Task.State.REMOVE)) {
       // Swarm can lose a scale-down.
-      boolean isLeaving = tasks.stream().allMatch(it -> it.desiredState() == Task.State.REMOVE);
-      action = isLeaving ? Action.WAIT : Action.CLEAR;
+      action = Action.CLEAR;
+    } else if (tasks.downNode().isEmpty()) {
+      action = Action.WAIT;
     }
+  }
+
+  private String whyLate() {
+    if (tasks.downNode().isPresent()) {
+      return "the run before may still be running on %s, which is Down"
+          .formatted(tasks.downNode().get().name());
+    }
+    if (record.run().state() == State.WAITING) {
+      return "the run before was waiting for a node";
+    }
+    return hasReplica(service) || !tasks.present().isEmpty()
+        ? "the run before had not ended"
+        : "the controller could not start it in time";
+  }
+
+  private boolean isTooLate(Instant due) {
+    return !now.isBefore(due.plus(MAKES_UP));
   }
 
   private void skip(Instant due, String why) {
     String problem = "its run of %s is skipped, because %s".formatted(due, why);
     entries.add(new Entry(Outcome.FAILED, problem));
-    record = record.handled(record.cron(), due);
-    record =
-        record.isOpen()
-            ? record.run(record.state(), record.startedAt(), problem)
-            : record.run(State.SKIPPED, due, problem);
+    record = record.handled(latest(handled(), due)).unserved(Optional.empty()).withProblem(problem);
+    if (!record.run().isOpen()) {
+      record = record.with(new Run(due, State.SKIPPED, due));
+    }
   }
 
   private List<Instant> dueTimes() {
-    return cron.after(record.handled()).takeWhile(it -> !it.isAfter(now)).toList();
+    return cron.after(handled()).takeWhile(it -> !it.isAfter(now)).toList();
   }
 
-  private Optional<Task> newestTask() {
-    return tasks.stream().max(Comparator.comparing(it -> it.createdAt().orElse(Instant.EPOCH)));
+  private Instant handled() {
+    return record.progress().handled();
   }
 
   private static Instant latest(Instant one, Instant other) {

@@ -31,7 +31,7 @@ public final class IneffectiveLabels {
 
   private static final Pattern SCALING =
       Pattern.compile(
-          "(apiarist|com\\.df)\\.(scale.+|autoscale|cpu|memory|warmUp|queue.*|metric([A-Z.].+)?|requests|schedule.*|cron)");
+          "(apiarist|com\\.df)\\.(scale.+|autoscale|cpu|memory|warmUp|queue.*|metric([A-Z.].+)?|requests|schedule.*|cron|runTimeout)");
 
   private static final Set<String> SWITCHES =
       Set.of("evacuate", "reschedule", "notify", "alertPersistent", "migration");
@@ -40,6 +40,7 @@ public final class IneffectiveLabels {
   private static final Map<String, String> NEEDED =
       Map.ofEntries(
           Map.entry("reqPathReplace", "reqPathSearch"),
+          Map.entry(CronLabel.TIMEOUT, "cron"),
           Map.entry("queuePerTask", "queue"),
           Map.entry("metricPerTask", "metric"),
           Map.entry("metricIfEmpty", "metric"),
@@ -67,7 +68,8 @@ public final class IneffectiveLabels {
             .filter(key -> SCALING.matcher(key).matches() && !service.labels().containsKey(key))
             .sorted()
             .collect(Collectors.joining(", "));
-    String verb = keys.contains("cron") ? "start" : "scale";
+    String verb =
+        keys.contains("cron") ? "start" : keys.contains(CronLabel.TIMEOUT) ? "limit" : "scale";
     return keys.isEmpty()
         ? Stream.empty()
         : Stream.of(
@@ -118,6 +120,11 @@ public final class IneffectiveLabels {
     }
     if (name.equals("cron")) {
       return CronLabel.problem(service);
+    }
+    if (name.equals(CronLabel.TIMEOUT)) {
+      boolean isValid = value.isBlank() || CronLabel.timeout(service).isPresent();
+      return expected(isValid, "a duration above zero, such as 30m", value)
+          .map(it -> it + ". Its runs have no time limit");
     }
     if (name.equals("kind")) {
       return expected(Workload.Kind.read(value).isPresent(), "server, worker or job", value);

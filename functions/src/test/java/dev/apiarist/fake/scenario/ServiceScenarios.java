@@ -21,6 +21,24 @@ final class ServiceScenarios extends Script {
 
   // ---- Tasks that stop slowly
 
+  public void aStoppingTaskWithoutRestartsKeepsItsSlotUntilAnUpdateIsForced() {
+    ServiceId id = start(app().restartsOn("none").stopsIn(60), 1);
+    stage.scale(id, 0);
+    awaitTask(id, Script::isStopping);
+    stage.scale(id, 1);
+    rest();
+    assertThat(swarm.tasksOf(id)).noneMatch(Task::isDesired);
+
+    stage.scale(id, 0);
+    swarm.forceUpdate(id);
+    rest();
+    assertThat(swarm.tasksOf(id)).noneMatch(Task::isDesired);
+    stage.scale(id, 1);
+
+    awaitTask(id, Task::isDesired);
+    assertThat(swarm.tasksOf(id)).anyMatch(Script::isStopping);
+  }
+
   public void theWriteAfterAScaleDownDeletesAStoppingTaskAndFreesItsRoom() {
     long mostOfANode = node("a").resources().memoryBytes() / 3 * 2;
     App worker = app().on("a").reserves(mostOfANode).stopsIn(12);
