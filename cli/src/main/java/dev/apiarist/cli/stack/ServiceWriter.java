@@ -36,12 +36,12 @@ record ServiceWriter(Swarm swarm, SpecMerger merger, Waiter waiter, Terminal out
       Spec next = next(step.spec(), live, forced);
       try {
         swarm.write(live, next, step.login()).forEach(out::line);
-        return stored(next);
+        return restartWaitingRun(live, stored(next));
       } catch (SwarmException failed) {
         isInDoubt |= failed.isInDoubt();
         // A second write would run a job again.
         if (isInDoubt && hasArrived(next, live)) {
-          return next;
+          return restartWaitingRun(live, next);
         }
         pauseOrThrow(step.subject(), failed, attempt);
         live = awaitEndOfRun(step.subject(), kind);
@@ -52,9 +52,25 @@ record ServiceWriter(Swarm swarm, SpecMerger merger, Waiter waiter, Terminal out
   private Spec next(Spec wanted, Optional<LiveService> live, long forcedUpdates) {
     Spec merged = merger.next(wanted, live);
     Spec next = merged.withForcedUpdates(Math.max(forcedUpdates, merged.forcedUpdates()));
+    if (next.service().isScheduled()
+        && live.filter(it -> it.hasWaitingRun() && it.spec().changesTo(next).affectsTasks())
+            .isPresent()) {
+      // In an update, Swarm would take a short run for a failure, and could roll the service back.
+      return next.withReplicas(0);
+    }
     return live.filter(it -> it.service().isUpdating() && it.spec().changesTo(next).isEmpty())
         .map(next::resuming)
         .orElse(next);
+  }
+
+  /** Starts the run again if the write has removed a waiting one, and returns what was written. */
+  private Spec restartWaitingRun(Optional<LiveService> before, Spec written) {
+    if (written.service().isScheduled() && !written.service().hasScheduledRun()) {
+      before
+          .filter(LiveService::hasWaitingRun)
+          .ifPresent(new WaitingRun(swarm, waiter, out)::restart);
+    }
+    return written;
   }
 
   /** Removes a service, if it exists. */
@@ -101,7 +117,7 @@ record ServiceWriter(Swarm swarm, SpecMerger merger, Waiter waiter, Terminal out
 
   private static Optional<String> describeRun(LiveService live) {
     if (live.service().hasScheduledRun()) {
-      return Optional.of("its scheduled run has not ended");
+      return Optional.of("its scheduled run has not ended").filter(_ -> !live.hasWaitingRun());
     }
     return Optional.of(
             "its run has not ended. To stop it: docker service rm "

@@ -182,6 +182,14 @@ public final class LiveService {
         .anyMatch(it -> it.state().compareTo(Task.State.READY) >= 0);
   }
 
+  /** Whether it has a scheduled run that fits on no node, and so has done nothing yet. */
+  public boolean hasWaitingRun() {
+    return service.hasScheduledRun()
+        && tasks.stream().anyMatch(it -> it.isDesired() && it.hasNoSuitableNode())
+        && tasks.stream()
+            .noneMatch(it -> it.node().isPresent() && it.desiredState() != Task.State.REMOVE);
+  }
+
   public boolean lacksNode() {
     return currentTasks().anyMatch(it -> it.isActive() && it.hasNoSuitableNode());
   }
