@@ -40,6 +40,11 @@ public interface ClusterReports {
     return List.of();
   }
 
+  /** The last lines of a job's failed run as the API answers them, or a message why not. */
+  default Map<String, @Nullable Object> runLog(String service) {
+    return Json.object("message", "only the cluster's webhook has them");
+  }
+
   /**
    * Asks a running cluster.
    *

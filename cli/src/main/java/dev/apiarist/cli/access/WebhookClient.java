@@ -79,6 +79,11 @@ public final class WebhookClient implements AutoCloseable {
         call("GET", "/v1/decisions?limit=%d&subject=%s".formatted(limit, encoded)), "decisions");
   }
 
+  /** The last lines of a job's failed run. They may contain secrets. */
+  Map<String, @Nullable Object> runLog(String service) {
+    return call("GET", "/v1/run-log?service=" + URLEncoder.encode(service, StandardCharsets.UTF_8));
+  }
+
   /** A page of the journal. The first is small, because earlier versions refuse a higher limit. */
   public Map<String, @Nullable Object> journal(Instant since, String cursor) {
     String page =

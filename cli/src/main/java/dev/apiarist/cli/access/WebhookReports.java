@@ -46,6 +46,11 @@ final class WebhookReports implements ClusterReports {
     return webhook.decisions(DECISIONS, subject);
   }
 
+  @Override
+  public Map<String, @Nullable Object> runLog(String service) {
+    return report(() -> webhook.runLog(service));
+  }
+
   private Map<String, @Nullable Object> status() {
     try {
       Map<String, @Nullable Object> status = webhook.status();

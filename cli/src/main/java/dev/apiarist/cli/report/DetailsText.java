@@ -11,12 +11,15 @@ import dev.apiarist.cli.view.Note;
 import dev.apiarist.cli.view.Overview;
 import dev.apiarist.cli.view.Subject;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.json.Json;
 import dev.apiarist.settings.KeySuggestion;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes for the terminal what the console's page shows about a cluster or one of its parts. */
 final class DetailsText {
@@ -57,16 +60,26 @@ final class DetailsText {
    * @throws UnknownNameException when nothing has this name
    */
   static String of(ClusterReports reports, String name, int limit) {
-    Overview cluster = new Overview(reports.read());
+    Map<String, @Nullable Object> answers = reports.read();
+    Overview cluster = new Overview(answers);
     Details details = Details.of(cluster, name, reports::decisions);
     if (details.isUnknown()) {
       throw new UnknownNameException(
           "no service, node or group is called " + name + suggestion(name, cluster.names()), null);
     }
-    return details.other().isEmpty() || !name.equals(details.subject().name())
-        ? text(details, limit)
-        : titled(details, limit)
-            + titled(Details.of(cluster, details.other(), reports::decisions), limit);
+    List<Details> parts =
+        details.other().isEmpty() || !name.equals(details.subject().name())
+            ? List.of(details)
+            : List.of(details, Details.of(cluster, details.other(), reports::decisions));
+    StringBuilder text = new StringBuilder();
+    for (Details part : parts) {
+      text.append(parts.size() > 1 ? titled(part, limit) : text(part, limit));
+      if (part.subject().kind().equals("service")) {
+        text.append(
+            RunLogText.of(reports, Json.objectAt(answers, "status"), part.subject().name()));
+      }
+    }
+    return text.toString();
   }
 
   private static String titled(Details details, int limit) {

@@ -268,6 +268,9 @@ public final class StatusText {
       List<String> row = cells(service, uncounted, "service", "mode", "running", "desired");
       if (Boolean.TRUE.equals(Json.at(service, "finished"))) {
         row.set(2, "finished");
+      } else if (Json.at(service, "lastRun", "waiting") != null
+          && Json.longAt(service, 0, "running") < Json.longAt(service, 0, "desired")) {
+        row.set(2, "waiting for a node");
       } else if (Json.at(service, "nextRun") != null
           && Json.longAt(service, 0, "running") == 0
           && (Json.at(service, "lastRun") == null || Json.longAt(service, 0, "desired") == 0)) {

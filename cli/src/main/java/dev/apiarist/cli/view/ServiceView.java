@@ -99,6 +99,9 @@ record ServiceView(
     if (isFinished) {
       tally = "finished";
       rests = "It has finished.";
+    } else if (running == 0 && desired > 0 && status.at("lastRun").is("waiting")) {
+      tally = "waiting";
+      rests = "Its run is waiting for a node.";
     } else if (running == 0 && status.has("nextRun") && !(status.has("lastRun") && desired > 0)) {
       tally = "sleeps";
       rests = "It sleeps until " + reports.plain(status.text("nextRun")) + ".";
@@ -133,9 +136,8 @@ record ServiceView(
             reports.shorten(status.text("scaling"))),
         Note.of(
             "image", service.map(Service::image).orElse("").replaceFirst("@sha256:.*", ""),
-            "last run",
-                reports.plain(
-                    join(", ", status.text("lastRun", "at"), status.text("lastRun", "state"))),
+            "last run", reports.plain(RunTexts.describe(status.at("lastRun"))),
+            "run before", reports.plain(RunTexts.describe(status.at("previousRun"))),
             "next run", reports.plain(status.text("nextRun")),
             "constraints", list(service.stream().flatMap(it -> it.constraints().stream())),
             "each task", when(service.isPresent(), "reserves " + reservation(reserved)),
