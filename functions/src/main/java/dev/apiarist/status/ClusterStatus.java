@@ -239,9 +239,7 @@ public record ClusterStatus(
                   it -> {
                     jobs.put(service.id(), it);
                     if (!it.problem().isEmpty()) {
-                      problems.add(
-                          Problem.see(
-                              service.name(), it.problem(), "", "docs/jobs.md#when-a-run-fails"));
+                      problems.add(jobProblem(service, it));
                     }
                   });
         }
@@ -274,6 +272,15 @@ public record ClusterStatus(
         autoUpgrades,
         pause,
         errors);
+  }
+
+  private static Problem jobProblem(Service job, JobRecord record) {
+    String lines = "./apiarist status " + job.name() + " shows its last lines; ";
+    return Problem.see(
+        job.name(),
+        record.problem(),
+        record.hasFailedLast() ? lines : "",
+        "docs/jobs.md#when-a-run-fails");
   }
 
   private static Problem unreadLoad(Service service, String why) {
