@@ -8,6 +8,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.time.Instant;
@@ -96,16 +97,18 @@ final class SwarmStateReader {
     if (!leaving.isEmpty()) {
       lists.each(tasks(Map.of("node", leaving)), "tasks");
     }
-    List<String> slow =
+    List<String> watched =
         lists.read("/services", "services").services().stream()
-            .filter(service -> service.currentRevision().stopsSlowly())
+            .filter(
+                service ->
+                    service.currentRevision().stopsSlowly() || LocalData.isWrittenByRun(service))
             .map(service -> service.id().value())
             .toList();
     lists.each(tasks(CURRENT), "tasks");
     // Last, so that a task which begins to stop between the two lists is in one of them.
-    if (!slow.isEmpty()) {
+    if (!watched.isEmpty()) {
       try {
-        lists.each(tasks(Map.of("service", slow, "desired-state", STOPPED)), "tasks");
+        lists.each(tasks(Map.of("service", watched, "desired-state", STOPPED)), "tasks");
       } catch (DependencyException failed) {
         if (failed.code() != ErrorCode.NOT_FOUND) {
           throw failed;

@@ -34,7 +34,10 @@ public final class LocalDataRecorder {
             .toList();
     Map<NodeId, Map<ServiceId, Integer>> running = new HashMap<>();
     for (Service service : services) {
-      List<Task> tasks = state.tasksOf(service).stream().filter(Task::isRunning).toList();
+      List<Task> tasks =
+          state.tasksOf(service).stream()
+              .filter(it -> it.isRunning() || LocalData.mayBeLeftBy(it, service))
+              .toList();
       // A task that Swarm has replaced may still run, but shares its slot with the replacement.
       int slots = (int) tasks.stream().map(Task::slot).distinct().count();
       for (Task task : tasks) {
@@ -57,9 +60,25 @@ public final class LocalDataRecorder {
     }
   }
 
+  /** Call it before a scheduled job is scaled to 0, which deletes these tasks. */
+  public static void recordRun(ClusterState state, Service job, List<Task> tasks) {
+    tasks.stream()
+        .filter(task -> LocalData.mayBeLeftBy(task, job))
+        .flatMap(task -> task.node().flatMap(state::node).stream())
+        .filter(node -> node.instance().isPresent())
+        .forEach(node -> add(state, node, job));
+  }
+
+  private static void add(ClusterState state, Node node, Service job) {
+    List<LocalData> notes = new ArrayList<>(notes(state, node));
+    if (notes.stream().noneMatch(it -> it.service().equals(job.id()))) {
+      notes.add(new LocalData(job.id(), 1));
+      write(state, node, notes);
+    }
+  }
+
   /**
-   * The label waits while its change could make Swarm stop a task, and keeps the node from the
-   * controller's memory meanwhile. Should that be lost, Swarm's history tells where tasks have run.
+   * Should a label that waits be lost, Swarm's history tells where tasks have run.
    *
    * @param running for each service that runs on the node, its running slots on all nodes
    */
@@ -69,13 +88,7 @@ public final class LocalDataRecorder {
       List<Service> services,
       Map<ServiceId, Integer> running,
       Function<Service, List<Task>> history) {
-    String id = node.id().value();
-    List<LocalData> before =
-        state
-            .memory()
-            .get(DELAYED_DATA, id)
-            .map(LocalData::parse)
-            .orElseGet(() -> LocalData.of(node));
+    List<LocalData> before = notes(state, node);
     boolean mayBeLost =
         !services.isEmpty()
             && state.services().stream().anyMatch(Service::isUpdating)
@@ -102,9 +115,26 @@ public final class LocalDataRecorder {
             .ifPresent(notes::add);
       }
     }
+    write(state, node, notes);
+  }
+
+  private static List<LocalData> notes(ClusterState state, Node node) {
+    return state
+        .memory()
+        .get(DELAYED_DATA, node.id().value())
+        .map(LocalData::parse)
+        .orElseGet(() -> LocalData.of(node));
+  }
+
+  /**
+   * The label waits while the node is not Ready, or its change could make Swarm stop a task. It
+   * keeps the node from the controller's memory meanwhile.
+   */
+  private static void write(ClusterState state, Node node, List<LocalData> notes) {
+    String id = node.id().value();
     Optional<String> value = LocalData.labelValue(notes);
     if (!value.equals(Optional.ofNullable(node.nodeLabels().get(LabelKeys.DATA)))) {
-      if (!state.mayStopTasks(node)) {
+      if (node.isReady() && !state.mayStopTasks(node)) {
         state.change(node, change(value));
       } else if (value.isPresent()) {
         state.memory().put(DELAYED_DATA, id, value.get());

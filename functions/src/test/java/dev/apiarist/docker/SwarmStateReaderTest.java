@@ -62,6 +62,25 @@ class SwarmStateReaderTest {
         .contains(node.equals(WORKER) ? "stops" : "stops-on-a-manager");
   }
 
+  @ParameterizedTest(name = "replicas: {0}")
+  @CsvSource({"1, true", "0, false"})
+  void includesTheEndedRunOfAJobWithALocalVolume(int replicas, boolean isRead) {
+    swarm.objects.keySet().removeIf(path -> path.startsWith("/tasks/"));
+    swarm.objects.remove("/services/web");
+    task("run", WORKER, "shutdown", "complete");
+    String spec =
+        """
+        {"Name": "dump", "Labels": {"apiarist.cron": "@daily"},
+          "Mode": {"Replicated": {"Replicas": %d}},
+          "TaskTemplate": {"RestartPolicy": {"Condition": "none"}, "ContainerSpec": {
+            "Image": "dump", "Mounts": [{"Type": "volume", "Source": "dumps", "Target": "/d"}]}}}
+        """
+            .formatted(replicas);
+    swarm.object("/services/" + FakeSwarmApi.SERVICE).put("Spec", Json.parseObject(spec));
+
+    assertThat(swarm.manager().state().tasks()).hasSize(isRead ? 1 : 0);
+  }
+
   /**
    * Makes the same requests as a pass of the controller without changes, see {@code
    * ReconcilerInterruptionTest}.

@@ -14,6 +14,7 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.UpdateConfig;
+import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.port.ContainerInspection;
@@ -180,9 +181,11 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
                             && node.availability() != Node.Availability.ACTIVE))
             .map(Node::id)
             .collect(Collectors.toSet());
-    Set<ServiceId> slow =
+    Set<ServiceId> watched =
         all.services().stream()
-            .filter(service -> service.currentRevision().stopsSlowly())
+            .filter(
+                service ->
+                    service.currentRevision().stopsSlowly() || LocalData.isWrittenByRun(service))
             .map(Service::id)
             .collect(Collectors.toSet());
     List<Task> tasks =
@@ -190,7 +193,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
             .filter(
                 task ->
                     task.isActive()
-                        || slow.contains(task.service())
+                        || watched.contains(task.service())
                         || task.node().filter(leaving::contains).isPresent())
             .toList();
     return new SwarmState(

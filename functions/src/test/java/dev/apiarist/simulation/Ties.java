@@ -79,7 +79,7 @@ final class Ties {
   void runs(Task task, Machine machine, long seconds) {
     if (task.isRunning() && keepsFilesOn(machine)) {
       boolean isSeen =
-          seconds > NOTED_AFTER
+          (seconds > NOTED_AFTER || isRunThatStaysListed())
               && world.faults.outageUntil() < world.now - seconds
               && machine.isUp(world.now);
       // Right after a scale-down, the tasks that will stop still run. A surge's end is none.
@@ -93,7 +93,20 @@ final class Ties {
     }
   }
 
+  /** Unless its user deploys, only Apiarist deletes the task of a run. */
+  private boolean isRunThatStaysListed() {
+    return workload.runs.isPresent()
+        && world.story.all(Kind.DEPLOY).stream()
+            .noneMatch(it -> it.text("service").equals(workload.toString()));
+  }
+
   void step() {
+    if (workload.runs.isPresent() && line.has("local")) {
+      // A run may keep its node as soon as it has one.
+      workload.tasks().stream()
+          .flatMap(it -> it.node().stream())
+          .forEach(it -> files.putIfAbsent(world.machines.of(it), new Files(0, false)));
+    }
     int wanted = workload.service().replicas().orElse(workload.wanted);
     // Swarm forgets where a service ran when it is scaled to 0, and foreign nodes get no label.
     files.replaceAll(
@@ -125,7 +138,7 @@ final class Ties {
 
   /** Whether the documentation lets Apiarist keep a machine for this service. */
   boolean mayKeep(Machine machine) {
-    boolean isStopped = workload.service().replicas().orElse(1) == 0;
+    boolean isStopped = workload.service().replicas().orElse(1) == 0 || workload.runs.isPresent();
     return files.containsKey(machine)
         || isOnly(machine)
         || (!machine.isOwn() && line.has("onManagers") && machine.isRaftMember())

@@ -157,7 +157,7 @@ final class DataBlockers {
               name + " mounts " + paths(service) + " writable, and may keep files there",
               remedy(service));
     }
-    if (isOwn ? isNoted(service, node) : here.stream().anyMatch(DataBlockers::hasRun)) {
+    if (isOwn ? hasLeftData(service, node) : here.stream().anyMatch(DataBlockers::hasRun)) {
       return blocker(
           service,
           name
@@ -170,10 +170,11 @@ final class DataBlockers {
                   .formatted(owners(node), LabelKeys.DATA, node.id())
               : "copy the data if it is needed" + nextStep(node));
     }
-    if (running.contains(service.id())) {
+    if (running.contains(service.id()) && !service.isScheduled()) {
       return Optional.empty();
     }
-    String stopped = name + " does not run now, and may have " + files + " on it";
+    String when = service.isScheduled() ? " runs on a schedule" : " does not run now";
+    String stopped = name + when + ", and may have " + files + " on it";
     Optional<String> selecting = PinnedServices.selectingConstraint(service, node);
     if (selecting.isPresent()) {
       return blocker(
@@ -187,6 +188,13 @@ final class DataBlockers {
             stopped,
             "pin the service to the node that has its data, or remove the service")
         : Optional.empty();
+  }
+
+  /** A request can come before any pass has seen a run. */
+  private boolean hasLeftData(Service service, Node node) {
+    return isNoted(service, node)
+        || placed(service).getOrDefault(node.id(), List.of()).stream()
+            .anyMatch(it -> LocalData.mayBeLeftBy(it, service));
   }
 
   /** Only the swarm's copy of the node has a label that is postponed. */
@@ -206,7 +214,7 @@ final class DataBlockers {
   /** One label has the notes of all services. */
   private String owners(Node node) {
     return services.stream()
-        .filter(service -> isNoted(service, node))
+        .filter(service -> hasLeftData(service, node))
         .map(it -> context.name(it.id()))
         .sorted()
         .collect(Collectors.joining(" and "));
@@ -225,8 +233,11 @@ final class DataBlockers {
                 .allMatch(key -> key == Constraint.Key.OS || key == Constraint.Key.ARCHITECTURE);
   }
 
-  /** Swarm deletes the tasks of a service that is scaled to 0. */
+  /** Swarm deletes the tasks of a service that is scaled to 0. Each run may get another node. */
   private boolean isPlaceUnknown(Service service) {
+    if (service.isScheduled()) {
+      return true;
+    }
     return service.replicas().orElse(1) == 0
         && !noted.contains(service.id())
         && placed(service).values().stream().flatMap(List::stream).noneMatch(DataBlockers::hasRun);

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -23,6 +24,21 @@ public record LocalData(ServiceId service, int replicas) {
   public static List<LocalData> of(Node node) {
     String value = node.nodeLabels().get(LabelKeys.DATA);
     return value == null ? List.of() : parse(value);
+  }
+
+  /** Whether a run may be writing to a local volume, or has just done so. */
+  public static boolean isWrittenByRun(Service service) {
+    return service.hasLocalVolumes() && service.hasScheduledRun();
+  }
+
+  /**
+   * Whether a task is a run that may leave data on its node. It counts before it has started,
+   * because it can end, and a deployment can delete it, between two passes.
+   */
+  public static boolean mayBeLeftBy(Task run, Service service) {
+    return isWrittenByRun(service)
+        && run.node().isPresent()
+        && (run.state() != Task.State.REJECTED || run.container().isPresent());
   }
 
   /** Reads the value of the label. */

@@ -74,7 +74,8 @@ public interface SwarmClient {
    *
    * <p>It includes the tasks that should run or complete. For nodes that are down, and for cordoned
    * or drained workers, it includes all tasks. So it does for services whose tasks {@linkplain
-   * TaskSpecRevision#stopsSlowly stop slowly}.
+   * TaskSpecRevision#stopsSlowly stop slowly}, and during the run of a scheduled job with a local
+   * volume.
    */
   SwarmState state();
 

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.port.EngineCompatibility;
 import dev.apiarist.cluster.port.SwarmClient;
+import dev.apiarist.node.LocalDataRecorder;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.service.RegistryLoginRenewer;
@@ -65,6 +66,7 @@ public record JobScheduler(
       return;
     }
     JobTasks tasks = JobTasks.read(state, service, record.run(), clock.instant());
+    LocalDataRecorder.recordRun(state, service, tasks.present());
     Optional<String> obstacle = EngineCompatibility.whyNoEdits(state.nodes());
     JobStep.Result step = JobStep.decide(service, cron, record, tasks, obstacle, clock.instant());
     if (step.action() == JobStep.Action.START && tasks.hasAbandoned()) {

@@ -298,6 +298,22 @@ class RemovalCheckTest {
     }
 
     @Test
+    void ofAScheduledJobKeepsAllOldNodesAlsoWhileItRunsElsewhere() {
+      cluster
+          .service(
+              "dump",
+              it ->
+                  it.localVolumes()
+                      .replicas(1)
+                      .restarts(Service.RestartPolicy.NEVER)
+                      .labels(Map.of("apiarist.cron", "@daily")))
+          .running("dump", "own1");
+
+      assertThat(why("old1"))
+          .containsExactly("dump runs on a schedule, and may have a local volume on it");
+    }
+
+    @Test
     void ofAStoppedServiceKeepsAllOldNodesWhileItsPlaceIsUnknown() {
       cluster.service("db", it -> it.localVolumes().replicas(0));
       assertThat(why("old1"))

@@ -1,0 +1,95 @@
+package dev.apiarist.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.change.LocalData;
+import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.fake.Interruptions;
+import dev.apiarist.fake.ServiceDraft;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/** A run with a local volume has ended before any pass has seen it. */
+class RunDataTest {
+  private static final ServiceId JOB = new ServiceId("dump");
+
+  private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
+  private final InstanceId host;
+
+  RunDataTest() {
+    cluster.workers(2);
+    cluster.swarm.put(
+        new ServiceDraft(JOB, "dump")
+            .replicas(0)
+            .localVolumes()
+            .restarts(Service.RestartPolicy.NEVER)
+            .labels(Map.of("apiarist.cron", "@yearly"))
+            .service());
+    cluster.swarm.scale(JOB, 1);
+    cluster.swarm.settle();
+    host =
+        cluster
+            .swarm
+            .tasksOf(JOB)
+            .getFirst()
+            .node()
+            .map(cluster.swarm::node)
+            .flatMap(Node::instance)
+            .orElseThrow();
+    cluster.swarm.complete(JOB);
+    cluster.swarm.settle();
+  }
+
+  @TestFactory
+  List<DynamicTest> isNotedWhereverTheControllerIsKilled() {
+    return Interruptions.testEach(play(Interruptions.NEVER), call -> new RunDataTest().play(call));
+  }
+
+  @Test
+  void isNotedAlthoughTheFirstWritesFail() {
+    cluster.swarm.failNextNodeChanges(2);
+
+    assertIsNotedAndDeleted();
+  }
+
+  @Test
+  void isNotedWhenItsNodeIsReadyAgain() {
+    cluster.swarm.state(cluster.node(host).id(), Node.State.UNKNOWN);
+    cluster.pass();
+    cluster.swarm.settle();
+    cluster.swarm.state(cluster.node(host).id(), Node.State.READY);
+
+    assertIsNotedAndDeleted();
+  }
+
+  @Test
+  void keepsItsNodeFromARequest() {
+    GroupScaleDown.Removal removal = cluster.shrink(2);
+
+    assertThat(removal.leaving()).hasSize(1).doesNotContain(host);
+    assertThat(removal.shortfall().orElseThrow()).contains("dump ran on it");
+  }
+
+  private List<String> play(int killBefore) {
+    cluster.interruptions.killBeforeCall(killBefore);
+    cluster.pass();
+    List<String> calls = List.copyOf(cluster.interruptions.calls());
+    assertIsNotedAndDeleted();
+    return calls;
+  }
+
+  private void assertIsNotedAndDeleted() {
+    cluster.run(Duration.ofSeconds(20));
+
+    assertThat(cluster.swarm.tasksOf(JOB)).isEmpty();
+    assertThat(LocalData.of(cluster.node(host))).containsExactly(new LocalData(JOB, 1));
+  }
+}
