@@ -130,6 +130,12 @@ public record Node(
     return with(role, manager, availability, labels);
   }
 
+  public Node withoutLabel(String key) {
+    Map<String, String> labels = new HashMap<>(nodeLabels);
+    labels.remove(key);
+    return with(role, manager, availability, labels);
+  }
+
   private Node with(
       Role role,
       Optional<ManagerStatus> manager,

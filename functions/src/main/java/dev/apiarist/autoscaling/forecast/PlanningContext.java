@@ -341,6 +341,7 @@ public final class PlanningContext {
     for (Task task : swarm.tasks()) {
       boolean waits =
           (task.isRunning() || task.isAsleep())
+              && !isAwaitedRun(task)
               && task.node()
                   .filter(node -> !returning.contains(node))
                   .flatMap(this::node)
@@ -363,12 +364,18 @@ public final class PlanningContext {
         swarm.only(
             task ->
                 task.node().filter(gone::contains).isEmpty()
-                    || service(task.service()).flatMap(Service::surge).isEmpty());
+                    || (service(task.service()).flatMap(Service::surge).isEmpty()
+                        && !isAwaitedRun(task)));
     Scenario scenario = Scenario.of(state, now).withoutPendingTasks();
     for (NodeId node : gone) {
       scenario = scenario.withoutNode(node);
     }
     return scenario;
+  }
+
+  /** Such a task never moves: it ends before its node is drained. */
+  public boolean isAwaitedRun(Task task) {
+    return service(task.service()).filter(it -> Removal.waitsFor(task, it, now)).isPresent();
   }
 
   /** The takeover of an earlier version has only cordoned its node. */

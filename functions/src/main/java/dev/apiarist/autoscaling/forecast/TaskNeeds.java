@@ -31,7 +31,8 @@ import java.util.Set;
  * task needs less than its service has used.
  *
  * <p>Some tasks end too soon to be measured. Once their service is an hour old, each needs what its
- * node uses outside the measured tasks.
+ * node uses outside the measured tasks. Until then, the run of a scheduled job needs only what it
+ * has used: plans between its runs do not count it at all.
  *
  * <p>The peak is that of the last week. Only for CPU, and only if relief may act at any time, it is
  * that of the last hour. After a kill for lack of memory, neither peak nor reservation is enough.
@@ -183,7 +184,8 @@ public final class TaskNeeds {
     }
     if (reserved == 0 && replicatedService(task).isPresent()) {
       if (!shortLived.contains(task.service())) {
-        return Optional.empty();
+        return Optional.of(new Need(task, peak, Basis.RESERVED))
+            .filter(_ -> context.isAwaitedRun(task));
       }
       long most =
           Math.min(limit(template, resource), unmeasured(task.node().orElseThrow(), resource));

@@ -64,7 +64,9 @@ public final class Consolidation {
   private static final int ORDERS_FACTOR_IF_BUSY = 5;
 
   private static final Comparator<Candidate> FEWEST_TASKS =
-      Comparator.comparingInt(Candidate::tasks).thenComparing(it -> it.node().id().value());
+      Comparator.comparingInt(Candidate::tasks)
+          .thenComparingInt(it -> it.runs().size())
+          .thenComparing(it -> it.node().id().value());
 
   private final PlanningContext context;
   private final EvictionBlockers evictionBlockers;
@@ -97,8 +99,13 @@ public final class Consolidation {
   private Scenario scenario;
   private int failures;
 
-  /** A node that can be removed if all its tasks fit elsewhere. */
-  record Candidate(Node node, GroupForecast group, Map<ServiceId, Integer> moves) {
+  /**
+   * A node that can be removed if all its tasks fit elsewhere.
+   *
+   * @param runs the scheduled jobs that run on it. They do not move, but their next runs need room
+   */
+  record Candidate(
+      Node node, GroupForecast group, Map<ServiceId, Integer> moves, List<Service> runs) {
     int tasks() {
       return moves.values().stream().mapToInt(Integer::intValue).sum();
     }
@@ -216,6 +223,8 @@ public final class Consolidation {
     return Comparator.comparing(
             (Candidate it) -> closed.contains(it.group().pool()) && it.tasks() > 0)
         .thenComparing(it -> !isReplaced.test(it.node()))
+        // Apiarist's own choice must not change with each run.
+        .thenComparing(it -> !isOwnChoice && !it.runs().isEmpty())
         .thenComparing(this::hasJobs)
         .thenComparingInt(it -> it.group().policy().priority())
         .thenComparing(this::wasUnneededBefore, Comparator.reverseOrder())
@@ -283,7 +292,12 @@ public final class Consolidation {
           String remedy = blocker.map(RemovalCheck.Blocker::remedy).orElse("");
           refuse(node.id(), group, Optional.empty(), why.get(), remedy);
         } else {
-          candidates.add(new Candidate(node, group, evictionBlockers.tasksToMove(node.id())));
+          candidates.add(
+              new Candidate(
+                  node,
+                  group,
+                  evictionBlockers.tasksToMove(node.id()),
+                  evictionBlockers.awaitedJobs(node.id())));
         }
       }
     }

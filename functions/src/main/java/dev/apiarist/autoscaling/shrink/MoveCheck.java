@@ -79,6 +79,7 @@ final class MoveCheck {
    */
   Optional<Obstacle> find(SimulationResult result, List<Placement> before) {
     Set<ServiceId> services = new LinkedHashSet<>(moves.keySet());
+    chosen.forEach(node -> node.runs().forEach(job -> services.add(job.id())));
     for (Placement placement : before) {
       placement.tasks().keySet().stream()
           .filter(it -> !Collections.disjoint(placement.nodes(it), leaving))

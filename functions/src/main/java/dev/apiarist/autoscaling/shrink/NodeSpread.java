@@ -82,7 +82,11 @@ final class NodeSpread {
 
   private boolean hasTasksToMove(Node node) {
     return context.swarm.services().stream()
-        .anyMatch(it -> !it.isGlobal() && context.nodesOf(it.id()).contains(node.id()));
+        .anyMatch(
+            it ->
+                !it.isGlobal()
+                    && !it.isScheduled()
+                    && context.nodesOf(it.id()).contains(node.id()));
   }
 
   private Optional<String> lastWithValue(Candidate candidate, List<Node> added) {

@@ -75,11 +75,23 @@ public final class EvictionBlockers {
 
   /** Returns the first reason why a plan keeps the node. */
   public Optional<Blocker> find(Node node) {
-    return all(node).stream()
+    return afterRuns(node).stream()
         .findFirst()
         .or(() -> longJob(node))
         .or(() -> rejected(node))
         .or(() -> lackedRoom(node));
+  }
+
+  List<Blocker> afterRuns(Node node) {
+    return all(node).stream().filter(it -> it.kind() != Kind.RUN).toList();
+  }
+
+  /** Returns the scheduled jobs for whose runs the node's removal waits. */
+  public List<Service> awaitedJobs(NodeId node) {
+    return tasksOn(node).stream()
+        .filter(context::isAwaitedRun)
+        .flatMap(task -> context.service(task.service()).stream())
+        .toList();
   }
 
   /** Until its job is done, the node may as well take tasks. An upgrade drains it, and waits. */
@@ -114,7 +126,10 @@ public final class EvictionBlockers {
       Optional<Service> service = context.service(task.service());
       service.flatMap(it -> protection(task, it)).ifPresent(found::add);
       if (!isDown(node)) {
-        service.map(this::notRestarted).orElseGet(() -> unknownService(task)).ifPresent(found::add);
+        service
+            .map(it -> notRestarted(task, it))
+            .orElseGet(() -> unknownService(task))
+            .ifPresent(found::add);
         service.flatMap(it -> lastReplicas(task, it)).ifPresent(found::add);
         service.flatMap(it -> failedRelease(task, it, node)).ifPresent(found::add);
       }
@@ -295,7 +310,7 @@ public final class EvictionBlockers {
     for (Task task : tasksOn(node)) {
       context
           .service(task.service())
-          .filter(service -> !service.isGlobal())
+          .filter(service -> !service.isGlobal() && !service.isScheduled())
           .ifPresent(service -> counts.merge(service.id(), 1, Integer::sum));
     }
     return counts;
@@ -321,10 +336,11 @@ public final class EvictionBlockers {
             "wait until the task has stopped"));
   }
 
-  private Optional<Blocker> notRestarted(Service service) {
+  private Optional<Blocker> notRestarted(Task task, Service service) {
+    Kind kind = context.isAwaitedRun(task) ? Kind.RUN : Kind.NOT_RESTARTED;
     String name = context.name(service.id());
     BiFunction<String, String, Optional<Blocker>> blocker =
-        (why, remedy) -> Optional.of(new Blocker(Kind.NOT_RESTARTED, service, why, remedy));
+        (why, remedy) -> Optional.of(new Blocker(kind, service, why, remedy));
     if (service.isJob() || service.isScheduled()) {
       return blocker.apply("a task of the job " + name + " runs on it", "wait until it has ended");
     }

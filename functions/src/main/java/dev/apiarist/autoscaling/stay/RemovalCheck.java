@@ -45,6 +45,8 @@ public final class RemovalCheck {
       DATA,
       /** Swarm would not start one of its tasks again. */
       NOT_RESTARTED,
+      /** A scheduled job runs on it. A removal that can be rolled back waits for its end. */
+      RUN,
       /** A service needs this node, or a node that no group launches. */
       PINNED,
       /** It runs the last tasks that work, because a release has failed. */
@@ -101,6 +103,20 @@ public final class RemovalCheck {
     return blockers.all(node);
   }
 
+  /** Returns the reasons that hold against a removal which waits for the node's runs. */
+  public List<Blocker> blockersAfterRuns(Node node) {
+    return blockers.afterRuns(node);
+  }
+
+  public Optional<Blocker> blockerAfterRuns(Node node) {
+    return blockersAfterRuns(node).stream().findFirst();
+  }
+
+  /** Returns the scheduled jobs for whose runs the node's removal waits. */
+  public List<Service> awaitedJobs(Node node) {
+    return blockers.awaitedJobs(node.id());
+  }
+
   /**
    * Returns the names of the services with local data that could ever have run on a node. Swarm's
    * history is short, and a global service may be no agent, so a node without a reason to stay may
@@ -134,7 +150,7 @@ public final class RemovalCheck {
 
   /** Returns why a node must stay unless nodes are added for its tasks. */
   public Optional<Blocker> blockerWithoutNewNodes(Node node) {
-    return blocker(node).or(() -> longJob(node)).or(() -> blockers.lackedRoom(node));
+    return blockerAfterRuns(node).or(() -> longJob(node)).or(() -> blockers.lackedRoom(node));
   }
 
   /** Returns a reason to choose another node: a task on this one is finishing a long job. */

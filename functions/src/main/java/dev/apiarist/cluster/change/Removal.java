@@ -5,8 +5,10 @@ import static java.util.stream.Collectors.joining;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -22,7 +24,7 @@ import java.util.Set;
  * label {@link LabelKeys#REMOVAL}, so any later invocation can continue it.
  *
  * @param availability what the node had before, and gets again in a rollback
- * @param since when the node was paused
+ * @param since when the node was paused, or its wait for runs ended
  * @param stepSince when the step began
  * @param deadline when the removal is rolled back, unless the step has ended
  * @param moves the replicated services that had tasks on the node
@@ -36,6 +38,12 @@ public record Removal(
     Instant deadline,
     List<Move> moves) {
   private static final Duration TIME_TO_MOVE = Duration.ofMinutes(15);
+
+  /** A run that has lasted longer may never end, so no node stays paused for it. */
+  private static final Duration LONGEST_RUN = Duration.ofHours(1);
+
+  /** For so long, other changes wait for a node that waits for a run. */
+  private static final Duration SHORT_WAIT = Duration.ofMinutes(5);
 
   /** The steps in their order. {@code ROLLBACK} can follow each of them. */
   public enum Step {
@@ -167,13 +175,39 @@ public record Removal(
   }
 
   /**
-   * Whether a node has long had only jobs left. It may wait for them for days, so nothing waits for
-   * it.
+   * Whether a node has long waited only for jobs. That may last for days, so nothing waits for it.
    */
   public static boolean isLingering(Node node, Instant now) {
     return of(node)
-        .filter(it -> it.stepSince.plus(TIME_TO_MOVE).isBefore(now) && it.hasOnlyJobsLeft())
+        .filter(
+            it ->
+                it.hasLongAwaitedRuns(now)
+                    || (it.stepSince.plus(TIME_TO_MOVE).isBefore(now) && it.hasOnlyJobsLeft()))
         .isPresent();
+  }
+
+  /** Whether a task is a run of a scheduled job for whose end a removal would wait. */
+  public static boolean waitsFor(Task task, Service service, Instant now) {
+    return service.isScheduled() && task.created().plus(LONGEST_RUN).isAfter(now);
+  }
+
+  /** Returns the first step of a node whose tasks stay until its runs have ended. */
+  public Removal awaitingRuns() {
+    return withDeadline(since.plus(LONGEST_RUN).plus(TIME_TO_MOVE));
+  }
+
+  /** Only the deadline shows it, because earlier versions cannot read a further step. */
+  public boolean awaitsRuns() {
+    return step == Step.PAUSE && equals(awaitingRuns());
+  }
+
+  public boolean hasLongAwaitedRuns(Instant now) {
+    return awaitsRuns() && since.plus(SHORT_WAIT).isBefore(now);
+  }
+
+  /** Begins again after the runs. Tasks that have failed meanwhile say nothing about the move. */
+  public Removal afterRuns(Instant now) {
+    return new Removal(step, cause, availability, now, now, now.plus(Surge.TIMEOUT), moves);
   }
 
   /** Before the drain, other services still have their tasks on the node. */
@@ -230,14 +264,16 @@ public record Removal(
   public NodeChange change(Map<String, String> otherLabels) {
     Map<String, String> labels = new HashMap<>(otherLabels);
     labels.put(LabelKeys.REMOVAL, labelValue());
-    if (step != Step.ROLLBACK) {
+    // The surges of other removals would also move the tasks of a cordoned node.
+    boolean isCordoned = step != Step.ROLLBACK && !awaitsRuns();
+    if (isCordoned) {
       labels.put(LabelKeys.CORDONED, since.toString());
     }
     return new NodeChange(
         Optional.of(expectedAvailability()),
         Optional.empty(),
         labels,
-        step == Step.ROLLBACK ? Set.of(LabelKeys.CORDONED) : Set.of());
+        isCordoned ? Set.of() : Set.of(LabelKeys.CORDONED));
   }
 
   private String labelValue() {

@@ -37,7 +37,10 @@ record ManagerChooser(ClusterClients clients, ClusterState state, OutOfDateNodes
             .min(
                 comparing(
                         (Group.Member it) ->
-                            state.nodeOf(it.instance()).flatMap(check::blocker).isPresent())
+                            state
+                                .nodeOf(it.instance())
+                                .flatMap(check::blockerAfterRuns)
+                                .isPresent())
                     .thenComparing(it -> !(upgrading && outOfDate.contains(it)))
                     // A manager that does not answer keeps all others from leaving.
                     .thenComparing(
@@ -45,13 +48,15 @@ record ManagerChooser(ClusterClients clients, ClusterState state, OutOfDateNodes
                     .thenComparing(it -> upgrading && isLeader(it))
                     // Auto Scaling would launch the only manager of a zone again.
                     .thenComparingLong(it -> -countInZone(group, it.zone()))
+                    .thenComparing(
+                        it -> state.nodeOf(it.instance()).flatMap(check::blocker).isPresent())
                     .thenComparing(outOfDate::contains)
                     .thenComparing(this::isLeader))
             .orElseThrow();
     Optional<Node> node = state.nodeOf(leaving.instance());
     String name = node.map(Node::name).orElse(leaving.instance().value());
     Optional<String> obstacle =
-        node.flatMap(check::blocker)
+        node.flatMap(check::blockerAfterRuns)
             .map(it -> name + " must stay: " + it.why())
             .or(
                 () ->

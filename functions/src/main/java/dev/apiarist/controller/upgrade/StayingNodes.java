@@ -119,7 +119,7 @@ final class StayingNodes {
     if (check == null) {
       check = new RemovalCheck(state.swarmState(), now);
     }
-    return state.nodeOf(member.instance()).map(check::blockers).orElse(List.of());
+    return state.nodeOf(member.instance()).map(check::blockersAfterRuns).orElse(List.of());
   }
 
   /** Returns a line for each reason and its remedy, because hundreds of nodes may share one. */

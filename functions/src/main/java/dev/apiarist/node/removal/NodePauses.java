@@ -63,6 +63,7 @@ record NodePauses(JournalWriter.Factory journals, InstantSource clock, ClusterSt
             .flatMap(node -> Removal.active(node).stream())
             .filter(it -> it.cause() == Removal.Cause.UNNEEDED)
             .filter(it -> !it.hasReached(Removal.Step.TERMINATE))
+            .filter(it -> !it.hasLongAwaitedRuns(clock.instant()))
             .toList();
     List<Node> nodes =
         state.nodes().stream()

@@ -156,7 +156,7 @@ public record WorkerChooser(ClusterClients clients) {
                 .allMatch(count -> count <= zones.getOrDefault(member.zone(), 0L)))
         && (node.isEmpty()
             || state.services().stream()
-                .filter(service -> !service.isGlobal())
+                .filter(service -> !service.isGlobal() && !service.isScheduled())
                 .flatMap(service -> state.tasksOf(service).stream())
                 .noneMatch(
                     task -> task.isActive() && !task.hasEnded() && task.node().equals(node)));
@@ -243,7 +243,8 @@ public record WorkerChooser(ClusterClients clients) {
             clients.now(),
             (it, check) ->
                 it.node()
-                    .flatMap(cause.addsNodes() ? check::blocker : check::blockerWithoutNewNodes)
+                    .flatMap(
+                        cause.addsNodes() ? check::blockerAfterRuns : check::blockerWithoutNewNodes)
                     .map(RemovalCheck.Blocker::why),
             (it, check) ->
                 (cause.addsNodes() || fits(it, check)) && it.node().filter(mustWait).isEmpty());

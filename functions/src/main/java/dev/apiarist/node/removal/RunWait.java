@@ -1,0 +1,81 @@
+package dev.apiarist.node.removal;
+
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.change.Activity;
+import dev.apiarist.cluster.change.Gate;
+import dev.apiarist.cluster.change.Removal;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.node.RemovalOrder;
+import dev.apiarist.node.removal.RemovalDecision.Advance;
+import dev.apiarist.node.removal.RemovalDecision.Cancel;
+import dev.apiarist.node.removal.RemovalDecision.Wait;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.store.Upgrade;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides about a leaving node on which scheduled jobs run. It is paused, so it gets no further
+ * run, and its other tasks stay until the last run has ended. After a long wait, the choice of a
+ * worker is stale, so its tasks move only if they could begin to move now.
+ */
+record RunWait(ClusterState state, Group group, Node node, Removal removal, Instant now) {
+  /**
+   * @param job empty if the runs have ended
+   */
+  RemovalDecision decide(Optional<Service> job) {
+    boolean isStale =
+        removal.hasLongAwaitedRuns(now)
+            && !removal.moves().isEmpty()
+            && group.role() == Node.Role.WORKER;
+    Optional<Gate.Wait> closed = isStale ? closedGate() : Optional.empty();
+    if (closed.isPresent()) {
+      return new Cancel("its removal " + closed.get().why());
+    }
+    if (job.isPresent()) {
+      return new Wait(removal, "it leaves after the run of " + job.get().name(), List.of());
+    }
+    return isStale ? checkAgain() : new Advance(removal.afterRuns(now));
+  }
+
+  /** An operator's upgrade ignores windows. */
+  private Optional<Gate.Wait> closedGate() {
+    boolean isRequested =
+        removal.cause() == Removal.Cause.UPGRADE
+            && Upgrade.running(state.memory()).filter(it -> it.request().isAutomatic()).isEmpty();
+    return isRequested ? state.gate().whyPaused() : state.gate().whyWait(group.pool());
+  }
+
+  private RemovalDecision checkAgain() {
+    if (!Activity.inProgress(state.nodes(), Optional.empty(), now).isEmpty()) {
+      String why = "the tasks of another node are moving";
+      return now.isBefore(removal.deadline()) ? new Wait(removal, why, List.of()) : new Cancel(why);
+    }
+    return removal.cause().addsNodes() || fitsElsewhere()
+        ? new Advance(removal.afterRuns(now))
+        : new Cancel("its tasks no longer fit on other nodes");
+  }
+
+  private boolean fitsElsewhere() {
+    List<Group.Member> member = node.instance().flatMap(group::member).stream().toList();
+    return RemovalOrder.of(
+            group.shortName(), member, withoutRemoval(), state.usage(), state.usePolicy(), 1, now)
+        .instances()
+        .stream()
+        .anyMatch(RemovalOrder.Candidate::fitting);
+  }
+
+  private SwarmState withoutRemoval() {
+    SwarmState swarm = state.swarmState();
+    Node staying = node.withoutLabel(LabelKeys.REMOVAL);
+    List<Node> nodes =
+        state.nodes().stream().map(it -> it.id().equals(node.id()) ? staying : it).toList();
+    return new SwarmState(
+            nodes, swarm.services(), swarm.tasks(), swarm.volumes(), swarm.unreadable())
+        .with(Node.Availability.ACTIVE, staying::equals);
+  }
+}
