@@ -86,6 +86,10 @@ enum Excuse {
   UNKNOWN_JOB("rules.md#long-jobs"),
   /** A run that has lasted for an hour is stopped like any other task. */
   ENDLESS_RUN("rules.md#sleeping-jobs"),
+  /** A leaving node stays paused during the first hour of a run. */
+  AWAITS_RUN("planning.md#nodes-with-scheduled-jobs"),
+  /** An upgrade waits for a job for up to a day. */
+  AWAITS_JOB("upgrade.md#waiting-for-a-job"),
   /** The failures of a service that was failing before the move do not bring the node back. */
   FAILS_REPEATEDLY("rescheduling.md#the-watch"),
   /** The tasks of a service may complete, if they did so before the move. */

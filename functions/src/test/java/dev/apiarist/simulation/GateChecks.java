@@ -99,7 +99,13 @@ final class GateChecks {
         .ifPresent(
             it ->
                 world.violations.report(
-                    Invariant.UNFINISHED, "", machine + " stays in " + it.step()));
+                    Invariant.UNFINISHED,
+                    "",
+                    machine + " stays in " + it.step(),
+                    Excuse.AWAITS_RUN.when(
+                        it.awaitsRuns()
+                            && it.moves().isEmpty()
+                            && world.clock.instant().isBefore(it.deadline()))));
   }
 
   /** Call it before the change. */

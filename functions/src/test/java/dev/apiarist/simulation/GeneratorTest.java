@@ -36,6 +36,15 @@ class GeneratorTest {
   }
 
   @Test
+  void hasJobsThatNeverEndHangFailOrHaveVolumes() {
+    assertThat(LINES)
+        .filteredOn(it -> it.has("cron") && it.has("endless"))
+        .anyMatch(it -> it.has("local"))
+        .anyMatch(it -> it.has("crashes"))
+        .anyMatch(it -> it.number("job", 0) == Generator.HANGS && !it.has("crashes"));
+  }
+
+  @Test
   void usesTheKeysThatMatterInOutages() {
     assertThat(LINES)
         .flatMap(it -> it.values().keySet())

@@ -90,8 +90,9 @@ enum Invariant {
   NEEDLESS_REPAIR,
   /**
    * After 30 minutes, an alarm and {@code doctor} name a service that lacks replicas or keeps
-   * restarting, a node that is Down or hot despite relief, and a group whose launches fail or
-   * churn. After a week, they name one that automatic upgrades leave out of date.
+   * restarting, a scheduled job that fails or hangs, a node that is Down or hot despite relief, and
+   * a group whose launches fail or churn. After a week, they name one that automatic upgrades leave
+   * out of date.
    */
   SILENT_HARM,
 
@@ -99,7 +100,7 @@ enum Invariant {
 
   /** Apiarist stops changing the cluster within ten hours, and 2,000 changes, of the last fault. */
   NEVER_QUIET,
-  /** The controller makes one pass a minute. */
+  /** The controller makes one pass a minute, and a few for each run of a job. */
   BUSY,
   /** Each service has the replicas that its user has set, and no more tasks. */
   REPLICAS,

@@ -21,6 +21,9 @@ import java.util.function.Predicate;
 record RestChecks(World world) {
   static final int MINUTES = 10;
 
+  /** The passes that follow the start or the end of a run. */
+  private static final int PASSES_PER_CHANGE = 4;
+
   void check() {
     arm();
     checkIdle();
@@ -57,7 +60,9 @@ record RestChecks(World world) {
   }
 
   private void checkIdle() {
-    long passes = world.idlePasses;
+    int changes =
+        world.workloads.schedules().mapToInt(it -> it.changesSince(world.now - MINUTES * 60)).sum();
+    long passes = world.idlePasses - (long) PASSES_PER_CHANGE * changes;
     if (passes > MINUTES + 2) {
       report(
           Invariant.BUSY,
@@ -175,7 +180,13 @@ record RestChecks(World world) {
   private void checkUpgrade(Upgrade upgrade) {
     world.violations.arm(Invariant.UPGRADE);
     if (upgrade.status() == Upgrade.Status.RUNNING) {
-      report(Invariant.UPGRADE, "running", upgrade.progress());
+      boolean awaitsJob =
+          world.machines.stream().filter(Machine::isOutOfDate).anyMatch(this::hasLongRun);
+      report(
+          Invariant.UPGRADE,
+          "running",
+          upgrade.progress(),
+          Excuse.AWAITS_JOB.when(awaitsJob && upgrade.isWaiting()));
       return;
     }
     long since = world.history.upgradedAt.orElseThrow();
@@ -195,6 +206,10 @@ record RestChecks(World world) {
               hasStopped,
               Excuse.DID_NOT_JOIN.when(hasStopped && world.machines.launchFailedAt >= since)));
     }
+  }
+
+  private boolean hasLongRun(Machine machine) {
+    return world.workloads.list().stream().anyMatch(it -> it.hasLongRunOn(machine));
   }
 
   private void checkWithoutUpgrade() {

@@ -218,11 +218,18 @@ final class ServiceChecks {
             && task.state() != Task.State.RUNNING
             && !workload.line.has("global")
             && !hasJustGotRoom(workload, task)
+            && !isNewRun(workload, task)
             && !task.createdAt().orElseThrow().isAfter(latest)) {
           reportNotRunning(workload, task);
         }
       }
     }
+  }
+
+  /** Runs also start at rest. */
+  private boolean isNewRun(Workload workload, Task task) {
+    return workload.runs.isPresent()
+        && task.created().plusSeconds(60).isAfter(world.clock.instant());
   }
 
   /** The end of a job's task makes room at any time, also at rest. */

@@ -22,6 +22,8 @@ final class SilenceChecks {
   private enum Type {
     LACKS_REPLICAS(HALF_AN_HOUR, 0),
     RESTARTS(HALF_AN_HOUR, 300),
+    JOB_FAILS(HALF_AN_HOUR, 0),
+    JOB_HANGS(HALF_AN_HOUR, 0),
     DOWN(HALF_AN_HOUR, 0),
     LAUNCHES_FAIL(HALF_AN_HOUR, 1200),
     LAUNCHES_CHURN(HALF_AN_HOUR, 600),
@@ -59,6 +61,12 @@ final class SilenceChecks {
   }
 
   private void watch(Workload workload) {
+    if (workload.runs.filter(ScheduledRuns::isFailing).isPresent()) {
+      see(Type.JOB_FAILS, List.of(workload.toString()));
+    }
+    if (workload.runs.filter(ScheduledRuns::hangs).isPresent()) {
+      see(Type.JOB_HANGS, List.of(workload.toString()));
+    }
     if (workload.line.has("job") || workload.line.has("completes")) {
       return;
     }

@@ -11,6 +11,7 @@ import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.fake.ServiceSettings;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -343,6 +344,19 @@ final class Workload {
   /** Whether a node with one of its tasks must stay. */
   boolean pinsNodes() {
     return hasLocalData() || line.has("job") || line.has("protect") || mayNotRestart();
+  }
+
+  /** Whether its task excuses that a machine stays. A short run only delays a removal. */
+  boolean mayKeep(Machine machine) {
+    return runs.isPresent() && machine.isOwn() && !line.has("protect")
+        ? hasLongRunOn(machine)
+        : pinsNodes();
+  }
+
+  boolean hasLongRunOn(Machine machine) {
+    Instant hourAgo = world.clock.instant().minus(Duration.ofHours(1));
+    return runs.isPresent()
+        && tasks().stream().anyMatch(it -> machine.has(it) && it.created().isBefore(hourAgo));
   }
 
   /** Whether a drain would use up one of a few attempts, and no other task can take over first. */
