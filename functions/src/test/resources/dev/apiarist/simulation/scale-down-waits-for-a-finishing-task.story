@@ -6,6 +6,6 @@ service name=worker replicas=0 cpu=100 stop=600 grace=1200
 scale at=0 service=worker to=3
 scale at=30 service=worker to=2
 scale at=30 service=filler to=0
-expect at=550 group=web nodes=3 paused=0
-expect at=1000 group=web nodes=2
-end at=1001
+expect at=550 group=web nodes=3 noJournal="it is chosen"
+expect at=1500 group=web nodes=2
+end at=1501

@@ -7,6 +7,7 @@ import dev.apiarist.autoscaling.plan.ReliefPlan;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.fake.TestCluster;
 import dev.apiarist.json.Json;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -51,9 +53,21 @@ class RestartBlockersTest {
   @Test
   void waitsForATaskThatFinishesItsJob() {
     TestCluster cluster = cluster(4, "");
-    cluster.swarm.ignoreStopSignals(new NodeId("n1"));
-    cluster.swarm.scale(cluster.swarm.tasks().getFirst().service(), 3);
-    cluster.swarm.orchestrate();
+    Optional<Instant> now = Optional.of(cluster.clock.instant());
+    cluster.task(
+        new Task(
+            "finishing",
+            5,
+            cluster.swarm.tasks().getFirst().revision(),
+            Optional.of(new NodeId("n2")),
+            Optional.empty(),
+            Task.State.RUNNING,
+            Task.State.REMOVE,
+            "",
+            List.of(),
+            now,
+            now,
+            now));
 
     ReliefPlan plan = plan(cluster);
 
