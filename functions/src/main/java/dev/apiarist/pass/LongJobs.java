@@ -1,6 +1,5 @@
 package dev.apiarist.pass;
 
-import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
@@ -8,6 +7,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.change.FinishingTasks;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;

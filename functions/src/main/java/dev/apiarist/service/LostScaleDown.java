@@ -1,10 +1,10 @@
 package dev.apiarist.service;
 
-import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.FinishingTasks;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.store.ControllerMemory.Kind;

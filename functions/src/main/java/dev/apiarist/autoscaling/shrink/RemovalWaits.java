@@ -2,13 +2,13 @@ package dev.apiarist.autoscaling.shrink;
 
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.shrink.Consolidation.Candidate;
-import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.UnfinishedWork;
 import dev.apiarist.cluster.change.Activity;
+import dev.apiarist.cluster.change.FinishingTasks;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.group.Pool;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package dev.apiarist.node.surge;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
-import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -10,6 +9,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.FinishingTasks;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.node.NodeLifecyclePolicy;

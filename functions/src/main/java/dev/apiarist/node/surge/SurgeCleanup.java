@@ -4,7 +4,6 @@ import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.toCollection;
 
 import dev.apiarist.cluster.Excerpt;
-import dev.apiarist.cluster.FinishingTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
@@ -14,6 +13,7 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.cluster.change.FinishingTasks;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.scheduler.Constraint;

@@ -1,5 +1,10 @@
-package dev.apiarist.cluster;
+package dev.apiarist.cluster.change;
 
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.UnfinishedWork;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
