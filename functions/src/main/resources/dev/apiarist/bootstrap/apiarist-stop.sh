@@ -29,20 +29,30 @@ keep_volumes() {
 # list_tasks: prints a line "<task> <container>" for each task.
 list_tasks() { timeout 30 docker ps --filter label=com.docker.swarm.task.id --format '{{.Label "com.docker.swarm.task.id"}} {{.Names}}'; }
 
-# describe_new_tasks: prints a line "<task> <container> [<grace period> [stopping|on-failure]]" for each task that is not handled.
-describe_new_tasks() {
-  local tasks
-  tasks=$(list_tasks | while read -r task container; do [[ $handled == *" $task "* ]] || echo "$task $container"; done)
-  [[ -n $tasks ]] || return 0
-  timeout 30 python3 -I "$root/usr/local/lib/apiarist/grace.py" "$root/var/lib/docker/swarm/worker/tasks.db" "$tasks" || echo "$tasks"
+# has_shared_files <list of mounts>...: whether one has a writable network file system.
+has_shared_files() { grep -qsE '^[^ ]+ [^ ]+ (nfs4?|cifs|smb3|lustre|ceph|fuse\.glusterfs) rw' "$@"; }
+
+# list_unshared <container>...: prints those that are known to write no shared files. The host's mounts alone do not tell, because systemd
+# removes them early in a shutdown.
+list_unshared() {
+  local process container
+  if has_shared_files "$root"/proc/*/mounts; then
+    timeout 30 docker inspect --format '{{.State.Pid}}{{.Name}}' "$@" |
+      while IFS=/ read -r process container; do has_shared_files "$root/proc/$process/mounts" || echo "$container"; done
+  else
+    printf '%s\n' "$@"
+  fi
 }
 
-# writes_shared_files <container>: whether it has a writable network file system, or may have one.
-writes_shared_files() {
-  local process shared='^[^ ]+ [^ ]+ (nfs4?|cifs|smb3|lustre|ceph|fuse\.glusterfs) rw'
-  grep -qsE "$shared" "$root"/proc/*/mounts || return # not only the host's, which systemd removes early in a shutdown
-  process=$(timeout 5 docker inspect --format '{{.State.Pid}}' "$1") || return 0
-  grep -qsE "$shared" "$root/proc/$process/mounts"
+# describe_new_tasks: prints a line "<task> <container> shared|unshared [<grace period> [stopping|on-failure]]" for each task that is not handled.
+describe_new_tasks() {
+  local task container tasks
+  local -A new=() files=()
+  while read -r task container; do [[ $handled == *" $task "* ]] || new[$container]=$task; done < <(list_tasks)
+  ((${#new[@]})) || return 0
+  while read -r container; do files[$container]=unshared; done < <(list_unshared "${!new[@]}")
+  tasks=$(for container in "${!new[@]}"; do echo "${new[$container]} $container ${files[$container]:-shared}"; done)
+  timeout 30 python3 -I "$root/usr/local/lib/apiarist/grace.py" "$root/var/lib/docker/swarm/worker/tasks.db" "$tasks" || echo "$tasks"
 }
 
 # call_container <seconds> <container>/<call>
@@ -56,12 +66,12 @@ outlasts() {
   (($? == 28))
 }
 
-# stop_task <container> <grace period> <kind>: Swarm does not wait for the task of a node that is Down. So a task must not outlast that
+# stop_task <container> <sharing> <grace period> <kind>: Swarm does not wait for the task of a node that is Down. So a task must not outlast that
 # moment if its replacement could write the same files. A task that Swarm is already stopping gets no second signal, which many programs
 # take as an order to exit at once.
 stop_task() {
-  local container=$1 period=$2 kind=$3 end=$longest left
-  if [[ -n $cut_at ]] && writes_shared_files "$container"; then end=$((cut_at + before_down)); fi
+  local container=$1 sharing=$2 period=$3 kind=$4 end=$longest left
+  if [[ -n $cut_at && $sharing == shared ]]; then end=$((cut_at + before_down)); fi
   left=$((end > SECONDS ? end - SECONDS : 0))
   ((${period:=$left} <= left)) || period=$left
   log "$container has $period s to stop"
@@ -75,14 +85,14 @@ stop_task() {
 # stop_tasks <descriptions>: stops them in the background. Swarm never replaces a task with on-failure if it hears of its clean exit before the
 # node is Down. So the node stays away for that long. If it is not cut off, it leaves the task to the engine, which ends its session first.
 stop_tasks() {
-  local task container period kind
-  while read -r task container period kind && [[ -n $task ]]; do
+  local task container sharing period kind
+  while read -r task container sharing period kind && [[ -n $task ]]; do
     handled+=" $task "
     if [[ $kind == on-failure ]]; then
       [[ -n $cut_at ]] || continue
       sleep "$until_down" &
     fi
-    stop_task "$container" "$period" "$kind" &
+    stop_task "$container" "$sharing" "$period" "$kind" &
   done <<<"$1"
 }
 

@@ -252,6 +252,9 @@ class NodeProtectionTest {
       assertThat(stop(worker, "MAINPID=1", "db reader"))
           .map(call -> call.replaceFirst("=[0-8]$", "=short"))
           .containsExactlyInAnyOrder("db.1/stop?t=short", "reader.1/stop?t=130");
+      assertThat(worker.lines("calls.log"))
+          .containsOnlyOnce("inspected")
+          .containsSubsequence("inspected", "iptables -w -I" + RULE);
     }
 
     @Test
@@ -323,7 +326,7 @@ class NodeProtectionTest {
       machine.program(
           "docker",
           """
-          [[ $1 != inspect ]] || { echo "$4" && exit; } # its name stands for its process
+          [[ $1 != inspect ]] || { echo inspected >>calls.log; for it in "${@:4}"; do echo "$it/$it"; done; exit; } # a name stands for its process
           grep -q listed calls.log && { %s; exit; }
           echo listed >>calls.log
           for task in %s; do echo "$task $task.1"; done
