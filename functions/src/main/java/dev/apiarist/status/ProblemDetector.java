@@ -334,7 +334,7 @@ final class ProblemDetector {
               + reason(instance, decision -> decision.outcome() == Outcome.REFUSED),
           nodes
               .data(node.get())
-              .map("reboot it: "::concat)
+              .map("unless it is rebooting already, reboot it: "::concat)
               .orElseGet(() -> adviceForDown(node.get())));
     }
     LifecycleActions.waitingSince(observation.memory(), group, member)

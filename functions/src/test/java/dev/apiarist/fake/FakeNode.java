@@ -26,7 +26,7 @@ public final class FakeNode {
   static final Instant LONG_AGO = Instant.parse("2026-01-01T00:00:00Z");
 
   public final NodeId id;
-  final String hostname;
+  public String hostname;
   String address;
   public Map<String, String> engineLabels;
   public final Map<String, String> nodeLabels = new LinkedHashMap<>();

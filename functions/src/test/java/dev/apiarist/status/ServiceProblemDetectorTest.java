@@ -197,6 +197,21 @@ class ServiceProblemDetectorTest {
   }
 
   @Test
+  void aConstraintWithAShortHostnameIsToldTheWholeOne() {
+    cluster
+        .node("n9", node -> node.hostname = "ip-10-0-0-9.ec2.internal")
+        .group("front", 1, 1, "n9")
+        .service("db", 0, 0, "node.hostname == ip-10-0-0-9")
+        .pending("db", 1);
+
+    assertThat(detect())
+        .filteredOn(problem -> problem.subject().equals("db"))
+        .singleElement()
+        .satisfies(
+            it -> assertThat(it.action()).endsWith("node.hostname==ip-10-0-0-9.ec2.internal"));
+  }
+
+  @Test
   void aNewVersionIsNotBlamedForTheFailuresOfTheOldOne() {
     TaskSpecRevision old =
         new TaskSpecRevision(revision.service(), revision.number() + 1, revision.template());

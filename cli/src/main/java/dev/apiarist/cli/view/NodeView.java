@@ -174,6 +174,11 @@ record NodeView(
             cpus.text(Format::cpus),
             "memory",
             memory.text(Format::gibibytes),
+            "memory reserve",
+            node.map(Node::memoryReserveBytes)
+                .filter(it -> it > 0)
+                .map(it -> Format.memory(it) + ", kept from containers")
+                .orElse(""),
             "disk",
             disk(use)));
   }

@@ -34,7 +34,9 @@ class DiskTextTest {
     Overview cluster = Clusters.read(answers());
 
     assertThat(Subject.find(cluster, "n1").facts())
-        .contains(new Note("disk", "97% full, 900 MiB free, 4% of inodes used"));
+        .contains(
+            new Note("disk", "97% full, 900 MiB free, 4% of inodes used"),
+            new Note("memory reserve", "487 MiB, kept from containers"));
     assertThat(Subject.find(cluster, "n2").facts()).extracting(Note::label).doesNotContain("disk");
   }
 
@@ -47,7 +49,7 @@ class DiskTextTest {
     return """
         {"status": {"nodes": [{"node": "n1"}, {"node": "n2"}], "use": %s},
          "plan": {"snapshot": {"takenAt": "2026-12-24T10:02:00Z", "services": [], "tasks": [],
-           "nodes": [{"ID": "n1"}, {"ID": "n2"}]}}}
+           "nodes": [{"ID": "n1", "Description": {"Engine": {"Labels": {"apiarist.memory-reserve": "487"}}}}, {"ID": "n2"}]}}}
         """
         .formatted(Json.write(UseReport.write(swarm, usage, now).orElseThrow()));
   }

@@ -276,6 +276,6 @@ public final class AdviceJson {
     return limit > 0
         ? "if it needs more than its limit of %s, raise deploy.resources.limits.memory"
             .formatted(memory(limit))
-        : "it has no limit, so its node ran out. Reserve memory for the services on its nodes";
+        : "it has no limit, so its node ran out. Give the services on its nodes a memory limit and a reservation";
   }
 }

@@ -3,6 +3,7 @@ package dev.apiarist.autoscaling.forecast;
 import static java.util.stream.Collectors.joining;
 
 import dev.apiarist.autoscaling.forecast.GroupCompatibility.Obstacle;
+import dev.apiarist.cluster.Hostnames;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -124,6 +125,24 @@ public record NodeObstacles(PlanningContext context, TaskSpecRevision revision) 
 
   /** Returns what to do about a constraint that nothing meets. */
   String remedy(String constraint) {
+    return wholeHostname()
+        .map("a constraint needs the whole hostname: node.hostname=="::concat)
+        .orElseGet(() -> usualRemedy(constraint));
+  }
+
+  /** Finds the hostname whose short form a constraint asks for in vain. */
+  private Optional<String> wholeHostname() {
+    return Constraint.parseAll(constraints()).orElse(List.of()).stream()
+        .filter(it -> it.key() == Constraint.Key.HOSTNAME && it.isEqual())
+        .flatMap(
+            it ->
+                Hostnames.find(it.value(), context.swarm.nodes(), Node::hostname).stream()
+                    .map(Node::hostname)
+                    .filter(whole -> !whole.equals(it.value())))
+        .findFirst();
+  }
+
+  private String usualRemedy(String constraint) {
     boolean isLabel = constraint.contains(".labels.");
     if (keepsData()) {
       return (isLabel ? "label" : "change the constraint to match") + " the node that has its data";

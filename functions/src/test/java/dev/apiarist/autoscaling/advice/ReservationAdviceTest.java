@@ -250,7 +250,7 @@ class ReservationAdviceTest {
     "3.75, 3.75, a larger instance type or memoryReserve: false",
     "1, 4, a larger instance type or memoryReserve: false",
     "1, 3.5, raise deploy.resources.limits.memory",
-    "3.5, 0, Reserve memory for the services on its nodes"
+    "3.5, 0, a memory limit and a reservation"
   })
   void blamesAKillOnANodeThatLeavesLessThanTheTaskAsksFor(
       double reserved, double limit, String action) {
