@@ -1,6 +1,7 @@
 package dev.apiarist.autoscaling.relief;
 
 import dev.apiarist.autoscaling.forecast.GroupForecast;
+import dev.apiarist.autoscaling.forecast.MoveTarget;
 import dev.apiarist.autoscaling.forecast.NodeTemplateEstimate;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.relief.NodeLoads.Hot;
@@ -210,15 +211,10 @@ public final class RestartTrial {
     return purchase.group.template().orElseThrow().node(id, Node.Role.WORKER);
   }
 
-  /** The rules of {@code MoveCheck}. */
   private boolean mayFail(Service service, Node node, Optional<Purchase> purchase) {
     long memory = node.resources().memoryBytes();
-    return context.rejections().has(service.id(), node.id())
-        || context
-            .reserves()
-            .isTooSmall(node, purchase.map(Purchase::group), service.currentRevision())
-        || node.platform()
-            .flatMap(it -> context.platforms().obstacle(service.currentRevision(), it))
+    return new MoveTarget(context, node, purchase.map(Purchase::group))
+            .obstacle(service)
             .isPresent()
         || (memory < service.currentRevision().template().limit().memoryBytes()
             && loads.tasksOf(service.id()).keySet().stream()

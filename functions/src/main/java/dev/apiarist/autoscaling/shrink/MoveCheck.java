@@ -2,6 +2,7 @@ package dev.apiarist.autoscaling.shrink;
 
 import dev.apiarist.autoscaling.forecast.GroupCompatibility.Obstacle;
 import dev.apiarist.autoscaling.forecast.GroupForecast;
+import dev.apiarist.autoscaling.forecast.MoveTarget;
 import dev.apiarist.autoscaling.forecast.NodeTemplateEstimate;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.forecast.SurplusTasks;
@@ -221,31 +222,9 @@ final class MoveCheck {
   }
 
   private Optional<Obstacle> unsuitable(Service service, Node node) {
-    TaskSpecRevision revision = service.currentRevision();
-    return node.platform()
-        .flatMap(platform -> context.platforms().obstacle(revision, platform))
-        .map(it -> it.of("its tasks could move to " + node.name() + ", but "))
-        .or(() -> belowLimit(revision, node))
-        .or(() -> belowReservation(revision, node))
-        .or(() -> rejection(service, node));
-  }
-
-  private Optional<Obstacle> rejection(Service service, Node node) {
-    return context.rejections().has(service.id(), node.id())
-        ? Optional.of(
-            new Obstacle(
-                "%s could move to %s, which has rejected it"
-                    .formatted(context.name(service.id()), node.name())))
-        : Optional.empty();
-  }
-
-  private Optional<Obstacle> belowReservation(TaskSpecRevision revision, Node node) {
-    return context.reserves().isTooSmall(node, replacement, revision)
-        ? Optional.of(
-            new Obstacle(
-                "%s could move to %s, which cannot give it all the memory that it reserves"
-                    .formatted(context.name(revision.service()), node.name())))
-        : Optional.empty();
+    return new MoveTarget(context, node, replacement)
+        .obstacle(service)
+        .or(() -> belowLimit(service.currentRevision(), node));
   }
 
   /** A limit above the memory of the task's present node says no more than that node does. */
