@@ -76,10 +76,18 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             Invariant.SILENT_HARM,
             "alarms are not recorded",
             "cluster managers=1; group name=web min=1 max=1; service name=app replicas=2 cpu=1500; end at=900",
-            on(
-                "record",
-                call ->
-                    call.argument(Decision.class).is(DecisionKind.ALARM) ? null : call.proceed())),
+            dropAlarms()),
+        plant(
+            Invariant.SILENT_HARM,
+            "failed runs seem complete",
+            "cluster managers=1; group name=web min=1; service name=job job=50 crashes=5 cron=10 endless; end at=1500",
+            misread(
+                Task.class, it -> it.hasFailed() ? with(it, "state", Task.State.COMPLETE) : it)),
+        plant(
+            Invariant.SILENT_HARM,
+            "the alarm for a hung run is not recorded",
+            "cluster managers=1; group name=web min=1; service name=job job=99999 cron=5 endless; end at=5100",
+            dropAlarms()),
         plant(
             Invariant.SILENT_HARM,
             "Down nodes seem ready",
@@ -690,5 +698,11 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
     } catch (ReflectiveOperationException failed) {
       throw new LinkageError("cannot copy " + type, failed);
     }
+  }
+
+  private static Call.Interceptor dropAlarms() {
+    return on(
+        "record",
+        call -> call.argument(Decision.class).is(DecisionKind.ALARM) ? null : call.proceed());
   }
 }
