@@ -165,10 +165,7 @@ final class DataBlockers {
               + (service.hasLocalVolumes() ? "has" : "may have")
               + " left "
               + files,
-          isOwn
-              ? "if the data of %s is not needed, run docker node update --label-rm %s %s"
-                  .formatted(owners(node), LabelKeys.DATA, node.id())
-              : "copy the data if it is needed" + nextStep(node));
+          isOwn ? release(service, node) : "copy the data if it is needed" + nextStep(node));
     }
     if (running.contains(service.id()) && !service.isScheduled()) {
       return Optional.empty();
@@ -188,6 +185,17 @@ final class DataBlockers {
             stopped,
             "pin the service to the node that has its data, or remove the service")
         : Optional.empty();
+  }
+
+  /** The next run of a job would bring the label back. */
+  private String release(Service service, Node node) {
+    String first =
+        service.isScheduled()
+            ? "pin the job to one node, or give it a block or anonymous volume. Then, "
+            : "";
+    return first
+        + "if the data of %s is not needed, run docker node update --label-rm %s %s"
+            .formatted(owners(node), LabelKeys.DATA, node.id());
   }
 
   /** A request can come before any pass has seen a run. */
