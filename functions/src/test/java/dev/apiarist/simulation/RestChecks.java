@@ -131,8 +131,9 @@ record RestChecks(World world) {
   }
 
   private void checkAvailability(Machine machine, FakeNode node) {
-    boolean isOwnManager = machine.pool == world.machines.managers;
-    if (node.availability != (isOwnManager ? Node.Availability.DRAIN : Node.Availability.ACTIVE)) {
+    boolean isDrained =
+        machine.pool == world.machines.managers && !world.story.cluster().has("activeManagers");
+    if (node.availability != (isDrained ? Node.Availability.DRAIN : Node.Availability.ACTIVE)) {
       report(
           Invariant.LEFT_PAUSED,
           machine.isOwn() ? "" : "foreign",

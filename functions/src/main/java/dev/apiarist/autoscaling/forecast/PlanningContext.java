@@ -375,7 +375,8 @@ public final class PlanningContext {
 
   /** Such a task never moves: it ends before its node is drained. */
   public boolean isAwaitedRun(Task task) {
-    return service(task.service()).filter(it -> Removal.waitsFor(task, it, now)).isPresent();
+    Node.Role role = task.node().flatMap(this::node).map(Node::role).orElse(Node.Role.WORKER);
+    return service(task.service()).filter(it -> Removal.waitsFor(task, it, role, now)).isPresent();
   }
 
   /** The takeover of an earlier version has only cordoned its node. */

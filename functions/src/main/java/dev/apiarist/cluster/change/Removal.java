@@ -28,6 +28,7 @@ import java.util.Set;
  * @param stepSince when the step began
  * @param deadline when the removal is rolled back, unless the step has ended
  * @param moves the replicated services that had tasks on the node
+ * @param awaitsRuns whether its first step waits for jobs, before any task moves
  */
 public record Removal(
     Step step,
@@ -36,7 +37,8 @@ public record Removal(
     Instant since,
     Instant stepSince,
     Instant deadline,
-    List<Move> moves) {
+    List<Move> moves,
+    boolean awaitsRuns) {
   private static final Duration TIME_TO_MOVE = Duration.ofMinutes(15);
 
   /** A run that has lasted longer may never end, so no node stays paused for it. */
@@ -126,6 +128,18 @@ public record Removal(
     moves = List.copyOf(moves);
   }
 
+  /** Creates a step that waits for no runs. */
+  public Removal(
+      Step step,
+      Cause cause,
+      Availability availability,
+      Instant since,
+      Instant stepSince,
+      Instant deadline,
+      List<Move> moves) {
+    this(step, cause, availability, since, stepSince, deadline, moves, false);
+  }
+
   /** Creates the first step. Earlier versions paused a node without this label. */
   public static Removal begin(Node node, Cause cause, Instant now) {
     boolean wasActive =
@@ -153,7 +167,8 @@ public record Removal(
                 Arrays.stream(label.get("services").split(",", -1))
                     .filter(it -> !it.isEmpty())
                     .map(Move::parse)
-                    .toList()));
+                    .toList(),
+                label.get("awaits").equals("runs")));
   }
 
   /** Returns the removal of a node that counts as gone: it is not being rolled back. */
@@ -186,19 +201,19 @@ public record Removal(
         .isPresent();
   }
 
-  /** Whether a task is a run of a scheduled job for whose end a removal would wait. */
-  public static boolean waitsFor(Task task, Service service, Instant now) {
-    return service.isScheduled() && task.created().plus(LONGEST_RUN).isAfter(now);
+  /**
+   * Whether a task is a run of a scheduled job for whose end a removal would wait. A manager waits
+   * only briefly, because an even number of managers must not last.
+   */
+  public static boolean waitsFor(Task task, Service service, Node.Role role, Instant now) {
+    Duration longest = role == Node.Role.MANAGER ? SHORT_WAIT : LONGEST_RUN;
+    return service.isScheduled() && task.created().plus(longest).isAfter(now);
   }
 
   /** Returns the first step of a node whose tasks stay until its runs have ended. */
   public Removal awaitingRuns() {
-    return withDeadline(since.plus(LONGEST_RUN).plus(TIME_TO_MOVE));
-  }
-
-  /** Only the deadline shows it, because earlier versions cannot read a further step. */
-  public boolean awaitsRuns() {
-    return step == Step.PAUSE && equals(awaitingRuns());
+    Instant latest = since.plus(LONGEST_RUN).plus(TIME_TO_MOVE);
+    return new Removal(step, cause, availability, since, stepSince, latest, moves, true);
   }
 
   public boolean hasLongAwaitedRuns(Instant now) {
@@ -253,11 +268,11 @@ public record Removal(
   }
 
   public Removal withDeadline(Instant later) {
-    return new Removal(step, cause, availability, since, stepSince, later, moves);
+    return new Removal(step, cause, availability, since, stepSince, later, moves, awaitsRuns);
   }
 
   public Removal withMoves(List<Move> others) {
-    return new Removal(step, cause, availability, since, stepSince, deadline, others);
+    return new Removal(step, cause, availability, since, stepSince, deadline, others, awaitsRuns);
   }
 
   /** Returns the one change that gives a node this step, its availability and other labels. */
@@ -277,7 +292,7 @@ public record Removal(
   }
 
   private String labelValue() {
-    return "step=%s cause=%s availability=%s since=%s stepSince=%s deadline=%s services=%s"
+    return "step=%s cause=%s availability=%s since=%s stepSince=%s deadline=%s services=%s%s"
         .formatted(
             step.word(),
             cause.word(),
@@ -285,6 +300,7 @@ public record Removal(
             since,
             stepSince,
             deadline,
-            moves.stream().map(Move::text).collect(joining(",")));
+            moves.stream().map(Move::text).collect(joining(",")),
+            awaitsRuns ? " awaits=runs" : "");
   }
 }

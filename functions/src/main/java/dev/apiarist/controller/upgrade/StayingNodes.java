@@ -90,7 +90,7 @@ final class StayingNodes {
 
   private boolean endsWithJob(Blocker blocker, Group.Member member) {
     Optional<NodeId> node = state.nodeOf(member.instance()).map(Node::id);
-    return blocker.kind() == Blocker.Kind.NOT_RESTARTED
+    return (blocker.kind() == Blocker.Kind.NOT_RESTARTED || blocker.kind() == Blocker.Kind.RUN)
         && state.services().stream()
             .filter(it -> blocker.service().equals(Optional.of(it.id())))
             .filter(it -> it.isJob() || it.isScheduled())
@@ -119,7 +119,17 @@ final class StayingNodes {
     if (check == null) {
       check = new RemovalCheck(state.swarmState(), now);
     }
-    return state.nodeOf(member.instance()).map(check::blockersAfterRuns).orElse(List.of());
+    return state
+        .nodeOf(member.instance())
+        .map(lacksNewManager(member) ? check::blockers : check::blockersAfterRuns)
+        .orElse(List.of());
+  }
+
+  /** No manager is bought during a run, because an even number of managers must not last. */
+  private boolean lacksNewManager(Group.Member member) {
+    return state.groups().stream()
+        .filter(it -> it.role() == Node.Role.MANAGER && it.members().contains(member))
+        .anyMatch(it -> it.desired() <= it.min());
   }
 
   /** Returns a line for each reason and its remedy, because hundreds of nodes may share one. */
