@@ -39,7 +39,9 @@ public final class ApiaristApp {
       Options options = Options.parse(arguments, environment);
       ClusterConfig config = options.overrides().applyTo(ConfigReader.read(options.config()));
       Path artifact = options.artifact().orElseGet(FunctionsArtifact::file);
-      out.println(Synthesis.synthesise(config, options.id(), artifact, options.out()));
+      out.println(
+          Synthesis.synthesise(
+              config, options.id(), artifact, options.out(), it -> err.println("Warning: " + it)));
       return 0;
     } catch (ConfigException | UsageException refused) {
       err.println(refused.getMessage());

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import software.amazon.awscdk.App;
 import software.amazon.awscdk.AppProps;
 import software.amazon.awscdk.services.lambda.Code;
@@ -25,6 +26,9 @@ public final class Synthesis {
   private static final int MAX_BYTES = 1_000_000;
 
   private static final int MAX_RESOURCES = 500;
+
+  /** The CDK appends a warning's ID to its text. */
+  private static final String OWN_WARNING = " [ack: apiarist:";
 
   private Synthesis() {}
 
@@ -40,9 +44,23 @@ public final class Synthesis {
    */
   public static Path synthesise(
       ClusterConfig config, Optional<String> id, Path artifact, Path out) {
+    return synthesise(config, id, artifact, out, _ -> {});
+  }
+
+  /** Also passes on Apiarist's own warnings, which otherwise only the CDK's CLI shows. */
+  static Path synthesise(
+      ClusterConfig config,
+      Optional<String> id,
+      Path artifact,
+      Path out,
+      Consumer<String> warnings) {
     App app = app(out);
     SwarmStack stack = add(app, config, id, artifact);
     app.synth();
+    stack.getNode().getMetadata().stream()
+        .map(it -> String.valueOf(it.getData()))
+        .filter(it -> it.contains(OWN_WARNING))
+        .forEach(it -> warnings.accept(it.substring(0, it.indexOf(OWN_WARNING))));
     Path template = out.resolve(stack.getTemplateFile());
     requireDeployable(template);
     return template;

@@ -68,6 +68,25 @@ class ApiaristAppTest {
     }
 
     @Test
+    void warnsOfTrustPoliciesAboveTheDefaultQuota() throws IOException {
+      List<String> groups = IntStream.range(0, 24).mapToObj("team-group-%02d"::formatted).toList();
+      String yaml =
+          """
+          cluster: shop-production
+          groups: {%s: {max: 2}}
+          roles: {all: {}, most: {groups: %s}, own: {arn: "arn:aws:iam::123456789012:role/own"}}
+          """
+              .formatted(String.join(": {max: 2}, ", groups), groups.subList(0, 23));
+
+      assertThat(synthesise(yaml, directory.resolve("cdk.out"), Stacks.artifact())).isZero();
+      assertThat(err.toString(StandardCharsets.UTF_8))
+          .hasLineCount(2)
+          .contains(
+              "Warning: roles.all: its trust policy has about 2081 characters",
+              "Warning: roles: the output RoleTrustPolicy has about 2081 characters");
+    }
+
+    @Test
     void includesTheFunctionsArtifactAsAnAsset() throws IOException {
       Path assembly = directory.resolve("cdk.out");
       synthesise(assembly, Stacks.artifact());

@@ -2,6 +2,7 @@ package dev.apiarist.infra.stack;
 
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
+import dev.apiarist.json.Json;
 import dev.apiarist.settings.Section;
 import dev.apiarist.settings.ServiceRole;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import software.amazon.awscdk.Annotations;
 import software.amazon.awscdk.Stack;
 import software.amazon.awscdk.services.iam.AccountRootPrincipal;
 import software.amazon.awscdk.services.iam.IPrincipal;
@@ -23,6 +25,12 @@ import software.constructs.Construct;
  * role's trust policy names the node's role.
  */
 record ServiceRoles(Construct scope, ClusterConfig config) {
+  /**
+   * The default. IAM counts no white space
+   * (https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html).
+   */
+  private static final int TRUST_POLICY_QUOTA = 2048;
+
   List<ServiceRole> all() {
     return ServiceRole.readAll(Section.lenient("", config.settings()));
   }
@@ -43,6 +51,32 @@ record ServiceRoles(Construct scope, ClusterConfig config) {
         created.addManagedPolicy(ManagedPolicy.fromManagedPolicyArn(created, arn, arn));
       }
       NagExemptions.chosenPolicies(created, role.policies());
+      warnOfSize("roles." + role.name() + ": its trust policy", role::isFor);
+    }
+  }
+
+  /** Only warns, because the account's quota may be higher. */
+  private void warnOfSize(String subject, Predicate<String> isIncluded) {
+    // The real account is known only at the deployment.
+    String account = "arn:aws:iam::123456789012";
+    Map<String, Object> statement =
+        Map.of(
+            "Action",
+            "sts:AssumeRole",
+            "Effect",
+            "Allow",
+            "Principal",
+            Map.of("AWS", account + ":root"),
+            "Condition",
+            condition(account, isIncluded));
+    int length =
+        Json.write(Map.of("Version", "2012-10-17", "Statement", List.of(statement))).length();
+    if (length > TRUST_POLICY_QUOTA) {
+      Annotations.of(Stack.of(scope))
+          .addWarningV2(
+              "apiarist:trustPolicyLength",
+              "%s has about %d characters, but IAM allows %d by default: list fewer groups in the role, or raise the quota \"Role trust policy length\""
+                  .formatted(subject, length, TRUST_POLICY_QUOTA));
     }
   }
 
@@ -80,10 +114,12 @@ record ServiceRoles(Construct scope, ClusterConfig config) {
     if (own.isEmpty()) {
       return Optional.empty();
     }
+    Predicate<String> hasOwnRole = group -> own.stream().anyMatch(it -> it.isFor(group));
+    warnOfSize("roles: the output RoleTrustPolicy", hasOwnRole);
     PolicyStatement trust =
         PolicyStatement.Builder.create()
             .actions(List.of("sts:AssumeRole"))
-            .principals(List.of(nodes(group -> own.stream().anyMatch(it -> it.isFor(group)))))
+            .principals(List.of(nodes(hasOwnRole)))
             .build();
     return Optional.of(
         Stack.of(scope)
@@ -92,14 +128,17 @@ record ServiceRoles(Construct scope, ClusterConfig config) {
 
   /** Unlike a principal, a condition still matches after the cluster has been created again. */
   private IPrincipal nodes(Predicate<String> isIncluded) {
+    return new AccountRootPrincipal().withConditions(condition(account(), isIncluded));
+  }
+
+  private Map<String, Object> condition(String account, Predicate<String> isIncluded) {
     ResourceNames names = new ResourceNames(config.cluster());
     List<String> arns =
         Stream.concat(Stream.of(config.managers()), config.groups().stream())
             .filter(it -> isIncluded.test(it.name().value()))
-            .map(it -> account() + ":role/" + names.nodeRole(it))
+            .map(it -> account + ":role/" + names.nodeRole(it))
             .toList();
-    return new AccountRootPrincipal()
-        .withConditions(Map.of("ArnEquals", Map.of("aws:PrincipalArn", arns)));
+    return Map.of("ArnEquals", Map.of("aws:PrincipalArn", arns));
   }
 
   private String account() {
