@@ -151,7 +151,7 @@ class Node(contextlib.ExitStack):
             return 403, "<Code>AccessDenied</Code>"
         self.issued += 1
         key = f"{form['RoleArn'].removeprefix(ARN)} {form['RoleSessionName']} {self.issued}"
-        end = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(self.clock.time() + 3600))
+        end = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(self.clock.time() + int(form["DurationSeconds"])))
         return 200, f"<AccessKeyId>{key}</AccessKeyId><Expiration>{end}</Expiration>"
 
     def answer(self, path: str, body: str) -> tuple[int, str]:

@@ -21,6 +21,7 @@ class NodeTest(unittest.TestCase):
         self.log: list[str] = []
         self.configure(time=self.clock, log=self.log.append, STS_TIMEOUTS=(FOREVER,) * len(roles.STS_TIMEOUTS))
         self.configure(SHORT_WAIT=FOREVER, LONG_WAIT=FOREVER, CONFIRMATION_WAIT=FOREVER)
+        self.configure(LIST_INTERVAL=float("inf"))
         roles.Handler.timeout = FOREVER
         self.node = Node(self.clock, {"orders": "wide", "billing": "wide", "mail": "apiarist.shop.mail"})
         self.addCleanup(self.node.close)
@@ -37,7 +38,7 @@ class NodeTest(unittest.TestCase):
         self.addCleanup(end.set)
         return end
 
-    def hold_credentials_for(self, minutes: int) -> None:
+    def hold_credentials_for(self, minutes: float) -> None:
         self.assertEqual(self.web.ask(), "wide web 1")
         self.clock.sleep(minutes * MINUTE)
 
@@ -77,20 +78,20 @@ class RenewalTest(NodeTest):
         self.clock.sleep(MINUTE)
         self.assertIn("Unavailable: STS answers 503", self.web.ask())
 
-    def test_waits_briefly_while_much_time_is_left(self) -> None:
-        self.hold_credentials_for(44)
+    def test_waits_briefly_while_minutes_are_left(self) -> None:
+        self.hold_credentials_for(57)
         self.configure(SHORT_WAIT=0)
         self.hang_once(self.node.sts)
         self.assertEqual(self.web.ask(), "wide web 1")
 
     def test_waits_longer_when_little_time_is_left(self) -> None:
-        self.hold_credentials_for(46)
+        self.hold_credentials_for(58.5)
         self.configure(SHORT_WAIT=0)
         self.node.sts.delays = [lambda: time.sleep(0.05)]
         self.assertEqual(self.web.ask_at_once(3), ["wide web 2"] * 3)
 
     def test_waits_briefly_in_a_known_outage(self) -> None:
-        self.hold_credentials_for(46)
+        self.hold_credentials_for(58.5)
         self.node.sts.failures = [503] * 3
         self.hold_credentials_for(1)
         self.configure(SHORT_WAIT=0)
@@ -128,6 +129,35 @@ class ChangedRoleTest(NodeTest):
         end.set()
         self.node.finish_calls()
         self.assertEqual(self.web.ask(), "narrow web 2")
+
+    def test_applies_an_answer_of_enroll_that_arrives_during_the_call_of_sts(self) -> None:
+        self.configure(CONFIRMATION_WAIT=0)
+        self.node.entries["orders"] = "narrow"
+        end = self.hang_once(self.node.enroll)
+
+        def finish_enroll() -> None:
+            end.set()
+            self.node.server.roles.refresh.thread.join()
+
+        self.node.sts.delays = [finish_enroll]
+        self.assertEqual(self.web.ask(), "narrow web 2")
+
+    def test_learns_of_a_change_without_a_request(self) -> None:
+        self.node.entries["orders"] = "narrow"
+        self.configure(LIST_INTERVAL=10 * MINUTE, CONFIRMATION_WAIT=0)
+        self.node.server.service_actions()
+        self.node.finish_calls()
+        self.clock.sleep(9 * MINUTE)
+        self.hang_once(self.node.enroll)
+        self.assertEqual(self.web.ask(), "narrow web 1")
+        left = self.node.server.sessions["orders", "web"].last.expires - self.clock.time()
+        self.assertEqual(round(left / MINUTE), 51)
+
+    def test_an_idle_node_with_roles_of_the_stack_calls_nothing(self) -> None:
+        self.configure(LIST_INTERVAL=10 * MINUTE)
+        with Node(self.clock, {"mail": "apiarist.shop.mail"}) as node:
+            node.server.service_actions()
+        self.assertEqual(node.enroll.calls, 0)
 
     def test_a_role_of_the_stack_needs_enroll_only_after_a_denial(self) -> None:
         job = self.node.start("job", "mail")

@@ -57,7 +57,7 @@ public record OutOfDateNodes(
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private static int scriptVersion(Node node) {
+  public static int scriptVersion(Node node) {
     String label = node.engineLabels().getOrDefault(LabelKeys.NODE_SCRIPT, "");
     return label.matches("\\d{1,9}") ? Integer.parseInt(label) : 1;
   }

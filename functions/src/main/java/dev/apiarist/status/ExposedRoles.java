@@ -7,6 +7,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.Instances;
+import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.status.ClusterStatus.Problem;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 record ExposedRoles(List<ServiceRole> roles, List<Node> nodes, List<Group> groups) {
   private static final String SUBJECT = "roles";
   private static final String PAGE = "docs/roles.md#old-nodes";
-  private static final String SCRIPT_OF_0_4 = "2";
+  private static final int SCRIPT_OF_0_4 = 2;
   private static final int MAX_NAMES = 5;
 
   List<Problem> find(Instances ec2) {
@@ -50,7 +51,7 @@ record ExposedRoles(List<ServiceRole> roles, List<Node> nodes, List<Group> group
         instancesWith(role -> role.arn().isPresent()).stream()
             .flatMap(it -> nodeOf(it).stream())
             .filter(it -> it.engineLabels().containsKey(LabelKeys.ROLES))
-            .filter(it -> SCRIPT_OF_0_4.equals(it.engineLabels().get(LabelKeys.NODE_SCRIPT)))
+            .filter(it -> OutOfDateNodes.scriptVersion(it) <= SCRIPT_OF_0_4)
             .map(Node::name));
   }
 

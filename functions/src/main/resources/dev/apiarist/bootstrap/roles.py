@@ -32,13 +32,17 @@ from typing import Any
 VARIABLE = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI"
 # Times are in seconds. After a failed renewal, STS and enroll are not asked again for so long.
 STS_BACKOFF, ENROLL_BACKOFF = 5, 30
+# Renewals within this time share an answer of enroll.
+SHARED_ANSWER = 1
 # The timeout of each attempt. A call of STS that hangs is repeated while the SDK still waits. enroll may start cold.
 STS_TIMEOUTS, ENROLL_TIMEOUTS = (1, 3, 10), (10, 10)
 # How long requests wait for a renewal: with credentials, with credentials that end soon, and without any.
-# Most SDKs wait for a second or two, and then ask again.
+# Most SDKs wait for a second or two, and some never ask again.
 SHORT_WAIT, LONG_WAIT, LONGEST_WAIT = 0.5, 4, 15
-# How long a renewal waits for enroll to confirm an ARN.
-CONFIRMATION_WAIT = 3
+# A renewal cannot wait for a cold start of enroll, so the list is also read at an interval.
+CONFIRMATION_WAIT, LIST_INTERVAL = 0.3, 600
+# An hour is the limit of STS for chained roles.
+SHORTEST_LIFE, LONGEST_LIFE = 2700, 3600
 # For each source address.
 MOST_THREADS, MOST_QUEUED = 16, 1024
 # Loading the certificates takes a part of the second for which SDKs wait.
@@ -85,9 +89,15 @@ class Credentials:
     issued: float = 0
     expires: float = 0
 
-    def has_left(self, share: float) -> bool:
-        """Whether more than this share of their life is left."""
-        return self.expires - time.time() > share * (self.expires - self.issued)
+    def are_fresh(self) -> bool:
+        return time.time() < (self.issued + self.expires) / 2
+
+    def end_soon(self) -> bool:
+        """Most SDKs renew earlier, five minutes or more before the end."""
+        return time.time() > self.expires - 120
+
+    def are_valid(self) -> bool:
+        return time.time() < self.expires
 
 
 @dataclass(frozen=True)
@@ -105,10 +115,9 @@ class Aws:
             raise Refusal(f"enroll answers {status}", 503)
         return dict(json.loads(body))
 
-    def assume(self, arn: str, name: str) -> Credentials:
-        form = urllib.parse.urlencode(
-            {"Action": "AssumeRole", "Version": "2011-06-15", "RoleArn": arn, "RoleSessionName": name}
-        )
+    def assume(self, arn: str, name: str, life: int) -> Credentials:
+        session = {"RoleArn": arn, "RoleSessionName": name, "DurationSeconds": life}
+        form = urllib.parse.urlencode({"Action": "AssumeRole", "Version": "2011-06-15", **session})
         status, body = self.post("sts", self.sts, "application/x-www-form-urlencoded", form, STS_TIMEOUTS)
         found = collections.defaultdict(str, re.findall(r"<(\w+)>([^<]*)</\1>", body))
         if status != 200:
@@ -187,25 +196,38 @@ class RoleList:
     def __init__(self, file: Path, aws: Aws) -> None:
         self.file, self.aws, self.refresh = file, aws, Background(self.read)
         self.arns: dict[str, str] = json.loads(file.read_text())
+        self.confirmed = float("-inf")
 
     def read(self) -> None:
         try:
-            self.arns = self.aws.roles()
+            self.arns, self.confirmed = self.aws.roles(), time.monotonic()
             if self.arns != json.loads(self.file.read_text()):
                 self.file.with_suffix(".new").write_text(json.dumps(self.arns))
                 self.file.with_suffix(".new").replace(self.file)
         except (Refusal, OSError, ValueError) as error:  # the known roles work without the functions
             log(f"cannot update the list of roles: {error}")
 
-    def arn(self, role: str, backoff: float, was_denied: bool = False) -> str:
+    def needs_confirmation(self, role: str) -> bool:
         """STS denies a role that the stack has created as soon as its entry changes, so that role needs no function.
 
         A role of the user can stay allowed for another entry, and only enroll knows of the change.
         """
-        known = self.arns.get(role)
-        if was_denied or not known:
+        created = rf":role/apiarist\.[^./]+\.{re.escape(role)}$"  # see ServiceRole.iamName
+        return not re.search(created, self.arns.get(role, ""))
+
+    def keep_current(self) -> None:
+        if time.monotonic() - self.confirmed > LIST_INTERVAL and any(map(self.needs_confirmation, self.arns)):
+            self.refresh.run(ENROLL_BACKOFF, wait=0)
+
+    def life(self, role: str) -> int:
+        """Credentials end an hour after their ARN was last known to be right, unless enroll is down."""
+        age = time.monotonic() - self.confirmed if self.needs_confirmation(role) else 0
+        return int(max(SHORTEST_LIFE, LONGEST_LIFE - age))
+
+    def arn(self, role: str, backoff: float, is_in_doubt: bool = False) -> str:
+        if is_in_doubt or role not in self.arns:
             self.refresh.run(backoff, LONGEST_WAIT)
-        elif not re.search(rf":role/apiarist\.[^./]+\.{re.escape(role)}$", known):  # see ServiceRole.iamName
+        elif self.needs_confirmation(role):
             self.refresh.run(backoff, CONFIRMATION_WAIT)
         if arn := self.arns.get(role):
             return arn
@@ -227,18 +249,18 @@ class Session:
 
     def answer(self) -> str:
         held, backoff = self.current(), STS_BACKOFF if self.failure else 0
-        if not held.has_left(1 / 2):
+        if not held.are_fresh():
             # Some tools read their credentials only once. But in an outage, short ones are better than a timeout.
-            self.renewal.run(backoff, SHORT_WAIT if held.has_left(1 / 4) or self.failure else LONG_WAIT)
-        if not self.current().has_left(0):
-            self.renewal.run(STS_BACKOFF, LONGEST_WAIT)
+            self.renewal.run(backoff, LONG_WAIT if held.end_soon() and not self.failure else SHORT_WAIT)
+        if not self.current().are_valid():
+            self.renewal.run(STS_BACKOFF, LONGEST_WAIT)  # goes on waiting for the same run
         held = self.current()
-        if not held.has_left(0):
+        if not held.are_valid():
             raise Refusal(*self.failure or ("STS has not answered yet", 503))
         return held.answer
 
     def renew(self) -> None:
-        if self.current().has_left(1 / 2):  # the run before has just ended
+        if self.current().are_fresh():  # the run before has just ended
             return
         try:
             self.last, self.failure = self.assume(), None
@@ -247,14 +269,17 @@ class Session:
             log(f"cannot renew the role {self.role} for {self.name}: {error}")
 
     def assume(self) -> Credentials:
-        backoff = ENROLL_BACKOFF if self.failure else 1
+        backoff = ENROLL_BACKOFF if self.failure else SHARED_ANSWER
         arn = self.roles.arn(self.role, backoff)
         try:
-            return self.aws.assume(arn, self.name)
+            credentials = self.aws.assume(arn, self.name, self.roles.life(self.role))
+            if arn == self.roles.arns.get(self.role):  # enroll may have answered meanwhile
+                return credentials
         except Refusal as refusal:
             if refusal.status != 403:
                 raise
-        return self.aws.assume(self.roles.arn(self.role, backoff, was_denied=True), self.name)
+        arn = self.roles.arn(self.role, backoff, is_in_doubt=True)
+        return self.aws.assume(arn, self.name, self.roles.life(self.role))
 
 
 @dataclass(frozen=True)
@@ -451,6 +476,9 @@ class Server(socketserver.TCPServer):
         self.endpoint, self.containers, self.roles, self.aws = address[0], containers, roles, aws
         self.clients: dict[str, Client] = {}
         self.sessions: dict[tuple[str, str], Session] = {}
+
+    def service_actions(self) -> None:
+        self.roles.keep_current()
 
     def process_request(self, request: Any, client_address: Any) -> None:
         address, port = client_address

@@ -54,14 +54,18 @@ public final class Sts implements AwsService {
 
   /** Checks the caller's policy. The judges check the role's trust policy. */
   private static AwsResponse assumeRole(AwsRequest request, Identities identities) {
-    Map<String, String> form = request.form(Set.of("RoleArn", "RoleSessionName"));
+    Map<String, String> form =
+        request.form(Set.of("RoleArn", "RoleSessionName", "DurationSeconds"));
     String arn = form.getOrDefault("RoleArn", "");
     identities.authorize(request.caller(), request.name(), arn, Map.of());
     if (identities.serviceSession().isZero()) {
       throw new AwsException(503, "ServiceUnavailable", "Service is unavailable");
     }
+    long requested = Long.parseLong(form.getOrDefault("DurationSeconds", "3600"));
     Instant expires =
-        Instant.now().plus(identities.serviceSession()).truncatedTo(ChronoUnit.SECONDS);
+        Instant.now()
+            .plusSeconds(Math.min(requested, identities.serviceSession().toSeconds()))
+            .truncatedTo(ChronoUnit.SECONDS);
     Credentials issued =
         identities.assumeForService(
             arn.replaceFirst(".*/", ""), form.getOrDefault("RoleSessionName", ""), expires);
