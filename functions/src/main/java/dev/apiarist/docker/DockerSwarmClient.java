@@ -129,7 +129,18 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
   @Override
   public String log(Task task, int lines) {
     String path = "/tasks/" + EngineClient.segment(task.id()) + "/logs?stdout=1&stderr=1&tail=";
-    return managers.call(engine -> engine.log(path + lines));
+    return managers.call(engine -> readLogOnce(engine, path + lines));
+  }
+
+  /** A log fails because of the task's node, so another manager would only cost more time. */
+  private static String readLogOnce(EngineClient engine, String path) {
+    try {
+      return engine.log(path);
+    } catch (DependencyException failed) {
+      throw EngineClient.inDoubt(failed)
+          ? new DependencyException(ErrorCode.REFUSED, failed.reason(), failed)
+          : failed;
+    }
   }
 
   @Override

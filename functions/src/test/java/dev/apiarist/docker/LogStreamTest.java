@@ -2,7 +2,10 @@ package dev.apiarist.docker;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.fake.FakeSwarm;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import org.junit.jupiter.api.Test;
@@ -41,5 +44,20 @@ class LogStreamTest {
         new MutualTlsDockerHttpClient.BoundedInputStream(sent, 100, () -> sent.available() == 0);
 
     assertThat(LogStream.read(response)).isEqualTo("out\n(Docker's response ends early)");
+  }
+
+  @Test
+  void asksNoOtherManagerForALogThatHangs() {
+    FakeSwarm tasks = new FakeSwarm();
+    tasks.createService(new ServiceId("job"), "job", 1);
+    tasks.tick();
+    FakeSwarmApi swarm = new FakeSwarmApi();
+    DockerSwarmClient client = swarm.manager();
+    assertThat(client.swarmId()).isNotEmpty();
+    swarm.engine("10.0.0.2").hangs = true;
+
+    assertThatThrownBy(() -> client.log(tasks.tasks().getFirst(), 40))
+        .hasMessageContaining("timed out");
+    assertThat(swarm.engine("10.0.0.1").calls()).noneMatch(it -> it.contains("/logs"));
   }
 }

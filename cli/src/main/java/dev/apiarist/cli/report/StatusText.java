@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.cli.view.Overview;
+import dev.apiarist.cli.view.RunTexts;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Hostnames;
 import dev.apiarist.cluster.Version;
@@ -268,8 +269,7 @@ public final class StatusText {
       List<String> row = cells(service, uncounted, "service", "mode", "running", "desired");
       if (Boolean.TRUE.equals(Json.at(service, "finished"))) {
         row.set(2, "finished");
-      } else if (Json.at(service, "lastRun", "waiting") != null
-          && Json.longAt(service, 0, "running") < Json.longAt(service, 0, "desired")) {
+      } else if (RunTexts.isWaiting(service)) {
         row.set(2, "waiting for a node");
       } else if (Json.at(service, "nextRun") != null
           && Json.longAt(service, 0, "running") == 0

@@ -99,7 +99,7 @@ record ServiceView(
     if (isFinished) {
       tally = "finished";
       rests = "It has finished.";
-    } else if (running == 0 && desired > 0 && status.at("lastRun").is("waiting")) {
+    } else if (RunTexts.isWaiting(status.value())) {
       tally = "waiting";
       rests = "Its run is waiting for a node.";
     } else if (running == 0 && status.has("nextRun") && !(status.has("lastRun") && desired > 0)) {

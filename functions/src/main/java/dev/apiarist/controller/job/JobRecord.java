@@ -19,7 +19,10 @@ public record JobRecord(Progress progress, Runs runs, long version, String probl
   public static final Kind<JobRecord> JOB =
       Kind.of("JOB", Duration.ofDays(3650), JobRecord::read, JobRecord::write);
 
-  /** The one problem that is no failure. It ends when the next run starts. */
+  /**
+   * The one problem that is no failure. It ends when the next run starts. Stored records are
+   * recognised by this text, so it never changes.
+   */
   static final String WRONG_START =
       "a deployment has started it outside its schedule: write replicas: 0";
 

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Starts and ends the runs of scheduled jobs. A job that is not due costs no call. */
@@ -68,17 +69,25 @@ public record JobScheduler(
     JobTasks tasks = JobTasks.read(state, service, record.run(), clock.instant());
     LocalDataRecorder.recordRun(state, service, tasks.present());
     Optional<String> obstacle = EngineCompatibility.whyNoEdits(state.nodes());
-    JobStep.Result step = JobStep.decide(service, cron, record, tasks, obstacle, clock.instant());
-    if (step.action() == JobStep.Action.START && tasks.hasAbandoned()) {
-      // A task without restarts keeps its slot until an update replaces it (moby/swarmkit
-      // manager/orchestrator/restart/restart.go: UpdatableTasksInSlot).
-      state.swarm().forceUpdate(service.id());
-      service = state.refresh(seen);
-      step = JobStep.decide(service, cron, record, tasks, obstacle, clock.instant());
+    Function<Service, JobStep.Result> decide =
+        it -> JobStep.decide(it, cron, record, tasks, obstacle, clock.instant());
+    if (tasks.hasAbandoned() && decide.apply(service).action() == JobStep.Action.START) {
+      service = freeSlot(state, service);
     }
+    JobStep.Result step = decide.apply(service);
     step.failed().ifPresent(it -> logs.read(it, tasks.newest()).store(state.memory(), seen.id()));
     recordEntries(state, Subject.of(service), step.entries());
+    // Last, because scaling to 0 deletes the task, and with it the log and the trace of its volume.
     apply(state, service, step);
+  }
+
+  /**
+   * A task without restarts keeps its slot until an update replaces it (moby/swarmkit {@code
+   * manager/orchestrator/restart/restart.go}: {@code UpdatableTasksInSlot}).
+   */
+  private static Service freeSlot(ClusterState state, Service job) {
+    state.swarm().forceUpdate(job.id());
+    return state.refresh(job);
   }
 
   private void recordEntries(ClusterState state, Subject job, List<JobStep.Entry> entries) {

@@ -130,10 +130,15 @@ final class JobStep {
 
   /** A run by hand only scales the service. */
   private void adoptRun() {
-    open(tasks.newest().flatMap(Task::createdAt).orElse(now).truncatedTo(SECONDS));
+    open(ownTask().flatMap(Task::createdAt).orElse(now).truncatedTo(SECONDS));
     if (service.deployedAt().isPresent() && record.problem().isEmpty()) {
       record = record.withProblem(JobRecord.WRONG_START);
     }
+  }
+
+  /** While the service has a replica, a task that is being removed belongs to the run before. */
+  private Optional<Task> ownTask() {
+    return tasks.newest().filter(it -> it.desiredState() != Task.State.REMOVE);
   }
 
   private void open(Instant at) {
@@ -192,6 +197,9 @@ final class JobStep {
   private String whyEnded(Optional<Task> task) {
     if (task.filter(Task::hasFailed).isPresent()) {
       return "has failed: " + RolloutMonitor.errors(task.stream().toList());
+    }
+    if (hasReplica(service) && record.run().state() == State.STARTING && ownTask().isEmpty()) {
+      return "has no task. Swarm starts none while the run before is still stopping";
     }
     return hasReplica(service)
         ? "was stopped, because its node was drained or went down"

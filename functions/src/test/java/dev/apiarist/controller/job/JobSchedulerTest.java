@@ -242,7 +242,7 @@ class JobSchedulerTest {
   }
 
   @Test
-  void aJobThatFailsEveryOtherTimeNotifiesOnce() {
+  void aJobThatFailsEveryOtherTimeNotifiesOnlyOfItsFirstFailure() {
     schedule("* 9 * * *", "");
     for (int minute = 0; minute < 6; minute += 2) {
       at(Duration.ofMinutes(minute));
@@ -441,6 +441,35 @@ class JobSchedulerTest {
 
     assertThat(cluster.swarm.service(JOB).replicas()).hasValue(0);
     assertThat(log().missing()).contains("Read timed out");
+  }
+
+  @Test
+  void aWrongStartThatAnEarlierVersionStoredRaisesNoAlarm() {
+    String stored =
+        """
+        {"cron": "0 9 * * *", "handled": "2026-11-21T08:00:00Z", "state": "COMPLETED",
+         "startedAt": "2026-11-21T08:00:00Z", "version": 0,
+         "problem": "a deployment has started it outside its schedule: write replicas: 0"}
+        """;
+    cluster.leases.putNote(
+        "nodes", "JOB#report", stored, cluster.clock.instant(), Duration.ofDays(1));
+    passes();
+
+    assertThat(problems()).singleElement().asString().endsWith("write replicas: 0");
+    assertThat(alarms()).isEmpty();
+  }
+
+  @Test
+  void saysWhyARunByHandDoesNotStartWhileTheLastOneStops() {
+    at(Duration.ZERO);
+    cluster.swarm.ignoreStopSignals(cluster.swarm.tasksOf(JOB).getFirst().node().orElseThrow());
+    cluster.swarm.scale(JOB, 0);
+    passes();
+
+    cluster.swarm.scale(JOB, 1);
+    passes();
+
+    assertThat(record().problem()).endsWith("the run before is still stopping");
   }
 
   @TestFactory
