@@ -12,9 +12,12 @@ class FirstSignalTest {
   /** Signals its own wrapper, and prints each signal that comes back. */
   private static final String WORKER =
       """
-      trap 'printf TERM' TERM
-      for _ in $(seq "$0"); do sleep 0.3; kill "$PPID"; done
-      sleep 0.5
+      await() { for _ in $(seq 600); do "$@" && return; sleep 0.1; done; exit 1; }
+      has_trap() { ps -o caught= -p "$PPID" | grep -q '[4-7c-f]...$'; }
+      is_signalled() { [ "$got" ]; }
+      trap 'printf TERM; got=1' TERM
+      await has_trap
+      for _ in $(seq "$0"); do kill "$PPID"; await is_signalled; sleep 0.2; done
       exit 7
       """;
 
