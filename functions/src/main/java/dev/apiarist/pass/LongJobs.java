@@ -39,7 +39,7 @@ public final class LongJobs {
   /** By then, the report that a pass has of a node lists a new container. */
   private static final Duration TIME_TO_REPORT = Duration.ofMinutes(3);
 
-  private static final long DELETED = -1;
+  private static final long UNKNOWN_REVISION = -1;
   private static final String NOT_STOPPING = "-";
 
   private LongJobs() {}
@@ -65,7 +65,7 @@ public final class LongJobs {
 
   /** Whether only a note still has this task. */
   public static boolean isDeleted(Task task) {
-    return task.revision().number() == DELETED;
+    return task.slot() == FinishingTasks.DELETED_SLOT;
   }
 
   /** Notes the running tasks too, because they can be stopped and deleted between two passes. */
@@ -124,7 +124,7 @@ public final class LongJobs {
         FinishingTasks.DELETED_SLOT,
         new TaskSpecRevision(
             new ServiceId(note[0]),
-            DELETED,
+            UNKNOWN_REVISION,
             TaskTemplate.PLAIN,
             Duration.parse(note[2]),
             Duration.ZERO,

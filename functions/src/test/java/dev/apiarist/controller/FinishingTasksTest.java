@@ -8,10 +8,12 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.Activity;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.fake.Agent;
+import dev.apiarist.store.Upgrade;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -118,26 +120,46 @@ class FinishingTasksTest {
     start(Map.of());
     request(2);
 
-    NodeId leaving = beginRemoval();
-    minutes(18);
+    NodeId leaving = beginUpgrade();
+    minutes(16);
 
     assertThat(Removal.of(cluster.swarm.node(leaving)).map(Removal::step))
         .hasValue(Removal.Step.PAUSE);
+    assertThat(
+            Activity.inProgress(cluster.swarm.nodes(), Optional.empty(), cluster.clock.instant()))
+        .isEmpty();
     finishJobsAfterOneSignal();
-    assertThat(cluster.state(nodes.getFirst())).isEqualTo("gone");
+    assertThat(cluster.swarm.nodes()).extracting(Node::id).doesNotContain(leaving);
   }
 
   @Test
   void aRemovalWaitsForOneGracePeriodAtMost() {
     start(Map.of());
     request(3);
-    NodeId leaving = beginRemoval();
+    NodeId leaving = beginUpgrade();
     minutes(15);
 
     request(2);
     minutes(8);
 
     assertThat(cluster.swarm.servingOn(leaving)).isEmpty();
+  }
+
+  @Test
+  void aRemovalAlsoWaitsForAStepDownRightAfterItsWait() {
+    start(Map.of());
+    request(3);
+    beginUpgrade();
+    minutes(1);
+    cluster.swarm.simulate(Agent.INSTANT, 1);
+    cluster.swarm.settle();
+    cluster.pass();
+
+    keepBusy();
+    request(2);
+    minutes(2);
+
+    assertThat(cluster.swarm.surges()).isEmpty();
   }
 
   @Test
@@ -154,14 +176,18 @@ class FinishingTasksTest {
   private void start(Map<String, String> labels) {
     cluster.loads.set("jobs", 4);
     cluster.swarm.change(worker, it -> it.labels(labels).stopGracePeriod(Duration.ofMinutes(20)));
+    keepBusy();
+    request(4);
+    minutes(2);
+  }
+
+  private void keepBusy() {
     cluster.swarm.simulate(
         (task, ticks) ->
             task.state() == Task.State.RUNNING
                 ? Optional.empty()
                 : Agent.INSTANT.advance(task, ticks),
         1);
-    request(4);
-    minutes(2);
   }
 
   private void request(int replicas) {
@@ -169,12 +195,11 @@ class FinishingTasksTest {
     cluster.swarm.settle();
   }
 
-  private NodeId beginRemoval() {
-    Node node = cluster.node(nodes.getFirst());
-    cluster.swarm.changeNode(
-        node.id(),
-        Removal.begin(node, Removal.Cause.UNNEEDED, cluster.clock.instant()).change(Map.of()));
-    return node.id();
+  private NodeId beginUpgrade() {
+    cluster.asg.setTemplateVersion(cluster.web, "2");
+    new Upgrade.Request("1", 1, false, true, Map.of()).write(cluster.clients().memory());
+    minutes(2);
+    return cluster.swarm.nodes().stream().filter(Removal::isLeaving).findFirst().orElseThrow().id();
   }
 
   private int replicasFor(int jobs) {

@@ -2,7 +2,6 @@ package dev.apiarist.node.removal;
 
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.change.Activity;
 import dev.apiarist.cluster.change.Gate;
@@ -25,9 +24,10 @@ import java.util.Optional;
  */
 record RunWait(ClusterState state, Group group, Node node, Removal removal, Instant now) {
   /**
-   * @param job empty if the runs have ended
+   * @param job describes the run, or a finishing task that a surge would signal again; empty if all
+   *     have ended
    */
-  RemovalDecision decide(Optional<Service> job) {
+  RemovalDecision decide(Optional<String> job) {
     boolean isStale =
         removal.hasLongAwaitedRuns(now)
             && !removal.moves().isEmpty()
@@ -37,7 +37,7 @@ record RunWait(ClusterState state, Group group, Node node, Removal removal, Inst
       return new Cancel("its removal " + closed.get().why());
     }
     if (job.isPresent()) {
-      return new Wait(removal, "it leaves after the run of " + job.get().name(), List.of());
+      return new Wait(removal, job.get(), List.of());
     }
     return isStale ? checkAgain() : new Advance(removal.afterRuns(now));
   }

@@ -66,6 +66,7 @@ public record SurgeCleanup(JournalWriter.Factory journals, InstantSource clock) 
           // A label that no longer matches the replicas must go before they match it again.
           && (service.surge().isEmpty() || !ServiceEvacuator.awaitsDrain(state, service))
           && !waitsForDeployment(state, service)
+          // Even such a label waits: a lost job is likelier than a return to the same number.
           && new FinishingTasks(state.swarmState(), clock.instant()).allowWrite(service)) {
         guard.run(Subject.of(service), () -> end(state, service));
       }
