@@ -20,7 +20,8 @@ root="$(mktemp -d)"
 # pg_isready brings libpq, which psycopg2 needs too.
 PATH=$library/bin:$PATH bash "${0%/*}/program-image.sh" python3 postgres initdb pg_isready psql redis-server bash sh sleep | tar -C "$root" -x
 chmod 0755 "$root"
-cp --archive --parents $modules $library/lib /usr/share/{postgresql,zoneinfo} "$root"
+# boto3 cannot be imported without the certificates.
+cp --archive --parents $modules $library/lib /usr/share/{postgresql,zoneinfo} /etc/ssl/certs/ca-certificates.crt "$root"
 echo 'postgres:x:999:999::/:/bin/sh' >>"$root/etc/passwd"
 install --directory --owner=999 --group=999 "$root/var/lib/postgresql/data" "$root/run/postgresql"
 ln -s usr/bin "$root/bin"
