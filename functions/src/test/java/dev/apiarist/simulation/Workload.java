@@ -348,9 +348,8 @@ final class Workload {
 
   /** Whether its task excuses that a machine stays. A short run only delays a removal. */
   boolean mayKeep(Machine machine) {
-    return runs.isPresent() && machine.isOwn() && !line.has("protect")
-        ? hasLongRunOn(machine)
-        : pinsNodes();
+    boolean onlyDelays = runs.isPresent() && machine.isOwn() && !line.has("protect");
+    return onlyDelays ? hasLongRunOn(machine) : pinsNodes();
   }
 
   boolean hasLongRunOn(Machine machine) {
