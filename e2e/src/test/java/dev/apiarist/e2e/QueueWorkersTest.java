@@ -119,7 +119,12 @@ class QueueWorkersTest {
   }
 
   private static void startJobs(String queue, int jobs) {
-    var _ = ask(queue, "enqueue_many([rq.Queue.prepare_data('time.sleep', [60])] * " + jobs + ")");
+    var _ =
+        ask(
+            queue,
+            "enqueue_many([rq.Queue.prepare_data('time.sleep', [60], result_ttl=3600)] * "
+                + jobs
+                + ")");
     cloud.await("busy workers of " + queue, () -> count(queue, "started") == jobs);
   }
 
