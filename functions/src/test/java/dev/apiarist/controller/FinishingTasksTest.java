@@ -13,6 +13,7 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.fake.Agent;
+import dev.apiarist.store.Decision;
 import dev.apiarist.store.Upgrade;
 import java.time.Duration;
 import java.util.List;
@@ -133,6 +134,41 @@ class FinishingTasksTest {
   }
 
   @Test
+  void anUnneededNodeLeavesAfterALongWait() {
+    start(Map.of());
+    request(2);
+    NodeId leaving = beginScaleDown();
+    minutes(16);
+    assertThat(cluster.swarm.servingOn(leaving)).isNotEmpty();
+
+    finishJobsAfterOneSignal();
+
+    assertThat(cluster.journal.decisions())
+        .extracting(Decision::reason)
+        .filteredOn(it -> it.contains("comes back"))
+        .isEmpty();
+    assertThat(cluster.swarm.nodes()).extracting(Node::id).doesNotContain(leaving);
+  }
+
+  @Test
+  void anUnneededNodeIsDrainedAfterOneGracePeriodAndKeptForItsJobs() {
+    start(Map.of());
+    request(6);
+    request(5);
+    NodeId leaving = beginScaleDown();
+    minutes(15);
+
+    request(2);
+    minutes(8);
+
+    assertThat(cluster.journal.decisions())
+        .extracting(Decision::reason)
+        .filteredOn(it -> it.contains("comes back"))
+        .isEmpty();
+    assertThat(cluster.swarm.node(leaving).availability()).isEqualTo(Node.Availability.DRAIN);
+  }
+
+  @Test
   void aRemovalWaitsForOneGracePeriodAtMost() {
     start(Map.of());
     request(3);
@@ -212,6 +248,14 @@ class FinishingTasksTest {
     assertThat(cluster.swarm.stopSignals(worker)).containsOnly(1);
     cluster.swarm.simulate(Agent.INSTANT, 1);
     minutes(5);
+  }
+
+  private NodeId beginScaleDown() {
+    Node node = cluster.node(nodes.getFirst());
+    cluster.swarm.changeNode(
+        node.id(),
+        Removal.begin(node, Removal.Cause.UNNEEDED, cluster.clock.instant()).change(Map.of()));
+    return node.id();
   }
 
   private void minutes(int count) {

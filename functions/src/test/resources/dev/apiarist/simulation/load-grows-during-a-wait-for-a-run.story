@@ -10,5 +10,5 @@ service name=report job=1200 cron=59 cpu=100 memory=64
 scale at=-600 service=app to=1
 bounds at=100 group=spare min=0 max=3
 use at=600 service=shop cpu=1400
-expect terminations=0 service=app fewest=1 journal="its tasks no longer fit"
+expect terminations=0 service=app fewest=1 journal="it comes back: its tasks would fill"
 end at=1500

@@ -55,22 +55,25 @@ record RunWait(ClusterState state, Group group, Node node, Removal removal, Inst
       String why = "the tasks of another node are moving";
       return now.isBefore(removal.deadline()) ? new Wait(removal, why, List.of()) : new Cancel(why);
     }
-    return removal.cause().addsNodes() || fitsElsewhere()
-        ? new Advance(removal.afterRuns(now))
-        : new Cancel("its tasks no longer fit on other nodes");
+    Optional<String> obstacle = removal.cause().addsNodes() ? Optional.empty() : obstacle();
+    return obstacle.isPresent() ? new Cancel(obstacle.get()) : new Advance(removal.afterRuns(now));
   }
 
-  private boolean fitsElsewhere() {
+  /** Returns why the node would not be chosen now. */
+  private Optional<String> obstacle() {
     List<Group.Member> member = node.instance().flatMap(group::member).stream().toList();
-    return RemovalOrder.of(
-            group.shortName(), member, withoutRemoval(), state.usage(), state.usePolicy(), 1, now)
-        .instances()
-        .stream()
-        .anyMatch(RemovalOrder.Candidate::fitting);
+    RemovalOrder order =
+        RemovalOrder.of(
+            group.shortName(), member, withoutRemoval(), state.usage(), state.usePolicy(), 1, now);
+    return order.instances().stream().anyMatch(RemovalOrder.Candidate::fitting)
+        ? Optional.empty()
+        : Optional.of(order.obstacle().orElse("its tasks no longer fit on other nodes"));
   }
 
+  /** Its stopping tasks are left out: they need no other node, and the drain waits for them. */
   private SwarmState withoutRemoval() {
-    SwarmState swarm = state.swarmState();
+    SwarmState swarm =
+        state.swarmState().only(it -> it.isActive() || !it.node().equals(Optional.of(node.id())));
     Node staying = node.withoutLabel(LabelKeys.REMOVAL);
     List<Node> nodes =
         state.nodes().stream().map(it -> it.id().equals(node.id()) ? staying : it).toList();
