@@ -16,6 +16,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Workload;
+import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.Rollback;
 import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.scheduler.Constraint;
@@ -71,6 +72,7 @@ record ServiceProblemDetector(
     swarm.state().services().forEach(this::checkSlowTasks);
     swarm.state().services().forEach(this::checkWaitingUpdate);
     swarm.state().services().forEach(this::checkBlockVolumes);
+    swarm.state().services().stream().filter(Service::isScheduled).forEach(this::checkDataOfJob);
     swarm.state().nodes().forEach(this::checkRollback);
     checkDigests();
   }
@@ -108,6 +110,24 @@ record ServiceProblemDetector(
           "a relief may deploy a newer image of %s, because Swarm knows only the tag"
               .formatted(ResourceText.some(unpinned, MAX_NAMES)),
           "deploy with --resolve-image always while the managers can reach the registry, or write IMAGE@sha256:DIGEST");
+    }
+  }
+
+  /** Such a job can end up keeping every node of its group. */
+  private void checkDataOfJob(Service job) {
+    List<String> nodes =
+        swarm.state().nodes().stream()
+            .filter(node -> LocalData.of(node).stream().anyMatch(it -> it.isNeededBy(job)))
+            .map(Node::name)
+            .sorted()
+            .toList();
+    if (nodes.size() > 1) {
+      swarm.see(
+          job.name(),
+          "its runs have left local volumes on %d nodes, which therefore stay (%s)"
+              .formatted(nodes.size(), ResourceText.some(nodes, MAX_NAMES)),
+          "pin the job to one node, and release the others; ",
+          "docs/planning.md#nodes-with-scheduled-jobs");
     }
   }
 

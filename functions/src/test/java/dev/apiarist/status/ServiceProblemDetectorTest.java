@@ -212,6 +212,24 @@ class ServiceProblemDetectorTest {
   }
 
   @Test
+  void aJobWhoseVolumesKeepSeveralNodesIsAProblem() {
+    cluster
+        .service(
+            "dump",
+            it ->
+                it.replicas(0)
+                    .localVolumes()
+                    .restarts(Service.RestartPolicy.NEVER)
+                    .labels(Map.of("apiarist.cron", "@daily")))
+        .labelled("n2", "apiarist.data", "dump:1");
+    assertThat(problems()).noneMatch(it -> it.contains("local volumes"));
+
+    cluster.labelled("n3", "apiarist.data", "dump:1");
+
+    assertThat(problems()).anyMatch(it -> it.contains("local volumes on 2 nodes"));
+  }
+
+  @Test
   void aNewVersionIsNotBlamedForTheFailuresOfTheOldOne() {
     TaskSpecRevision old =
         new TaskSpecRevision(revision.service(), revision.number() + 1, revision.template());
