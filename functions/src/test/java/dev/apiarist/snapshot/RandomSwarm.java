@@ -58,6 +58,9 @@ final class RandomSwarm {
       instances.add(
           Json.object("instanceId", instance, "nodeId", "n" + i, "lifecycleState", "InService"));
     }
+    if (chance(20)) {
+      addScheduledRun();
+    }
     Map<String, @Nullable Object> group =
         parse("{'name':'web','role':'worker','min':0,'max':9,'desired':%d}".formatted(nodeCount));
     group.put("instances", instances);
@@ -128,6 +131,19 @@ final class RandomSwarm {
         addTask(id, slot, current, "shutdown", pick("rejected", "rejected", "failed"));
       }
     }
+  }
+
+  private void addScheduledRun() {
+    String template = "{'ContainerSpec':{'Image':'app:1'},'RestartPolicy':{'Condition':'none'}}";
+    services.add(
+        parse(
+            """
+            {'ID':'job','Spec':{'Name':'job','Mode':{'Replicated':{'Replicas':1}},
+             'Labels':{'apiarist.cron':'@hourly'},'TaskTemplate':%s}}
+            """
+                .formatted(template)));
+    addTask("job", 1, template, "running", "running");
+    Json.asObject(tasks.getLast()).put("CreatedAt", pick(BEFORE, "2026-12-01T11:59:00Z"));
   }
 
   private String template() {
