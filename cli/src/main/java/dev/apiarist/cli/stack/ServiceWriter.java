@@ -117,7 +117,10 @@ record ServiceWriter(Swarm swarm, SpecMerger merger, Waiter waiter, Terminal out
 
   private static Optional<String> describeRun(LiveService live) {
     if (live.service().hasScheduledRun()) {
-      return Optional.of("its scheduled run has not ended").filter(_ -> !live.hasWaitingRun());
+      return Optional.of(
+              "its scheduled run has not ended. To stop it: docker service scale --detach %s=0"
+                  .formatted(live.name()))
+          .filter(_ -> !live.hasWaitingRun());
     }
     return Optional.of(
             "its run has not ended. To stop it: docker service rm "

@@ -26,6 +26,9 @@ final class JobStep {
   /** Swarm creates a task within a second, but not during an election. */
   private static final Duration TASK_APPEARS = Duration.ofMinutes(1);
 
+  private static final String SLOT_TAKEN =
+      "Swarm starts no task while the run before is still stopping";
+
   enum Action {
     NONE,
     START,
@@ -123,6 +126,11 @@ final class JobStep {
       continueRun(task);
     } else if (task.filter(Task::isComplete).isPresent()) {
       end(State.COMPLETED, Outcome.DONE, "has completed");
+    } else if (hasReplica(service)
+        && record.run().state() == State.STARTING
+        && ownTask().isEmpty()) {
+      // The last lines of the run before stay.
+      end(State.FAILED, Outcome.FAILED, "has no task. " + SLOT_TAKEN);
     } else {
       fail(whyEnded(task));
     }
@@ -198,12 +206,12 @@ final class JobStep {
     if (task.filter(Task::hasFailed).isPresent()) {
       return "has failed: " + RolloutMonitor.errors(task.stream().toList());
     }
-    if (hasReplica(service) && record.run().state() == State.STARTING && ownTask().isEmpty()) {
-      return "has no task. Swarm starts none while the run before is still stopping";
+    if (hasReplica(service) && task.isPresent() && ownTask().isEmpty()) {
+      return "was scaled to 0 and back. " + SLOT_TAKEN;
     }
     return hasReplica(service)
         ? "was stopped, because its node was drained or went down"
-        : "has no result, because it was scaled to 0, as docker stack deploy does";
+        : "has no result, because it was scaled to 0, by hand or by docker stack deploy";
   }
 
   private void fail(String what) {

@@ -137,7 +137,7 @@ class JobSchedulerTest {
     edit(it -> it.replicas(0));
 
     assertThat(runs).hasSize(1);
-    assertThat(record().problem()).contains("as docker stack deploy does");
+    assertThat(record().problem()).contains("by hand or by docker stack deploy");
   }
 
   @Test
@@ -466,10 +466,26 @@ class JobSchedulerTest {
     cluster.swarm.scale(JOB, 0);
     passes();
 
+    RunLog ofStoppedRun = log();
+    cluster.clock.advance(Duration.ofSeconds(1));
+
     cluster.swarm.scale(JOB, 1);
     passes();
 
     assertThat(record().problem()).endsWith("the run before is still stopping");
+    assertThat(log()).isEqualTo(ofStoppedRun);
+  }
+
+  @Test
+  void aQuickRestartByHandDoesNotBlameTheNode() {
+    at(Duration.ZERO);
+    cluster.swarm.ignoreStopSignals(cluster.swarm.tasksOf(JOB).getFirst().node().orElseThrow());
+
+    cluster.swarm.scale(JOB, 0);
+    cluster.swarm.scale(JOB, 1);
+    passes();
+
+    assertThat(record().problem()).contains("was scaled to 0 and back");
   }
 
   @TestFactory
