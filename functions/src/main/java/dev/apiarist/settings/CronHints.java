@@ -41,6 +41,14 @@ final class CronHints {
       return Optional.of("A schedule names times, not an interval" + advice(same + zone));
     }
     List<String> words = List.of(line.replaceFirst("^cron\\((.*)\\)$", "$1").split(" ", -1));
+    if (line.contains(", ")) {
+      return Optional.of("A list has no spaces" + advice(line.replace(", ", ",") + zone));
+    }
+    if (words.size() > 5 && words.get(5).startsWith("/")) {
+      return Optional.of(
+          "The command belongs in the service"
+              + advice(String.join(" ", words.subList(0, 5)) + zone));
+    }
     if (words.size() != 6) {
       return Optional.empty();
     }

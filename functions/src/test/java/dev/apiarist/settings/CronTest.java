@@ -85,6 +85,8 @@ class CronTest {
           0 0 3 ? * 2                     | write 0 3 * * 2. Unlike in Quartz, the weekday 1 is Monday
           */10 * * * * *                  | no field for seconds
           @every 5m                       | write */5 * * * *
+          0 9, 17 * * *                   | no spaces: write 0 9,17 * * *
+          0 3 * * * /bin/backup.sh        | belongs in the service: write 0 3 * * *
           @every 24h                      | write 0 0 * * *
           rate(2 hours)                   | write 0 */2 * * *
           rate(1 minute)                  | write * * * * *
