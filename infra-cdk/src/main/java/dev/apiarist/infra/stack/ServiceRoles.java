@@ -59,8 +59,8 @@ record ServiceRoles(Construct scope, ClusterConfig config) {
   private void warnOfSize(String subject, Predicate<String> isIncluded) {
     // The real account is known only at the deployment.
     String account = "arn:aws:iam::123456789012";
-    Map<String, Object> statement =
-        Map.of(
+    Object statement =
+        Json.object(
             "Action",
             "sts:AssumeRole",
             "Effect",
@@ -70,7 +70,7 @@ record ServiceRoles(Construct scope, ClusterConfig config) {
             "Condition",
             condition(account, isIncluded));
     int length =
-        Json.write(Map.of("Version", "2012-10-17", "Statement", List.of(statement))).length();
+        Json.write(Json.object("Version", "2012-10-17", "Statement", List.of(statement))).length();
     if (length > TRUST_POLICY_QUOTA) {
       Annotations.of(Stack.of(scope))
           .addWarningV2(
