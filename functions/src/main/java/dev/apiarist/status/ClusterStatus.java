@@ -275,7 +275,7 @@ public record ClusterStatus(
   }
 
   private static Problem jobProblem(Service job, JobRecord record) {
-    String lines = "./apiarist status " + job.name() + " shows its last lines; ";
+    String lines = "./apiarist status " + job.name() + " shows what it has printed, if anything; ";
     return Problem.see(
         job.name(),
         record.problem(),

@@ -633,6 +633,13 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     store.activeTasks(service).forEach(task -> store.report(task, Task.State.COMPLETE, ""));
   }
 
+  /** Lets the tasks that a scale-down has removed exit with 0. */
+  public void completeStoppingTasks(ServiceId service) {
+    store.tasksOf(existing(service)).stream()
+        .filter(task -> task.view().desiredState() == Task.State.REMOVE)
+        .forEach(task -> store.report(task, Task.State.COMPLETE, ""));
+  }
+
   /** Sets what the active tasks of a service have written. */
   public void print(ServiceId service, String... lines) {
     store.activeTasks(service).forEach(task -> logs.put(task.view().id(), List.of(lines)));

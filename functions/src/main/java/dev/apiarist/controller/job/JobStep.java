@@ -124,7 +124,7 @@ final class JobStep {
       repeatStart();
     } else if (task.map(Task::isDesired).orElseGet(this::awaitsTask) || isBeingReplaced()) {
       continueRun(task);
-    } else if (task.filter(Task::isComplete).isPresent()) {
+    } else if (ownTask().filter(Task::isComplete).isPresent()) {
       end(State.COMPLETED, Outcome.DONE, "has completed");
     } else if (hasReplica(service)
         && record.run().state() == State.STARTING
@@ -144,7 +144,7 @@ final class JobStep {
     }
   }
 
-  /** While the service has a replica, a task that is being removed belongs to the run before. */
+  /** A task that is being removed has been stopped, or belongs to the run before. */
   private Optional<Task> ownTask() {
     return tasks.newest().filter(it -> it.desiredState() != Task.State.REMOVE);
   }

@@ -477,6 +477,22 @@ class JobSchedulerTest {
   }
 
   @Test
+  void theCleanExitOfAStoppedRunIsNotTheResultOfTheNext() {
+    at(Duration.ZERO);
+    cluster.swarm.ignoreStopSignals(cluster.swarm.tasksOf(JOB).getFirst().node().orElseThrow());
+    cluster.swarm.scale(JOB, 0);
+    passes();
+
+    cluster.swarm.scale(JOB, 1);
+    cluster.swarm.settle();
+    cluster.swarm.completeStoppingTasks(JOB);
+    cluster.pass();
+
+    assertThat(record().problem()).endsWith("the run before is still stopping");
+    assertThat(entries(Outcome.DONE)).isEmpty();
+  }
+
+  @Test
   void aQuickRestartByHandDoesNotBlameTheNode() {
     at(Duration.ZERO);
     cluster.swarm.ignoreStopSignals(cluster.swarm.tasksOf(JOB).getFirst().node().orElseThrow());
