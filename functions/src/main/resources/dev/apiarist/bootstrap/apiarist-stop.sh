@@ -26,32 +26,28 @@ keep_volumes() {
   done
 }
 
-# list_tasks: prints a line "<task> <container>" for each task.
-list_tasks() { timeout 30 docker ps --filter label=com.docker.swarm.task.id --format '{{.Label "com.docker.swarm.task.id"}} {{.Names}}'; }
+# list_tasks: prints a line "<task> <container> <container's ID>" for each task.
+list_tasks() {
+  timeout 30 docker ps --filter label=com.docker.swarm.task.id --format '{{.Label "com.docker.swarm.task.id"}} {{.Names}} {{.ID}}'
+}
 
-# has_shared_files <list of mounts>...: whether one has a writable network file system.
-has_shared_files() { grep -qsE '^[^ ]+ [^ ]+ (nfs4?|cifs|smb3|lustre|ceph|fuse\.glusterfs) rw' "$@"; }
-
-# list_unshared <container>...: prints those that are known to write no shared files. The host's mounts alone do not tell, because systemd
-# removes them early in a shutdown.
-list_unshared() {
-  local process container
-  if has_shared_files "$root"/proc/*/mounts; then
-    timeout 30 docker inspect --format '{{.State.Pid}}{{.Name}}' "$@" |
-      while IFS=/ read -r process container; do has_shared_files "$root/proc/$process/mounts" || echo "$container"; done
-  else
-    printf '%s\n' "$@"
-  fi
+# list_sharing_cgroups: prints the cgroups of the processes that have a writable network file system. A container's cgroup is named after its ID.
+# The host's mounts do not tell, because systemd removes them early in a shutdown. The engine is not asked, because one hung container would block it.
+list_sharing_cgroups() {
+  local lists
+  mapfile -t lists < <(grep -lsE '^[^ ]+ [^ ]+ (nfs4?|cifs|smb3|lustre|ceph|fuse\.glusterfs) rw' "$root"/proc/*/mounts)
+  grep -hs . /dev/null "${lists[@]/%mounts/cgroup}"
 }
 
 # describe_new_tasks: prints a line "<task> <container> shared|unshared [<grace period> [stopping|on-failure]]" for each task that is not handled.
 describe_new_tasks() {
-  local task container tasks
-  local -A new=() files=()
-  while read -r task container; do [[ $handled == *" $task "* ]] || new[$container]=$task; done < <(list_tasks)
+  local line new=() cgroups tasks
+  while read -r line; do [[ $handled == *" ${line%% *} "* ]] || new+=("$line"); done < <(list_tasks)
   ((${#new[@]})) || return 0
-  while read -r container; do files[$container]=unshared; done < <(list_unshared "${!new[@]}")
-  tasks=$(for container in "${!new[@]}"; do echo "${new[$container]} $container ${files[$container]:-shared}"; done)
+  cgroups=$(list_sharing_cgroups)
+  tasks=$(for line in "${new[@]}"; do
+    if [[ $cgroups == *"${line##* }"* ]]; then echo "${line% *} shared"; else echo "${line% *} unshared"; fi
+  done)
   timeout 30 python3 -I "$root/usr/local/lib/apiarist/grace.py" "$root/var/lib/docker/swarm/worker/tasks.db" "$tasks" || echo "$tasks"
 }
 
@@ -70,11 +66,11 @@ outlasts() {
 # moment if its replacement could write the same files. A task that Swarm is already stopping gets no second signal, which many programs
 # take as an order to exit at once.
 stop_task() {
-  local container=$1 sharing=$2 period=$3 kind=$4 end=$longest left
-  if [[ -n $cut_at && $sharing == shared ]]; then end=$((cut_at + before_down)); fi
+  local container=$1 sharing=$2 period=$3 kind=$4 end=$longest why='' left
+  if [[ -n $cut_at && $sharing == shared ]]; then end=$((cut_at + before_down)) why=', because it can write to a network file system'; fi
   left=$((end > SECONDS ? end - SECONDS : 0))
   ((${period:=$left} <= left)) || period=$left
-  log "$container has $period s to stop"
+  log "$container has $period s to stop$why"
   if [[ $kind != stopping ]]; then
     call_container $((period + 5)) "$container/stop?t=$period"
   elif ((period == 0)) || outlasts "$period" "$container"; then

@@ -252,9 +252,7 @@ class NodeProtectionTest {
       assertThat(stop(worker, "MAINPID=1", "db reader"))
           .map(call -> call.replaceFirst("=[0-8]$", "=short"))
           .containsExactlyInAnyOrder("db.1/stop?t=short", "reader.1/stop?t=130");
-      assertThat(worker.lines("calls.log"))
-          .containsOnlyOnce("inspected")
-          .containsSubsequence("inspected", "iptables -w -I" + RULE);
+      assertThat(worker.file("stop.log")).containsOnlyOnce("it can write to a network file system");
     }
 
     @Test
@@ -266,14 +264,17 @@ class NodeProtectionTest {
       String late =
           "mkdir late 2>/dev/null && "
               + Machine.find("sleep")
-              + " 8; echo new new.1; echo old old.1";
+              + " 8; echo new new.1 id-new.1; echo old old.1 id-old.1";
 
       assertThat(stop(worker, "MAINPID=1", "", late))
           .containsExactlyInAnyOrder("new.1/stop?t=0", "old.1/kill");
     }
 
     @ParameterizedTest
-    @CsvSource({"echo db db.1, these tasks still run", "false, the engine does not list its tasks"})
+    @CsvSource({
+      "echo db db.1 id-db.1, these tasks still run",
+      "false, the engine does not list its tasks"
+    })
     void itReportsOnlyAStopThatItHasSeen(String laterListing, String result) throws IOException {
       boot(worker);
 
@@ -284,6 +285,7 @@ class NodeProtectionTest {
 
     private void shareFiles(String container, String mode) throws IOException {
       worker.write("proc/" + container + "/mounts", ":/ /data nfs4 " + mode + ",hard 0 0\n");
+      worker.write("proc/" + container + "/cgroup", "0::/docker-id-" + container + ".scope\n");
     }
 
     @Test
@@ -326,10 +328,10 @@ class NodeProtectionTest {
       machine.program(
           "docker",
           """
-          [[ $1 != inspect ]] || { echo inspected >>calls.log; for it in "${@:4}"; do echo "$it/$it"; done; exit; } # a name stands for its process
+          [[ $1 == ps ]] || exit 1
           grep -q listed calls.log && { %s; exit; }
           echo listed >>calls.log
-          for task in %s; do echo "$task $task.1"; done
+          for task in %s; do echo "$task $task.1 id-$task.1"; done
           """
               .formatted(laterListing, tasks));
       machine.write("stop", variable + " usr/local/sbin/apiarist-stop >stop.log 2>&1");
