@@ -89,6 +89,12 @@ public record Node(
     return mib != null && MIB.matcher(mib).matches() ? Long.parseLong(mib) << 20 : 0;
   }
 
+  /** The version of the script that has set it up. */
+  public int scriptVersion() {
+    String label = engineLabels.getOrDefault(LabelKeys.NODE_SCRIPT, "");
+    return label.matches("\\d{1,9}") ? Integer.parseInt(label) : 1;
+  }
+
   /** Returns what all its containers together can use. The scheduler offers {@link #resources}. */
   public Resources usableResources() {
     return new Resources(

@@ -41,13 +41,13 @@ public record OutOfDateNodes(
   public static OutOfDateNodes of(List<Node> nodes, boolean measuresUsage) {
     return new OutOfDateNodes(
         withOldScripts(nodes),
-        instances(nodes, node -> scriptVersion(node) < SCRIPT_VERSION),
+        instances(nodes, node -> node.scriptVersion() < SCRIPT_VERSION),
         instances(
             nodes, node -> measuresUsage && !node.engineLabels().containsKey(LabelKeys.USAGE)));
   }
 
   public static Set<InstanceId> withOldScripts(List<Node> nodes) {
-    return instances(nodes, node -> scriptVersion(node) < OLDEST_SUFFICIENT_VERSION);
+    return instances(nodes, node -> node.scriptVersion() < OLDEST_SUFFICIENT_VERSION);
   }
 
   private static Set<InstanceId> instances(List<Node> nodes, Predicate<Node> filter) {
@@ -55,11 +55,6 @@ public record OutOfDateNodes(
         .filter(filter)
         .flatMap(node -> node.claimedInstance().filter(node::isBoundTo).stream())
         .collect(Collectors.toUnmodifiableSet());
-  }
-
-  public static int scriptVersion(Node node) {
-    String label = node.engineLabels().getOrDefault(LabelKeys.NODE_SCRIPT, "");
-    return label.matches("\\d{1,9}") ? Integer.parseInt(label) : 1;
   }
 
   public boolean contains(Group.Member member) {

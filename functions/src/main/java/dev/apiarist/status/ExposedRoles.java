@@ -7,7 +7,6 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.Instances;
-import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.status.ClusterStatus.Problem;
 import java.util.List;
@@ -51,7 +50,7 @@ record ExposedRoles(List<ServiceRole> roles, List<Node> nodes, List<Group> group
         instancesWith(role -> role.arn().isPresent()).stream()
             .flatMap(it -> nodeOf(it).stream())
             .filter(it -> it.engineLabels().containsKey(LabelKeys.ROLES))
-            .filter(it -> OutOfDateNodes.scriptVersion(it) <= SCRIPT_OF_0_4)
+            .filter(it -> it.scriptVersion() <= SCRIPT_OF_0_4)
             .map(Node::name));
   }
 

@@ -1,6 +1,5 @@
 package dev.apiarist.autoscaling.forecast;
 
-import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.TaskSpecRevision;
@@ -20,14 +19,14 @@ public final class MemoryReserves {
   private static final long BASE_BYTES = 448L << 20;
 
   private final PlanningContext context;
-  private final Set<String> scriptsWithReserve;
+  private final Set<Integer> scriptsWithReserve;
 
   MemoryReserves(PlanningContext context) {
     this.context = context;
     this.scriptsWithReserve =
         context.swarm.nodes().stream()
             .filter(it -> it.memoryReserveBytes() > 0)
-            .map(MemoryReserves::script)
+            .map(Node::scriptVersion)
             .collect(Collectors.toSet());
   }
 
@@ -63,10 +62,8 @@ public final class MemoryReserves {
         && context.pool(group).groups().stream()
             .flatMap(it -> it.nodes().stream())
             .noneMatch(
-                it -> it.memoryReserveBytes() == 0 && scriptsWithReserve.contains(script(it)));
-  }
-
-  private static String script(Node node) {
-    return node.engineLabels().getOrDefault(LabelKeys.NODE_SCRIPT, "");
+                it ->
+                    it.memoryReserveBytes() == 0
+                        && scriptsWithReserve.contains(it.scriptVersion()));
   }
 }

@@ -56,7 +56,7 @@ record PauseWaits(
     Duration longest = isLaunching ? RemovalDecision.LONGEST_EXTENSION : TIME_TO_PLAN;
     return now.isBefore(removal.since().plus(longest))
         && (moves.stream().anyMatch(it -> state.usage().isMeasured(it.service()))
-            || (removal.cause() == Cause.TAKEOVER
+            || (isTakeover()
                 && !UnreservedTasks.of(state.swarmState(), state.usage(), state.usePolicy())
                     .isEmpty()));
   }
@@ -100,7 +100,7 @@ record PauseWaits(
   }
 
   Optional<String> overload() {
-    return removal.step() == Step.PAUSE && removal.cause() == Cause.TAKEOVER
+    return removal.step() == Step.PAUSE && isTakeover()
         ? TakeoverLoad.overload(state.takeoverSnapshot())
         : Optional.empty();
   }
