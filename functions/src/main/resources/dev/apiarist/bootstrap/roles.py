@@ -24,7 +24,7 @@ import threading
 import time
 import urllib.parse
 import weakref
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -35,13 +35,13 @@ STS_BACKOFF, ENROLL_BACKOFF = 5, 30
 # Renewals within this time share an answer of enroll.
 SHARED_ANSWER = 1
 # The timeout of each attempt. A call of STS that hangs is repeated while the SDK still waits. enroll may start cold.
-STS_TIMEOUTS, ENROLL_TIMEOUTS = (1, 3, 10), (10, 10)
+STS_TIMEOUTS, ENROLL_TIMEOUTS = (0.5, 3, 10), (10, 10)
 # How long requests wait for a renewal: with credentials, with credentials that end soon, and without any.
 # Most SDKs wait for a second or two, and some never ask again.
 SHORT_WAIT, LONG_WAIT, LONGEST_WAIT = 0.5, 4, 15
 # A renewal cannot wait for a cold start of enroll, so the list is also read at an interval.
 CONFIRMATION_WAIT, LIST_INTERVAL = 0.3, 600
-# An hour is the limit of STS for chained roles.
+# Every role allows an hour, also a chained one.
 SHORTEST_LIFE, LONGEST_LIFE = 2700, 3600
 # For each source address.
 MOST_THREADS, MOST_QUEUED = 16, 1024
@@ -127,10 +127,10 @@ class Aws:
         expires = calendar.timegm(time.strptime(found["Expiration"][:19], "%Y-%m-%dT%H:%M:%S"))
         return Credentials(arn, json.dumps(answer), time.time(), expires)
 
-    def post(self, service: str, url: str, content_type: str, body: str, timeouts: tuple[int, ...]) -> tuple[int, str]:
+    def post(self, service: str, url: str, content_type: str, body: str, timeouts: Sequence[float]) -> tuple[int, str]:
         """Repeats a call that has failed but was not denied. Some SDKs never repeat their own request."""
 
-        def attempt(timeout: int) -> tuple[int, str]:
+        def attempt(timeout: float) -> tuple[int, str]:
             headers = self.sign(self.node_credentials(timeout), service, url, content_type, body)
             return request(url, "POST", body, headers, timeout)
 
@@ -142,7 +142,7 @@ class Aws:
             time.sleep(0.1 * failures)
         return attempt(timeouts[-1])
 
-    def node_credentials(self, timeout: int) -> Any:
+    def node_credentials(self, timeout: float) -> Any:
         def read(method: str, path: str, headers: dict[str, str]) -> str:
             status, body = request(f"{self.imds}/latest/{path}", method, "", headers, timeout)
             if status != 200:
