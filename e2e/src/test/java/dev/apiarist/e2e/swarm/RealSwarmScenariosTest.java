@@ -93,7 +93,9 @@ class RealSwarmScenariosTest extends SwarmScenarios {
 
   private void joinAgain(Stage.Worker worker) {
     String join = "docker swarm join --token " + swarm.joinToken(Node.Role.WORKER) + " " + address;
-    engines.on(instance(worker), "docker swarm leave --force; " + join);
+    // Leaving times out while the tasks of earlier scenarios use their grace period.
+    String kill = "docker ps --quiet | xargs --no-run-if-empty docker kill";
+    engines.on(instance(worker), kill + "; docker swarm leave --force; " + join);
   }
 
   private void awaitWorkers() {
