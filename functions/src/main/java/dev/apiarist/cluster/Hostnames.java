@@ -73,15 +73,26 @@ public final class Hostnames {
     return LONG_NAME.matcher(text).replaceAll(it -> Matcher.quoteReplacement(shown(it.group())));
   }
 
-  /** Returns the long hostnames in a text, and those that they could be mistaken for. */
-  public Set<String> neededFor(String text) {
+  /**
+   * Returns the long hostnames in a text, and those that they could be mistaken for.
+   *
+   * @param further more hostnames. Only similar ones are indexed, because there may be thousands
+   */
+  public Set<String> neededFor(String text, Collection<String> further) {
     return LONG_NAME
         .matcher(text)
         .results()
         .map(MatchResult::group)
-        .filter(it -> alike(it).contains(it))
-        .flatMap(it -> alike(it).stream())
+        .distinct()
+        .flatMap(it -> alikeIfKnown(it, further).stream())
         .collect(toSet());
+  }
+
+  private Set<String> alikeIfKnown(String name, Collection<String> further) {
+    String start = shortForm(name);
+    Set<String> alike =
+        and(further.stream().filter(it -> it.startsWith(start)).toList()).alike(name);
+    return alike.contains(name) ? alike : Set.of();
   }
 
   private Set<String> alike(String name) {

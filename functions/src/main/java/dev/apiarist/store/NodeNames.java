@@ -126,7 +126,7 @@ public record NodeNames(Map<String, String> names, Hostnames hostnames) {
             .filter(names::containsKey)
             .collect(toMap(id -> id, this::of, (first, _) -> first, HashMap::new));
     Set<String> needed =
-        new HashSet<>(hostnames.and(names.values()).neededFor(text + " " + used.values()));
+        new HashSet<>(hostnames.neededFor(text + " " + used.values(), names.values()));
     used.values().forEach(needed::remove);
     names.forEach(
         (id, host) -> {
