@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the manual's wrapper for workers. */
 class FirstSignalTest {
-  /** Signals its own wrapper, and prints each signal that comes back. */
+  /** Sends bursts of signals to its own wrapper, and prints each signal that comes back. */
   private static final String WORKER =
       """
       await() { for _ in $(seq 600); do "$@" && return; sleep 0.1; done; exit 1; }
@@ -17,7 +17,7 @@ class FirstSignalTest {
       is_signalled() { [ "$got" ]; }
       trap 'printf TERM; got=1' TERM
       await has_trap
-      for _ in $(seq "$0"); do kill "$PPID"; await is_signalled; sleep 0.2; done
+      for _ in $(seq "$0"); do kill $(yes "$PPID" | head -n 20000); await is_signalled; sleep 0.2; done
       exit 7
       """;
 
