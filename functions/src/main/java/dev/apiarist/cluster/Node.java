@@ -50,6 +50,7 @@ public record Node(
   public static final Duration TASK_HISTORY_LIMIT = Duration.ofHours(23);
 
   private static final Pattern MIB = Pattern.compile("[0-9]{1,8}");
+  private static final Pattern SCRIPT_VERSION = Pattern.compile("[0-9]{1,9}");
 
   public Node {
     nodeLabels = Map.copyOf(nodeLabels);
@@ -92,7 +93,7 @@ public record Node(
   /** The version of the script that has set it up. */
   public int scriptVersion() {
     String label = engineLabels.getOrDefault(LabelKeys.NODE_SCRIPT, "");
-    return label.matches("\\d{1,9}") ? Integer.parseInt(label) : 1;
+    return SCRIPT_VERSION.matcher(label).matches() ? Integer.parseInt(label) : 1;
   }
 
   /** Returns what all its containers together can use. The scheduler offers {@link #resources}. */
