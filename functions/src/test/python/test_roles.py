@@ -111,6 +111,11 @@ class ChangedRoleTest(NodeTest):
         del self.node.entries["orders"]
         self.assertIn("AccessDenied: this node's group has no role 'orders'", self.web.ask())
 
+    def test_takes_a_new_arn_after_that_of_another_cluster(self) -> None:
+        with Node(self.clock, dict.fromkeys(["orders", "billing"], "apiarist.other.orders")) as node:
+            node.entries["orders"] = "narrow"
+            self.assertEqual(node.start("web", "orders").ask(), "narrow web 1")
+
     def test_one_failed_call_of_enroll_hides_no_change(self) -> None:
         self.node.entries["orders"] = "narrow"
         self.node.enroll.failures = [503]

@@ -297,7 +297,8 @@ public final class EnrollHandler {
             settings.retryPeriod(),
             instance.warm(),
             clients.volumes().isPresent(),
-            hasRoles ? roles(caller, instance.group()) : "");
+            hasRoles ? roles(caller, instance.group()) : "",
+            ServiceRole.arnPrefix(caller.iamPrefix(), settings.cluster()));
     record(instance, Outcome.WAITING, "it got its node script");
     return new EnrollResponse.Text("text/x-shellscript", Map.of(), script.text());
   }

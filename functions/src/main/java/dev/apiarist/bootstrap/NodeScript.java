@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  * @param warm whether the instance is in a warm pool, so that it has time to pull all images
  * @param volumes whether the node mounts block volumes
  * @param roles the ARNs of the roles for containers, as JSON; empty without the program for them
+ * @param stackRolePrefix the start of the ARNs of those roles that the stack has created
  */
 record NodeScript(
     Instance instance,
@@ -37,7 +38,8 @@ record NodeScript(
     Duration retryPeriod,
     boolean warm,
     boolean volumes,
-    String roles) {
+    String roles,
+    String stackRolePrefix) {
   private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z]+(?:_[A-Z]+)*)@");
 
   /** The rest of a shutdown is for the engine, the volumes and the log. */
@@ -83,6 +85,7 @@ record NodeScript(
         "PROGRAM_USAGE",
         engine.settings().usageInterval().map(it -> usageProgram(it, words)).orElse(""));
     words.put("ROLES", roles);
+    words.put("STACK_ROLE_PREFIX", stackRolePrefix);
     words.put("ROLES_PY", roles.isEmpty() ? "" : ScriptFiles.read("roles.py"));
     words.put("PROGRAM_ROLES", roles.isEmpty() ? "" : render("apiarist-roles.sh", words));
     return render("node.sh", words);

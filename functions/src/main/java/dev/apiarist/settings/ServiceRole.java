@@ -98,12 +98,18 @@ public record ServiceRole(
     return groups.isEmpty() ? !group.equals(MANAGERS) : groups.contains(group);
   }
 
-  /**
-   * With dots, because {@code enroll} takes some names with hyphens for those of nodes. {@code
-   * roles.py} knows this form too.
-   */
   public String iamName(String cluster) {
-    return "apiarist." + cluster + "." + name;
+    return namePrefix(cluster) + name;
+  }
+
+  /** With dots, because {@code enroll} takes some names with hyphens for those of nodes. */
+  private static String namePrefix(String cluster) {
+    return "apiarist." + cluster + ".";
+  }
+
+  /** Returns what precedes a role's name in its ARN, if the stack creates the role. */
+  public static String arnPrefix(String account, String cluster) {
+    return account + ":role/" + namePrefix(cluster);
   }
 
   /**
@@ -112,6 +118,6 @@ public record ServiceRole(
    * @param account the start of the account's ARNs, such as {@code arn:aws:iam::123456789012}
    */
   public String arnIn(String account, String cluster) {
-    return arn.orElse(account + ":role/" + iamName(cluster));
+    return arn.orElse(arnPrefix(account, cluster) + name);
   }
 }

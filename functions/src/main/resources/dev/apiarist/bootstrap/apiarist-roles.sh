@@ -20,4 +20,4 @@ table ip apiarist {
 END
 ulimit -n "$(ulimit -Hn)" # each container may hold some connections
 exec python3 -I "$root/usr/local/lib/apiarist/roles.py" "$endpoint" "$port" \
-  "$root" "$region" "$imds" "$enroll" "${AWS_ENDPOINT_URL_STS:-https://$token_service}"
+  "$root" "$region" "$imds" "$enroll" "${AWS_ENDPOINT_URL_STS:-https://$token_service}" @STACK_ROLE_PREFIX@

@@ -193,8 +193,9 @@ class Background:
 class RoleList:
     """The roles of the node's group. The node script writes them, and enroll knows later changes."""
 
-    def __init__(self, file: Path, aws: Aws) -> None:
-        self.file, self.aws, self.refresh = file, aws, Background(self.read)
+    def __init__(self, file: Path, stack_prefix: str, aws: Aws) -> None:
+        """The ARN of a role that the stack has created is the prefix and the role's name."""
+        self.file, self.stack_prefix, self.aws, self.refresh = file, stack_prefix, aws, Background(self.read)
         self.arns: dict[str, str] = json.loads(file.read_text())
         self.confirmed = float("-inf")
 
@@ -212,8 +213,7 @@ class RoleList:
 
         A role of the user can stay allowed for another entry, and only enroll knows of the change.
         """
-        created = rf":role/apiarist\.[^./]+\.{re.escape(role)}$"  # see ServiceRole.iamName
-        return not re.search(created, self.arns.get(role, ""))
+        return self.arns.get(role) != self.stack_prefix + role
 
     def keep_current(self) -> None:
         if time.monotonic() - self.confirmed > LIST_INTERVAL and any(map(self.needs_confirmation, self.arns)):
@@ -523,9 +523,9 @@ def log(line: str) -> None:
 
 
 def main() -> None:
-    endpoint, port, root, region, imds, enroll, sts = sys.argv[1:]
+    endpoint, port, root, region, imds, enroll, sts, stack_prefix = sys.argv[1:]
     aws = Aws(region, imds, enroll, sts)
-    roles = RoleList(Path(root + "/etc/apiarist/roles.json"), aws)
+    roles = RoleList(Path(root + "/etc/apiarist/roles.json"), stack_prefix, aws)
     Server((endpoint, int(port)), Containers(Path("/proc"), root + "/run/docker.sock"), roles, aws).serve_forever()
 
 

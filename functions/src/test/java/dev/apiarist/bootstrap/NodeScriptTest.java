@@ -135,7 +135,8 @@ class NodeScriptTest {
                 Duration.ofMinutes(9),
                 true,
                 true,
-                "{}");
+                "{}",
+                "arn:aws:iam::123456789012:role/apiarist.demo.");
         assertShellcheck(script.text());
         assertThat(StandardCharsets.US_ASCII.newEncoder().canEncode(script.text())).isTrue();
       }
@@ -268,6 +269,8 @@ class NodeScriptTest {
       assertThat(machine.file("etc/apiarist/roles.json"))
           .contains("role/apiarist.demo.tools")
           .doesNotContain("orders");
+      assertThat(machine.file("usr/local/sbin/apiarist-roles"))
+          .containsPattern(" 'arn:aws:iam::\\d{12}:role/apiarist.demo.'");
       assertThat(machine.file("etc/systemd/system/apiarist-roles.service"))
           .contains("Before=docker.service", "ExecStartPost=", ":51679");
       assertThat(machine.lines("calls.log"))
