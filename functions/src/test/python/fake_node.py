@@ -114,7 +114,10 @@ class Node(contextlib.ExitStack):
         url = f"http://{LOOPBACK}:{cloud.server_address[1]}"
         aws = roles.Aws("us-east-1", url, url + "/enroll", url + "/sts")
         self.server = roles.Server(
-            (LOOPBACK, 0), roles.Containers(self.root, engine), roles.RoleList(self.file, ARN + "apiarist.shop.", aws), aws
+            (LOOPBACK, 0),
+            roles.Containers(self.root, engine),
+            roles.RoleList(self.file, ARN + "apiarist.shop.", aws),
+            aws,
         )
         for server in (cloud, socketserver.UnixStreamServer(engine, self.handler()), self.server):
             threading.Thread(target=self.enter_context(server).serve_forever, args=[0.005]).start()
