@@ -1,7 +1,7 @@
 package dev.apiarist.benchmarks;
 
 import dev.apiarist.cli.Main;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.apiarist.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.local.checkout.Checkout;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

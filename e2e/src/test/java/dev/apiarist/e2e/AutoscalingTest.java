@@ -11,7 +11,7 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.RegistryLogin;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.json.Json;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.nio.file.Files;

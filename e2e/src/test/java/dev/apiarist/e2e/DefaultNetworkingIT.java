@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.local.engine.Command;
 import dev.apiarist.local.engine.Guest;
 import dev.apiarist.local.engine.GuestImage;
+import dev.apiarist.program.Command;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.nio.file.Files;

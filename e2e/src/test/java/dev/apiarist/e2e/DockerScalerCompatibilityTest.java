@@ -7,7 +7,7 @@ import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.e2e.CompatibilityCoverageTest.Covers;
 import dev.apiarist.local.autoscaling.Faults;
 import dev.apiarist.local.cloud.LocalCloud;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import dev.apiarist.store.Decision;
 import java.net.http.HttpResponse;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.local.engine.Docker;
 import dev.apiarist.local.engine.DockerMachines;
 import dev.apiarist.local.engine.NodeImage;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

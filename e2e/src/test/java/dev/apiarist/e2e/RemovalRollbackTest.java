@@ -13,7 +13,7 @@ import dev.apiarist.cluster.change.Rollback;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.autoscaling.AutoScaling;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.nio.file.Path;

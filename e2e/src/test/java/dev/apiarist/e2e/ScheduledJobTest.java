@@ -3,7 +3,7 @@ package dev.apiarist.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Task;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import dev.apiarist.store.Decision.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import dev.apiarist.cli.maintain.RestoreCommand;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.local.autoscaling.AutoScaling;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.nio.file.Path;

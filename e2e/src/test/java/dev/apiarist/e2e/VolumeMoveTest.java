@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.local.engine.DockerMachines;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import dev.apiarist.store.Decision.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.apiarist.benchmarks.function;
 
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.EngineException;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ final class CpuPinning {
     Command.Result result;
     try {
       result = Command.run(Duration.ofMinutes(1), Map.of(), command);
-    } catch (EngineException missing) {
+    } catch (ProgramException missing) {
       throw new IllegalStateException(
           "measuring cold starts needs Linux and taskset (package util-linux)", missing);
     }

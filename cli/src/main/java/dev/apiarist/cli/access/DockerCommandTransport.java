@@ -3,8 +3,8 @@ package dev.apiarist.cli.access;
 import com.github.dockerjava.transport.DockerHttpClient;
 import dev.apiarist.docker.DockerSwarmClient;
 import dev.apiarist.docker.DockerSwarmClientFactory;
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.EngineException;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -108,7 +108,7 @@ public final class DockerCommandTransport implements DockerHttpClient {
         throw new CommandException(result.error() + "\n  " + CHOOSE);
       }
       return result.output().strip();
-    } catch (EngineException failed) {
+    } catch (ProgramException failed) {
       throw new CommandException(failed.getMessage() + "\n  " + CHOOSE, failed);
     }
   }

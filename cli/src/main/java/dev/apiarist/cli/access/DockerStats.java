@@ -9,8 +9,8 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.cluster.use.UsageReports.Container;
 import dev.apiarist.cluster.use.UsageReports.Report;
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.EngineException;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public record DockerStats(String target, Function<List<String>, Command.Result> 
     answers.forEach(
         (node, answer) -> {
           if (answer.isCompletedExceptionally()
-              && answer.exceptionNow() instanceof EngineException failed) {
+              && answer.exceptionNow() instanceof ProgramException failed) {
             unknown.add(
                 Excerpt.printable(Excerpt.of(node.name() + ": " + failed.getMessage(), 500)));
           } else {
@@ -92,11 +92,11 @@ public record DockerStats(String target, Function<List<String>, Command.Result> 
     Command.Result result =
         docker.apply(List.of("docker", option, "stats", "--no-stream", "--format", FORMAT));
     if (!result.succeeded()) {
-      throw new EngineException(result.error().isEmpty() ? "docker failed" : result.error());
+      throw new ProgramException(result.error().isEmpty() ? "docker failed" : result.error());
     }
     Map<String, Container> containers = parse(result.output());
     if (containers.isEmpty() && !result.output().isEmpty()) {
-      throw new EngineException("docker stats has no values there");
+      throw new ProgramException("docker stats has no values there");
     }
     List<String> expected =
         swarm.tasks().stream()
@@ -105,14 +105,14 @@ public record DockerStats(String target, Function<List<String>, Command.Result> 
             .flatMap(it -> it.map(UsageReports::shortId).stream())
             .toList();
     if (!expected.isEmpty() && expected.stream().noneMatch(containers::containsKey)) {
-      throw new EngineException(host + " runs none of its tasks, so it may be another engine");
+      throw new ProgramException(host + " runs none of its tasks, so it may be another engine");
     }
     return containers;
   }
 
   private static String fill(String text, String placeholder, String value) {
     if (text.contains(placeholder) && !HOST.matcher(value).matches()) {
-      throw new EngineException("its " + placeholder + " is no host name or IPv4 address");
+      throw new ProgramException("its " + placeholder + " is no host name or IPv4 address");
     }
     return text.replace(placeholder, value);
   }

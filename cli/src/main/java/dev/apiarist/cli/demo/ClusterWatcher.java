@@ -3,7 +3,7 @@ package dev.apiarist.cli.demo;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cluster.DependencyException;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

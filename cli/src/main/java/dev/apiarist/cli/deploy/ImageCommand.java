@@ -5,7 +5,7 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.json.Json;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import java.io.PrintStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.apiarist.cli.deploy;
 
 import dev.apiarist.local.checkout.Checkout;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,10 +6,10 @@ import static java.util.stream.Collectors.joining;
 import dev.apiarist.cli.adopt.AdoptedConfiguration;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.local.engine.DockerMachines;
-import dev.apiarist.local.engine.EngineException;
 import dev.apiarist.local.engine.ExistingNodes;
 import dev.apiarist.local.engine.NodeImage;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
+import dev.apiarist.program.ProgramException;
 import dev.apiarist.snapshot.SnapshotReader;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
@@ -72,7 +72,7 @@ public final class UntidySwarm {
    * Starts the machines, and waits until all services run.
    *
    * @param images chooses the Docker version of each machine
-   * @throws EngineException with the tasks of a service that does not start
+   * @throws ProgramException with the tasks of a service that does not start
    */
   public static UntidySwarm start(ExistingNodes nodes, Function<Machine, NodeImage> images) {
     UntidySwarm swarm = new UntidySwarm(nodes, images);
@@ -162,7 +162,7 @@ public final class UntidySwarm {
     if (!Polling.until(
         START,
         () -> docker(states).lines().filter(it -> it.startsWith("Running")).count() == tasks)) {
-      throw new EngineException(
+      throw new ProgramException(
           service + " does not start:\n" + docker("service ps --no-trunc " + service));
     }
   }

@@ -2,8 +2,8 @@ package dev.apiarist.cli.stack;
 
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.files.RegistryLogins;
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.EngineException;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ record ShellCaller(String name) implements Caller {
     try {
       return Command.run(Duration.ofSeconds(10), Map.of(), List.of("uname", "-n"))
           .required("uname");
-    } catch (EngineException failed) {
+    } catch (ProgramException failed) {
       return "unknown";
     }
   }

@@ -11,7 +11,7 @@ import dev.apiarist.cli.preflight.Finding.Level;
 import dev.apiarist.cli.preflight.MonthlyCost;
 import dev.apiarist.cli.preflight.Preflight;
 import dev.apiarist.cli.preflight.Report;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

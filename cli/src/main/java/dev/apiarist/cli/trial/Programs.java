@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.local.checkout.Checkout;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.trial.Result.Outcome;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import dev.apiarist.settings.KeySuggestion;
 import java.time.Duration;
 import java.time.Instant;

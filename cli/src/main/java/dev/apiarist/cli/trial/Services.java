@@ -14,8 +14,8 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.docker.DockerSwarmClientFactory;
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.EngineException;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +158,7 @@ final class Services implements AutoCloseable {
     Command.Result result;
     try {
       result = Command.run(DOCKER_LIMIT, Map.of(), command);
-    } catch (EngineException hung) {
+    } catch (ProgramException hung) {
       // docker service logs can hang: https://github.com/moby/moby/issues/38640
       result = new Command.Result(1, "", String.valueOf(hung.getMessage()));
     }

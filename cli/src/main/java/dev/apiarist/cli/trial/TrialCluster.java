@@ -7,7 +7,7 @@ import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Node;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Journal;

@@ -12,7 +12,7 @@ import dev.apiarist.cli.trial.Site.Remains;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -11,7 +11,7 @@ import dev.apiarist.cli.report.StatusText;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.docker.DockerSwarmClientFactory;
 import dev.apiarist.json.Json;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.snapshot.SnapshotReader;

@@ -12,8 +12,8 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.fake.TestCluster;
-import dev.apiarist.local.engine.Command.Result;
-import dev.apiarist.local.engine.EngineException;
+import dev.apiarist.program.Command.Result;
+import dev.apiarist.program.ProgramException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +153,7 @@ class DockerStatsTest {
     commands.add(command);
     Result answer = answers.get(command.get(1).replaceFirst("^--\\w+=", ""));
     if (answer == null) {
-      throw new EngineException("docker did not finish in time");
+      throw new ProgramException("docker did not finish in time");
     }
     return answer;
   }

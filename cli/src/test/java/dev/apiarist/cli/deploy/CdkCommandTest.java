@@ -9,7 +9,7 @@ import dev.apiarist.infra.ApiaristApp;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.cloudformation.CloudAssembly;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -6,7 +6,7 @@ import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.HttpAnswer;
 import dev.apiarist.local.aws.HttpCall;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.apiarist.cli.launcher;
 
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

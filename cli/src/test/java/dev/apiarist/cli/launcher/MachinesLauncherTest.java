@@ -2,7 +2,7 @@ package dev.apiarist.cli.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;

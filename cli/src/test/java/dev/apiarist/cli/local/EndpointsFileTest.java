@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

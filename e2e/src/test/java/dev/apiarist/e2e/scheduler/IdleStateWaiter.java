@@ -4,8 +4,8 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.e2e.scheduler.EngineSnapshot.TaskStatus;
 import dev.apiarist.json.Json;
-import dev.apiarist.local.engine.EngineException;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
+import dev.apiarist.program.ProgramException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class IdleStateWaiter {
    * Waits for the idle state and returns the swarm. It uses a second probe after the first, because
    * only that pass releases the resources of ended tasks and writes the final error messages.
    *
-   * @throws EngineException when the swarm does not become idle in time
+   * @throws ProgramException when the swarm does not become idle in time
    */
   EngineSnapshot await() {
     boolean needsProbe = true;
@@ -76,7 +76,7 @@ final class IdleStateWaiter {
         needsProbe = false;
       }
       if (System.nanoTime() > deadline) {
-        throw new EngineException("Swarm does not become idle: " + unfinished);
+        throw new ProgramException("Swarm does not become idle: " + unfinished);
       }
       before = tasks;
     }

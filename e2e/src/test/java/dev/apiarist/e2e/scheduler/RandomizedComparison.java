@@ -3,8 +3,8 @@ package dev.apiarist.e2e.scheduler;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.e2e.scheduler.StepRunner.Difference;
 import dev.apiarist.json.Json;
-import dev.apiarist.local.engine.EngineException;
 import dev.apiarist.local.engine.NodeImage;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ final class RandomizedComparison implements AutoCloseable {
   private Optional<Difference> runSteps(List<Step> steps, StepRunner.Listener listener) {
     try {
       return runner.run(steps, seed, listener);
-    } catch (DependencyException | EngineException lost) {
+    } catch (DependencyException | ProgramException lost) {
       if (++lostSwarms > MAX_LOST_SWARMS) {
         throw lost;
       }

@@ -2,9 +2,9 @@ package dev.apiarist.e2e.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.local.engine.Command;
 import dev.apiarist.local.engine.DjangoImage;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

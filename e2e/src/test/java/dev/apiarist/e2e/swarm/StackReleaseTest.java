@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.HttpAnswer;
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

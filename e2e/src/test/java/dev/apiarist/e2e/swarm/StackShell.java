@@ -3,9 +3,9 @@ package dev.apiarist.e2e.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.access.FakeAws;
-import dev.apiarist.local.engine.Command;
 import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.local.engine.TestSwarm;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.apiarist.json.Json;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -63,7 +64,7 @@ class AlertmanagerTest {
     Path broken = Files.writeString(folder.resolve("broken.yml"), "recievers: []\n");
     try (EngineFixture engine = EngineFixture.open()) {
       int port = EngineFixture.freePort();
-      assertThatExceptionOfType(EngineException.class)
+      assertThatExceptionOfType(ProgramException.class)
           .isThrownBy(
               () -> Alertmanager.start(engine.docker(), engine.installation(), broken, port))
           .withMessageContaining("recievers");

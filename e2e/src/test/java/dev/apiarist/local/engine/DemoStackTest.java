@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.apiarist.json.Json;
+import dev.apiarist.program.Polling;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -169,7 +171,7 @@ class DemoStackTest {
       return failed.toString();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new EngineException("interrupted", interrupted);
+      throw new ProgramException("interrupted", interrupted);
     }
   }
 }

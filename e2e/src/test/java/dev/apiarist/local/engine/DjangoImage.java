@@ -1,5 +1,6 @@
 package dev.apiarist.local.engine;
 
+import dev.apiarist.program.Command;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.apiarist.local.ec2.Disks;
 import dev.apiarist.local.ec2.MachineSpec;
 import dev.apiarist.local.ec2.Machines;
+import dev.apiarist.program.Polling;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -188,7 +190,7 @@ class DockerMachinesTest {
         boot("i-000000a3", "ami-trixie", metadata);
         MachineSpec again = new MachineSpec("i-000000a3", "ami-trixie", metadata.uri());
 
-        assertThatExceptionOfType(EngineException.class)
+        assertThatExceptionOfType(ProgramException.class)
             .isThrownBy(() -> machines.start(again))
             .withMessageContaining("already in use");
         assertThat(machines.isRunning("i-000000a3")).isTrue();

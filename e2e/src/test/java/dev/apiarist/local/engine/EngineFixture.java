@@ -1,5 +1,6 @@
 package dev.apiarist.local.engine;
 
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,6 +1,9 @@
 package dev.apiarist.local.engine;
 
 import dev.apiarist.local.ec2.MachineSpec;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.Polling;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +78,7 @@ public final class Guest {
   /**
    * Runs a script as root, and returns its output.
    *
-   * @throws EngineException when one of its commands fails
+   * @throws ProgramException when one of its commands fails
    */
   public String run(String script) {
     return Command.run(COMMAND_TIMEOUT, shell(script), new byte[0]).required(script);

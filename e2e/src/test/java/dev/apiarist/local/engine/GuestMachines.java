@@ -3,6 +3,7 @@ package dev.apiarist.local.engine;
 import dev.apiarist.local.ec2.Disks;
 import dev.apiarist.local.ec2.MachineSpec;
 import dev.apiarist.local.ec2.Machines;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -133,7 +134,7 @@ public final class GuestMachines implements Machines, AutoCloseable {
     return new GuestDisks(
         folder,
         id ->
-            find(id).orElseThrow(() -> new EngineException("only guests get volumes, not " + id)));
+            find(id).orElseThrow(() -> new ProgramException("only guests get volumes, not " + id)));
   }
 
   /** Removes the disks, and what is left of the installation. */

@@ -9,6 +9,9 @@ import com.sun.net.httpserver.HttpServer;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.ServiceDraft;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.Polling;
+import dev.apiarist.program.ProgramException;
 import dev.apiarist.request.RequestFingerprint;
 import dev.apiarist.routing.RouterConfiguration;
 import java.io.IOException;
@@ -437,7 +440,7 @@ class HaproxyTest {
       return failed.toString();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new EngineException("interrupted", interrupted);
+      throw new ProgramException("interrupted", interrupted);
     }
   }
 

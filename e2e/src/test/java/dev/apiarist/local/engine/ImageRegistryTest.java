@@ -3,6 +3,8 @@ package dev.apiarist.local.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,7 +24,7 @@ class ImageRegistryTest {
       ImageRegistry first = ImageRegistry.start(engine.docker(), network, EngineFixture.freePort());
       int port = EngineFixture.freePort();
 
-      assertThatExceptionOfType(EngineException.class)
+      assertThatExceptionOfType(ProgramException.class)
           .isThrownBy(() -> ImageRegistry.start(engine.docker(), network, port))
           .withMessageContaining("already in use");
       assertThat(Http.answers(URI.create("http://" + first.address().forThisHost() + "/v2/")))
@@ -37,7 +39,7 @@ class ImageRegistryTest {
       MachineNetwork network = MachineNetwork.open(engine.docker(), engine.installation());
       int port = taken.getLocalPort();
 
-      assertThatExceptionOfType(EngineException.class)
+      assertThatExceptionOfType(ProgramException.class)
           .isThrownBy(() -> ImageRegistry.start(engine.docker(), network, port))
           .withMessageContaining(Integer.toString(port));
       assertThat(ResourceCleanup.of(engine.docker(), engine.installation()).containers()).isEmpty();

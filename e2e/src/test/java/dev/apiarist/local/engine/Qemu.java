@@ -3,6 +3,7 @@ package dev.apiarist.local.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.json.Json;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ final class Qemu {
   /**
    * Runs a command, and returns the whole answer.
    *
-   * @throws EngineException when QEMU refuses it, or has ended
+   * @throws ProgramException when QEMU refuses it, or has ended
    */
   synchronized @Nullable Object execute(String command, Map<String, ?> arguments) {
     String request = Json.write(Map.of("execute", command, "arguments", arguments, "id", command));
@@ -46,14 +47,14 @@ final class Qemu {
       for (String line; (line = process.inputReader(UTF_8).readLine()) != null; ) {
         Object answer = Json.parse(line);
         if (Json.at(answer, "error") != null) {
-          throw new EngineException("QEMU refuses " + request + ": " + line);
+          throw new ProgramException("QEMU refuses " + request + ": " + line);
         } else if (Json.at(answer, "id") != null) { // Events have none.
           return answer;
         }
       }
-      throw new EngineException("QEMU has ended: " + Files.readString(log));
+      throw new ProgramException("QEMU has ended: " + Files.readString(log));
     } catch (IOException ended) {
-      throw new EngineException("QEMU has ended, see " + log, ended);
+      throw new ProgramException("QEMU has ended, see " + log, ended);
     }
   }
 

@@ -7,6 +7,8 @@ import dev.apiarist.docker.DockerSwarmClient;
 import dev.apiarist.docker.DockerSwarmClientFactory;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.ec2.MachineSpec;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.Polling;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.fake.TestCluster;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.apiarist.local.checkout;
 import static java.util.stream.Collectors.toMap;
 
 import dev.apiarist.json.Json;
-import dev.apiarist.local.engine.Command;
+import dev.apiarist.program.Command;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.apiarist.local.engine;
 
 import dev.apiarist.json.Json;
+import dev.apiarist.program.ProgramException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ public final class Alertmanager implements AutoCloseable {
    * Starts Alertmanager and waits until it is ready.
    *
    * @param configuration the configuration file. Files that it refers to must be in the same folder
-   * @throws EngineException with Alertmanager's log when it is not ready within a minute
+   * @throws ProgramException with Alertmanager's log when it is not ready within a minute
    */
   public static Alertmanager start(
       Docker docker, Installation installation, Path configuration, int port) {
@@ -61,7 +62,7 @@ public final class Alertmanager implements AutoCloseable {
    * Posts alerts, as Prometheus does. An alert is resolved at its end, or when it is not posted
    * again within {@code resolve_timeout}.
    *
-   * @throws EngineException when Alertmanager rejects them
+   * @throws ProgramException when Alertmanager rejects them
    */
   public void post(List<Alert> alerts) {
     Http.post(

@@ -1,5 +1,7 @@
 package dev.apiarist.local.engine;
 
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,7 @@ public final class Docker {
   /**
    * Runs a Docker command and returns its output.
    *
-   * @throws EngineException with Docker's message when it fails
+   * @throws ProgramException with Docker's message when it fails
    */
   String run(List<String> arguments) {
     return attempt(arguments).required("docker " + arguments.getFirst());
@@ -64,7 +66,7 @@ public final class Docker {
     if (isNotFound(result.error())) {
       return Optional.empty();
     }
-    throw new EngineException(result.error());
+    throw new ProgramException(result.error());
   }
 
   boolean isRunning(String container) {
@@ -76,14 +78,14 @@ public final class Docker {
    *
    * @param name a name that no other container has
    * @param arguments the arguments of {@code docker run}: options, image and command
-   * @throws EngineException when the container cannot be started. It is removed then
+   * @throws ProgramException when the container cannot be started. It is removed then
    */
   void start(String name, List<String> arguments) {
     List<String> all = new ArrayList<>(List.of("run", "--detach", "--name", name));
     all.addAll(arguments);
     try {
       run(all);
-    } catch (EngineException failed) {
+    } catch (ProgramException failed) {
       if (!String.valueOf(failed.getMessage()).contains("is already in use by container")) {
         removeContainers(List.of(name));
       }
@@ -105,7 +107,7 @@ public final class Docker {
             .lines()
             .allMatch(line -> isNotFound(line) || line.contains("is already in progress"));
     if (!result.succeeded() && !alreadyRemoved) {
-      throw new EngineException(result.error());
+      throw new ProgramException(result.error());
     }
   }
 

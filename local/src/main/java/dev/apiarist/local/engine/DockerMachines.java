@@ -4,6 +4,8 @@ import dev.apiarist.local.ec2.Disks;
 import dev.apiarist.local.ec2.MachineSpec;
 import dev.apiarist.local.ec2.Machines;
 import dev.apiarist.local.ecr.Ecr;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +84,7 @@ public final class DockerMachines implements Machines {
    * {@inheritDoc}
    *
    * @throws IllegalArgumentException when machines cannot reach the metadata service
-   * @throws EngineException when Docker cannot start the machine. Its container is removed then
+   * @throws ProgramException when Docker cannot start the machine. Its container is removed then
    */
   @Override
   public String start(MachineSpec spec) {
@@ -208,10 +210,10 @@ public final class DockerMachines implements Machines {
     return metadataService.toString();
   }
 
-  private EngineException startFailure(String container) {
+  private ProgramException startFailure(String container) {
     String log = docker.attempt("logs", "--tail", "5", container).output();
     docker.removeContainers(List.of(container));
-    return new EngineException("machine " + container + " stopped right after its start: " + log);
+    return new ProgramException("machine " + container + " stopped right after its start: " + log);
   }
 
   private String containerOf(String instanceId) {

@@ -1,6 +1,8 @@
 package dev.apiarist.local.engine;
 
 import dev.apiarist.local.ec2.MachineSpec;
+import dev.apiarist.program.Polling;
+import dev.apiarist.program.ProgramException;
 import java.net.URI;
 import java.time.Duration;
 
@@ -38,7 +40,7 @@ public final class ExistingNodes {
         "until grep -q DOCKER_OPTS /etc/default/docker; do sleep 0.1; done; service docker start");
     if (!Polling.until(
         START, () -> docker.attempt("exec", container(machine), "docker", "version").succeeded())) {
-      throw new EngineException("the engine of " + machine + " does not answer");
+      throw new ProgramException("the engine of " + machine + " does not answer");
     }
     return address;
   }

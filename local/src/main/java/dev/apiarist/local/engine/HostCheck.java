@@ -1,5 +1,7 @@
 package dev.apiarist.local.engine;
 
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -52,7 +54,7 @@ public final class HostCheck {
     Command.Result answer;
     try {
       answer = docker.attempt("version", "--format", "{{.Server.Version}}");
-    } catch (EngineException missing) {
+    } catch (ProgramException missing) {
       return Optional.of(
           new Problem(
               "Docker is not installed: the docker command cannot be run.",

@@ -1,5 +1,6 @@
 package dev.apiarist.local.engine;
 
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,7 +33,7 @@ public final class Http {
   /**
    * Posts JSON.
    *
-   * @throws EngineException when the status is not 2xx
+   * @throws ProgramException when the status is not 2xx
    */
   static void post(URI uri, String json) {
     HttpRequest.Builder request =
@@ -42,11 +43,11 @@ public final class Http {
     try {
       HttpResponse<String> response = exchange(request);
       if (response.statusCode() / 100 != 2) {
-        throw new EngineException(
+        throw new ProgramException(
             uri + " answered " + response.statusCode() + ": " + response.body());
       }
     } catch (IOException broken) {
-      throw new EngineException(uri + " does not answer: " + broken.getMessage(), broken);
+      throw new ProgramException(uri + " does not answer: " + broken.getMessage(), broken);
     }
   }
 
@@ -55,7 +56,7 @@ public final class Http {
       return client.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new EngineException("interrupted", interrupted);
+      throw new ProgramException("interrupted", interrupted);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.apiarist.local.engine;
 
+import dev.apiarist.program.ProgramException;
 import java.net.URI;
 import java.util.List;
 
@@ -44,7 +45,7 @@ public final class ImageRegistry implements AutoCloseable {
   /**
    * Starts the network's registry and waits until it answers.
    *
-   * @throws EngineException when it does not answer within a minute, or the port is in use
+   * @throws ProgramException when it does not answer within a minute, or the port is in use
    */
   public static ImageRegistry start(Docker docker, MachineNetwork network, int port) {
     Address address = Address.on(network, port);

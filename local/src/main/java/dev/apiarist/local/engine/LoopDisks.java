@@ -1,6 +1,7 @@
 package dev.apiarist.local.engine;
 
 import dev.apiarist.local.ec2.Disks;
+import dev.apiarist.program.Command;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.apiarist.local.engine;
 
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -47,7 +49,7 @@ public final class MachineNetwork {
         gateway
             .filter(address -> !address.isEmpty())
             .orElseThrow(
-                () -> new EngineException("the Docker network " + name + " has no gateway")),
+                () -> new ProgramException("the Docker network " + name + " has no gateway")),
         docker.inspect("network", name, SUBNET).orElseThrow());
   }
 

@@ -1,6 +1,8 @@
 package dev.apiarist.local.engine;
 
 import dev.apiarist.cluster.Hash;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -43,7 +45,7 @@ public enum NodeImage {
    * week.
    *
    * @param progress receives a line when a build starts
-   * @throws EngineException with the last lines of the build's log when the build fails
+   * @throws ProgramException with the last lines of the build's log when the build fails
    */
   public void ensure(Docker docker, Consumer<String> progress) {
     if (docker.inspect("image", tag(), "{{.Id}}").isEmpty()) {

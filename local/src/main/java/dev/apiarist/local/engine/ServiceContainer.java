@@ -1,5 +1,8 @@
 package dev.apiarist.local.engine;
 
+import dev.apiarist.program.Command;
+import dev.apiarist.program.Polling;
+import dev.apiarist.program.ProgramException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +18,7 @@ record ServiceContainer(Docker docker, String name) implements AutoCloseable {
    * @param options the options of {@code docker run}
    * @param command the arguments after the image
    * @param probe a URL that returns 200 when the program is ready
-   * @throws EngineException with the log when the program ends or does not answer within a minute.
+   * @throws ProgramException with the log when the program ends or does not answer within a minute.
    *     The container is removed then
    */
   static ServiceContainer start(
@@ -36,7 +39,7 @@ record ServiceContainer(Docker docker, String name) implements AutoCloseable {
     if (!docker.isRunning(name) || !Http.answers(probe)) {
       String log = container.log();
       container.close();
-      throw new EngineException(program + " does not start: " + log);
+      throw new ProgramException(program + " does not start: " + log);
     }
     return container;
   }

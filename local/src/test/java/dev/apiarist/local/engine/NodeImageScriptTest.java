@@ -2,6 +2,7 @@ package dev.apiarist.local.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dev.apiarist.local.lambda;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.fake.MutableClock;
-import dev.apiarist.local.engine.Polling;
 import dev.apiarist.local.sqs.Queue;
 import dev.apiarist.local.sqs.QueueSettings;
+import dev.apiarist.program.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.json.Json;
 import dev.apiarist.local.dynamodb.DynamoDb;
-import dev.apiarist.local.engine.Polling;
 import dev.apiarist.local.events.EventPattern;
 import dev.apiarist.local.sqs.Queue;
 import dev.apiarist.local.sqs.QueueSettings;
+import dev.apiarist.program.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.apiarist.local.ports;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.TestEndpoint;
 import dev.apiarist.local.cloudformation.CloudAssembly;
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.apiarist.local.ports;
 
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.EngineException;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ record Emulator(URI endpoint, Optional<String> container) implements AutoCloseab
                   "127.0.0.1::4566",
                   IMAGE)
               .required("docker run " + IMAGE);
-    } catch (EngineException failed) {
+    } catch (ProgramException failed) {
       throw new AssertionError(
           "These tests need an AWS emulator: AWS_ENDPOINT_URL is not set, and LocalStack does not"
               + " start. "

@@ -6,8 +6,8 @@ import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import dev.apiarist.cli.access.DockerCommandTransport;
 import dev.apiarist.json.Json;
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.EngineException;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -75,7 +75,7 @@ public final class DockerContext implements Engine, AutoCloseable {
       Command.Result log =
           Command.run(LIMIT, Map.of(), command("service", "logs", "--raw", "--tail=200", task));
       return (log.output() + "\n" + log.error()).strip();
-    } catch (EngineException hung) {
+    } catch (ProgramException hung) {
       // docker service logs can hang: https://github.com/moby/moby/issues/38640
       return String.valueOf(hung.getMessage());
     }

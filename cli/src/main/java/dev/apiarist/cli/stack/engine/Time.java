@@ -1,6 +1,6 @@
 package dev.apiarist.cli.stack.engine;
 
-import dev.apiarist.local.engine.Polling;
+import dev.apiarist.program.Polling;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.json.Json;
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.EngineException;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
@@ -28,7 +28,7 @@ public record RegistryLogins(Map<String, String> variables) {
     try {
       String header = record(image);
       return hasCredentials(header) ? header : "";
-    } catch (IOException | EngineException failed) {
+    } catch (IOException | ProgramException failed) {
       System.err.printf(
           "apiarist: cannot read your login for %s: %s%n", image.repository(), failed.getMessage());
       return "";

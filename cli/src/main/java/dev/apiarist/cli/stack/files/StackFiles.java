@@ -1,8 +1,8 @@
 package dev.apiarist.cli.stack.files;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.local.engine.Command;
-import dev.apiarist.local.engine.Command.Result;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.Command.Result;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;

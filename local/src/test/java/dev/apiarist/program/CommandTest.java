@@ -1,4 +1,4 @@
-package dev.apiarist.local.engine;
+package dev.apiarist.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -23,25 +23,25 @@ class CommandTest {
 
   @Test
   void reportsTheErrorMessageOfTheProgram() {
-    assertThatExceptionOfType(EngineException.class)
+    assertThatExceptionOfType(ProgramException.class)
         .isThrownBy(
             () -> shell(LIMIT, "echo progress; echo no such entry >&2; exit 3").required("lookup"))
         .withMessage("lookup: no such entry");
-    assertThatExceptionOfType(EngineException.class)
+    assertThatExceptionOfType(ProgramException.class)
         .isThrownBy(() -> shell(LIMIT, "echo sorry; exit 3").required("lookup"))
         .withMessage("lookup: sorry");
   }
 
   @Test
   void killsAProgramThatTakesTooLong() {
-    assertThatExceptionOfType(EngineException.class)
+    assertThatExceptionOfType(ProgramException.class)
         .isThrownBy(() -> shell(Duration.ofMillis(100), "exec sleep 60"))
         .withMessage("sh did not finish in time");
   }
 
   @Test
   void namesAMissingProgram() {
-    assertThatExceptionOfType(EngineException.class)
+    assertThatExceptionOfType(ProgramException.class)
         .isThrownBy(() -> Command.run(LIMIT, Map.of(), List.of("no-such-program")))
         .withMessage("cannot run no-such-program");
   }

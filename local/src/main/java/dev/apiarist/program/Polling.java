@@ -1,4 +1,4 @@
-package dev.apiarist.local.engine;
+package dev.apiarist.program;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -29,14 +29,14 @@ public final class Polling {
   /**
    * Sleeps.
    *
-   * @throws EngineException when the thread is interrupted
+   * @throws ProgramException when the thread is interrupted
    */
   public static void pause(Duration length) {
     try {
       Thread.sleep(length);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new EngineException("interrupted", interrupted);
+      throw new ProgramException("interrupted", interrupted);
     }
   }
 }

@@ -1,4 +1,4 @@
-package dev.apiarist.local.engine;
+package dev.apiarist.program;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,11 +32,11 @@ public final class Command {
      * Returns the output of a successful program.
      *
      * @param what the attempted action, for the message
-     * @throws EngineException with the program's error output when it failed
+     * @throws ProgramException with the program's error output when it failed
      */
     public String required(String what) {
       if (!succeeded()) {
-        throw new EngineException(what + ": " + (error.isEmpty() ? output : error));
+        throw new ProgramException(what + ": " + (error.isEmpty() ? output : error));
       }
       return output;
     }
@@ -47,7 +47,7 @@ public final class Command {
    *
    * @param environment additional variables. Pass secrets here or in files, never in {@code
    *     command}
-   * @throws EngineException when the program cannot be started or exceeds the limit. It is killed
+   * @throws ProgramException when the program cannot be started or exceeds the limit. It is killed
    *     then
    */
   public static Result run(Duration limit, Map<String, String> environment, List<String> command) {
@@ -61,7 +61,7 @@ public final class Command {
    *
    * @return the output of the last program, the status of the first failed one, and the error
    *     output of all
-   * @throws EngineException when a program cannot be started or the limit is exceeded. All are
+   * @throws ProgramException when a program cannot be started or the limit is exceeded. All are
    *     killed then
    */
   public static Result run(Duration limit, List<ProcessBuilder> pipeline) {
@@ -87,7 +87,7 @@ public final class Command {
     try {
       return ProcessBuilder.startPipeline(pipeline);
     } catch (IOException impossible) {
-      throw new EngineException(
+      throw new ProgramException(
           "cannot run " + pipeline.getFirst().command().getFirst(), impossible);
     }
   }
@@ -117,10 +117,10 @@ public final class Command {
     } catch (InterruptedException interrupted) {
       all.forEach(Process::destroyForcibly);
       Thread.currentThread().interrupt();
-      throw new EngineException("interrupted while " + program + " ran", interrupted);
+      throw new ProgramException("interrupted while " + program + " ran", interrupted);
     }
     all.forEach(Process::destroyForcibly);
-    throw new EngineException(program + " did not finish in time");
+    throw new ProgramException(program + " did not finish in time");
   }
 
   private static CompletableFuture<String> read(InputStream stream) {
