@@ -81,6 +81,9 @@ public final class LabelKeys {
    */
   public static final String EVACUATE = "apiarist.evacuate";
 
+  /** Service label: when the service of a one-off command is removed, in ISO 8601. */
+  public static final String RUN_UNTIL = "apiarist.runUntil";
+
   public static final String PREFIX = "apiarist.";
 
   private LabelKeys() {}

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -210,6 +211,9 @@ public record Service(
    * manager/orchestrator/replicated/services.go}).
    */
   public Optional<String> surgeRefusal() {
+    if (isOneOff()) {
+      return Optional.of("another task would repeat its command");
+    }
     if (slotUse == SlotUse.DATA) {
       return Optional.of("a task in another slot would not have its data");
     }
@@ -244,6 +248,31 @@ public record Service(
 
   public boolean hasScheduledRun() {
     return isScheduled() && replicas.orElse(0) > 0;
+  }
+
+  /** Whether {@code ./apiarist run} has created it. Any update could repeat its command. */
+  public boolean isOneOff() {
+    return runUntil().isPresent();
+  }
+
+  /** Returns the time limit of a one-off command. The label alone must not remove a service. */
+  public Optional<Instant> runUntil() {
+    if (restartsTasks()
+        || mode != Mode.REPLICATED
+        || isScheduled()
+        || labels.containsKey(StackDeployment.NAMESPACE)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.ofNullable(labels.get(LabelKeys.RUN_UNTIL)).map(Instant::parse);
+    } catch (DateTimeParseException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether it is a job, a scheduled job or a one-off command. Their tasks cannot move. */
+  public boolean runsToCompletion() {
+    return isJob() || isScheduled() || isOneOff();
   }
 
   public boolean isGlobal() {

@@ -23,7 +23,7 @@ public final class ServiceLabels {
       """
       scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter autoscale
       requests cpu memory warmUp cron runTimeout reschedule protect evacuate kind migration
-      evacuating surge relieved previousImage promotedFrom resumed
+      evacuating surge relieved previousImage promotedFrom resumed runUntil
       scrapePort scrapeInterval scrapeTimeout scrapeType metricsPath
       notify distribute shortName nodeInfo\
       """;

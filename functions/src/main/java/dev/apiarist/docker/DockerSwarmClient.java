@@ -150,7 +150,15 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
 
   @Override
   public void removeNode(NodeId node, boolean force) {
-    String path = "/nodes/" + EngineClient.segment(node.value()) + "?force=" + force;
+    deleteIfPresent("/nodes/" + EngineClient.segment(node.value()) + "?force=" + force);
+  }
+
+  @Override
+  public void removeService(ServiceId service) {
+    deleteIfPresent(ServicePath.of(service.value()));
+  }
+
+  private void deleteIfPresent(String path) {
     managers.call(
         engine -> {
           try {

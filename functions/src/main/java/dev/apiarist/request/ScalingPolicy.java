@@ -114,6 +114,10 @@ public record ScalingPolicy(int min, int max, int upBy, int downBy, List<String>
 
   /** A service with an unfinished update is not scaled: a new update would restart it. */
   public ScaleResult decide(Service service, ScaleRequest.Replicas request) {
+    if (service.isOneOff()) {
+      return ScaleResult.of(
+          Kind.REFUSED, service.name() + " is a one-off command, and cannot be scaled");
+    }
     return switch (service.mode()) {
       case GLOBAL ->
           ScaleResult.of(

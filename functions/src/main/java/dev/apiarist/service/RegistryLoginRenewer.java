@@ -43,8 +43,7 @@ public record RegistryLoginRenewer(
   public void renew(ClusterState state, Guard guard) {
     for (Service service : state.services()) {
       if (service.isImageInEcr()
-          && !service.isJob()
-          && !service.isScheduled()
+          && !service.runsToCompletion()
           && service.updateStatus() != UpdateStatus.IN_PROGRESS
           && !state.tasksOf(service).stream().allMatch(Task::isRunning)) {
         guard.run(Subject.of(service), () -> renew(state.swarm(), service));

@@ -37,6 +37,14 @@ public final class MountReader {
         .collect(Collectors.toUnmodifiableSet());
   }
 
+  /** Whether a mount is a named volume whose files a task on another node may not get. */
+  public static boolean isUnsharedVolume(@Nullable Object mount) {
+    return Json.textAt(mount, "", "Type").matches("volume|cluster")
+        && !Json.textAt(mount, "", "Source").isEmpty()
+        && bindOptions(mount).isEmpty()
+        && !OTHER_FILE_SYSTEMS.contains(Json.textAt(driver(mount), "", "Options", "type"));
+  }
+
   static List<String> writableBinds(@Nullable Object template) {
     return mounts(template)
         .filter(mount -> !Boolean.TRUE.equals(Json.at(mount, "ReadOnly")))

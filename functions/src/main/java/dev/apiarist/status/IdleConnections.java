@@ -13,7 +13,7 @@ final class IdleConnections {
     List<String> names =
         services.stream()
             .filter(Service::losesIdleConnections)
-            .filter(it -> !it.isJob() && !it.isScheduled() && it.replicas().orElse(1) > 0)
+            .filter(it -> !it.runsToCompletion() && it.replicas().orElse(1) > 0)
             .map(Service::name)
             .sorted()
             .toList();

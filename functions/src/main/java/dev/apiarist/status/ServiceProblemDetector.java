@@ -100,7 +100,7 @@ record ServiceProblemDetector(
     List<String> unpinned =
         swarm.state().services().stream()
             .filter(it -> it.mode() == Service.Mode.REPLICATED && !it.image().isEmpty())
-            .filter(it -> !it.image().contains("sha256:"))
+            .filter(it -> !it.image().contains("sha256:") && !it.isOneOff())
             .map(Service::name)
             .sorted()
             .toList();

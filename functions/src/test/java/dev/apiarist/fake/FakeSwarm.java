@@ -799,7 +799,8 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
         List.of());
   }
 
-  /** Removes a service. */
+  /** Also works while no manager answers. */
+  @Override
   public void removeService(ServiceId id) {
     store.services.remove(id);
     store.servicesChanged();

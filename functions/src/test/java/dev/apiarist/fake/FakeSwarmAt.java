@@ -159,6 +159,11 @@ record FakeSwarmAt(FakeSwarm swarm, List<String> addresses) implements SwarmClie
   }
 
   @Override
+  public void removeService(ServiceId service) {
+    connected().removeService(service);
+  }
+
+  @Override
   public String joinToken(Node.Role role) {
     return connected().joinToken(role);
   }

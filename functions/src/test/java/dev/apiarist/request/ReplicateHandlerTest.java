@@ -165,6 +165,16 @@ class ReplicateHandlerTest {
   }
 
   @Test
+  void doesNotRepeatAOneOffCommand() {
+    Map<String, String> labels = Map.of("apiarist.runUntil", "2100-01-01T00:00:00Z");
+    bench.swarm.change(
+        web, it -> it.replicas(1).labels(labels).restarts(Service.RestartPolicy.NEVER));
+
+    assertThat(bench.post("/v1/replicate?task=" + task.id()).summary()).contains("one-off command");
+    assertThat(replicas()).isOne();
+  }
+
+  @Test
   void answersATaskOfARemovedServiceWith404() {
     bench.swarm.removeService(web);
 

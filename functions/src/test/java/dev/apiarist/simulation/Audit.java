@@ -30,6 +30,7 @@ record Audit(World world) implements Call.Interceptor {
       case "beginSurge", "endSurge" -> changeService(call, call.argument(Service.class).id());
       case "removeSurplusTasks" -> changeService(call, call.argument(Service.class).id());
       case "forceUpdate" -> changeService(call, call.argument(ServiceId.class));
+      case "removeService" -> removeService(call);
       case "relieve" -> relieve(call);
       case "changeReplicas" -> changeReplicas(call);
       case "setDesiredCapacity" -> setDesiredCapacity(call);
@@ -121,6 +122,14 @@ record Audit(World world) implements Call.Interceptor {
       workload.hadSurge |= surge.isPresent();
       world.services.check(call.name(), Optional.empty(), before, extra);
     }
+    return result;
+  }
+
+  private @Nullable Object removeService(Call call) {
+    Workload workload = world.workloads.of(call.argument(ServiceId.class));
+    Object result = call.proceed();
+    world.act("remove " + workload);
+    workload.isRemoved = true;
     return result;
   }
 

@@ -8,6 +8,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.UpdateConfig;
+import dev.apiarist.fake.MutableClock;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.fake.ServiceSettings;
 import java.time.Duration;
@@ -146,6 +147,8 @@ final class Workload {
     }
     if (runs.isPresent()) {
       draft.replicas(0).restarts(Service.RestartPolicy.NEVER);
+    } else if (line.has("runUntil")) {
+      draft.replicas(1).restarts(Service.RestartPolicy.NEVER);
     } else if (line.has("job")) {
       draft.mode(Service.Mode.REPLICATED_JOB);
     } else if (line.has("global")) {
@@ -191,6 +194,10 @@ final class Workload {
   private Map<String, String> labelsInStackFile() {
     Map<String, String> labels = new HashMap<>(demand.map(Demand::labels).orElse(Map.of()));
     runs.ifPresent(it -> labels.put("apiarist.cron", it.label()));
+    if (line.has("runUntil")) {
+      long second = World.HISTORY + (long) line.number("runUntil", 0);
+      labels.put("apiarist.runUntil", MutableClock.START.plusSeconds(second).toString());
+    }
     if (line.has("wrongLabel")) {
       labels.putAll(wrongLabels());
     }
@@ -328,7 +335,7 @@ final class Workload {
   }
 
   private void runIfJob() {
-    if (line.has("job") && runs.isEmpty()) {
+    if (service().isJob()) {
       world.swarm.runJob(id, wanted);
     }
   }

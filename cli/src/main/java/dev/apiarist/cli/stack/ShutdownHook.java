@@ -3,10 +3,10 @@ package dev.apiarist.cli.stack;
 import java.util.concurrent.Semaphore;
 
 /** Runs an action if a signal, such as Ctrl-C, ends this process before the hook is closed. */
-final class ShutdownHook implements AutoCloseable {
+public final class ShutdownHook implements AutoCloseable {
   private final Thread hook;
 
-  ShutdownHook(Runnable action) {
+  public ShutdownHook(Runnable action) {
     hook = new Thread(action);
     Runtime.getRuntime().addShutdownHook(hook);
   }

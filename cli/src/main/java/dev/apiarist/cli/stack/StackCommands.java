@@ -174,7 +174,7 @@ public final class StackCommands {
     }
   }
 
-  static final class TimeText implements ITypeConverter<Duration> {
+  public static final class TimeText implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
       return Quantities.DURATION

@@ -341,7 +341,7 @@ public final class EvictionBlockers {
     String name = context.name(service.id());
     BiFunction<String, String, Optional<Blocker>> blocker =
         (why, remedy) -> Optional.of(new Blocker(kind, service, why, remedy));
-    if (service.isJob() || service.isScheduled()) {
+    if (service.runsToCompletion()) {
       return blocker.apply("a task of the job " + name + " runs on it", "wait until it has ended");
     }
     if (service.isGlobal()) {

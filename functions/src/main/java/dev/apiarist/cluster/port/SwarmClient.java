@@ -157,6 +157,9 @@ public interface SwarmClient {
    */
   CreatedService createService(Map<String, @Nullable Object> spec);
 
+  /** Removes a service if it exists. Swarm stops its tasks, and deletes their logs. */
+  void removeService(ServiceId service);
+
   /**
    * Starts a surge: Swarm runs extra tasks of a replicated service until {@link #endSurge}. The
    * reported replicas do not change. A surge that the service already has is replaced.

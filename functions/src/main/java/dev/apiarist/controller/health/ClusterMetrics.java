@@ -76,6 +76,8 @@ public record ClusterMetrics(List<GroupMetrics> groups, List<ServiceMetrics> ser
             .filter(ClusterMetrics::isRunning)
             .collect(Collectors.groupingBy(Task::service, Collectors.counting()));
     return services.stream()
+        // Each has a new name, and CloudWatch charges for each name.
+        .filter(service -> !service.isOneOff())
         .sorted(Comparator.comparing(Service::name))
         .map(
             service ->

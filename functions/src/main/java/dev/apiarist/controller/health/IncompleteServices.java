@@ -171,7 +171,7 @@ public final class IncompleteServices {
     return switch (service.mode()) {
       // A run lacks its task only while that finds no node.
       case REPLICATED ->
-          service.isScheduled()
+          service.runsToCompletion()
               ? tasks.stream().filter(Task::hasNoSuitableNode).count()
               : service.replicas().orElse(0);
       case GLOBAL -> tasks.stream().filter(Task::isDesired).count();

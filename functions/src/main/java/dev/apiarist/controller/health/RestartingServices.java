@@ -63,7 +63,7 @@ record RestartingServices(ClusterState state, Instant now) {
   }
 
   private Optional<Series> extend(Optional<Series> known, Service service) {
-    if (service.isJob() || service.isScheduled()) {
+    if (service.runsToCompletion()) {
       return Optional.empty();
     }
     return Stream.concat(

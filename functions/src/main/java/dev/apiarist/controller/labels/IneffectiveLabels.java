@@ -126,6 +126,9 @@ public final class IneffectiveLabels {
       return expected(isValid, "a duration above zero, such as 30m", value)
           .map(it -> it + ". Its runs have no time limit");
     }
+    if (name.equals("runUntil") && !service.isOneOff()) {
+      return Optional.of("has no effect: only ./apiarist run sets it");
+    }
     if (name.equals("kind")) {
       return expected(Workload.Kind.read(value).isPresent(), "server, worker or job", value);
     }

@@ -93,7 +93,7 @@ final class StayingNodes {
     return (blocker.kind() == Blocker.Kind.NOT_RESTARTED || blocker.kind() == Blocker.Kind.RUN)
         && state.services().stream()
             .filter(it -> blocker.service().equals(Optional.of(it.id())))
-            .filter(it -> it.isJob() || it.isScheduled())
+            .filter(Service::runsToCompletion)
             .flatMap(it -> state.tasksOf(it).stream())
             .filter(it -> it.node().equals(node))
             .anyMatch(it -> it.holdsResources() && it.created().plus(LONGEST_JOB).isAfter(now));

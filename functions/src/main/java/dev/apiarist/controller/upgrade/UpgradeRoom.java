@@ -44,7 +44,7 @@ record UpgradeRoom(ClusterState state, Instant now) {
   /** A block volume is free for another node only after the drain, so its room is unknown. */
   private boolean needsPresentRoom(Service service) {
     return service.mode() == Service.Mode.REPLICATED
-        && !service.isScheduled()
+        && !service.runsToCompletion()
         && service.currentRevision().template().blockMounts().isEmpty()
         && Pool.of(state.groups()).stream().noneMatch(it -> mayGrowFor(service, it));
   }

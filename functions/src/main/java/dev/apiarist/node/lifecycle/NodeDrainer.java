@@ -162,6 +162,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
     for (Service service : state.services()) {
       List<Task> own = state.tasksOf(service);
       if (service.mode() == Service.Mode.REPLICATED
+          && !service.isOneOff()
           && own.stream().anyMatch(task -> isAssignedTo(task, node))) {
         long running =
             own.stream()

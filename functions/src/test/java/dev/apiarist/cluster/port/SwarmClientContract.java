@@ -183,6 +183,16 @@ public abstract class SwarmClientContract {
     }
 
     @Test
+    void canBeRemovedTwice() {
+      ServiceId id = createService("removed", 0, Map.of(), List.of());
+
+      swarm().removeService(id);
+      swarm().removeService(id);
+
+      assertThat(swarm().findService("removed")).isEmpty();
+    }
+
+    @Test
     void areNotFoundByAnIdPrefix() {
       ServiceId id = createService("prefixed", 1, Map.of(), List.of());
 
