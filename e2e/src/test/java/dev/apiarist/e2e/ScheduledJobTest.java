@@ -100,6 +100,11 @@ class ScheduledJobTest {
       assertThat(cloud.journal("job", "shop_late", Outcome.DONE)).hasSize(1);
       assertThat(cloud.journal("job", "shop_late", Outcome.FAILED)).isEmpty();
       assertThat(watched.service("shop_late").constraints()).containsExactly("node.role==worker");
+      assertThat(cloud.journal("update", "report", Outcome.DONE))
+          .as("only the new variable, and neither runs nor labels")
+          .map(it -> it.inputs().get("action"))
+          .filteredOn(it -> !"create".equals(it))
+          .containsExactly("update");
       assertLinesOutlastTheirNode(cloud, watched);
     }
   }

@@ -9,6 +9,11 @@ public final class Excerpt {
     return text.length() <= maxLength ? text : text.substring(0, maxLength) + "…";
   }
 
+  /** Returns an image without its registry, and with a short digest. */
+  public static String ofImage(String reference) {
+    return reference.replaceFirst(".*/", "").replaceFirst("@sha256:(\\w{7}).*", "@$1");
+  }
+
   /** Returns the text without control characters, which could change a terminal. */
   public static String printable(String text) {
     return text.replaceAll("\\p{Cc}", " ");

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param sleep the restart delay after a task has exited with status 0; zero if Swarm does not
  *     restart such a task
  * @param networks the IDs of the networks in its specification
+ * @param image empty text if it is unknown
  */
 public record TaskSpecRevision(
     ServiceId service,
@@ -19,7 +20,8 @@ public record TaskSpecRevision(
     TaskTemplate template,
     Duration stopGracePeriod,
     Duration sleep,
-    Set<String> networks) {
+    Set<String> networks,
+    String image) {
   /** Swarm's default (moby/swarmkit {@code api/defaults/service.go}). */
   public static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(10);
 
@@ -28,12 +30,12 @@ public record TaskSpecRevision(
 
   /** Creates a revision whose tasks stop and restart quickly. */
   public TaskSpecRevision(ServiceId service, long number, TaskTemplate template) {
-    this(service, number, template, STOP_GRACE_PERIOD, Duration.ZERO, Set.of());
+    this(service, number, template, STOP_GRACE_PERIOD, Duration.ZERO, Set.of(), "");
   }
 
   public TaskSpecRevision withReservation(Resources other) {
     return new TaskSpecRevision(
-        service, number, template.withReservation(other), stopGracePeriod, sleep, networks);
+        service, number, template.withReservation(other), stopGracePeriod, sleep, networks, image);
   }
 
   /** Whether its tasks may finish a long job after they were asked to stop. */

@@ -53,8 +53,8 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
   }
 
   @Override
-  public Optional<Instant> stackLockedUntil(String stack) {
-    return managers.call(engine -> SwarmStateReader.stackLockedUntil(engine, stack));
+  public Map<String, Instant> stackLocks() {
+    return managers.call(SwarmStateReader::stackLocks);
   }
 
   private Map<String, @Nullable Object> swarm() {

@@ -13,7 +13,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,16 +72,22 @@ final class SwarmStateReader {
     return lists.read(tasks(Map.of("service", List.of(service.value()))), "tasks").tasks();
   }
 
-  /** A damaged lock counts as expired, as it does for the commands. */
-  static Optional<Instant> stackLockedUntil(EngineClient engine, String stack) {
-    List<String> labels =
-        List.of(StackDeployment.NAMESPACE + "=" + stack, StackDeployment.LOCK_EXPIRY);
-    List<String> times = new ArrayList<>();
+  static Map<String, Instant> stackLocks(EngineClient engine) {
+    Map<String, Instant> locks = new HashMap<>();
     engine.each(
-        "/configs" + filters(Map.of("label", labels)),
-        it -> times.add(Json.textAt(it, "", "Spec", "Labels", StackDeployment.LOCK_EXPIRY)));
+        "/configs" + filters(Map.of("label", List.of(StackDeployment.LOCK_EXPIRY))),
+        lock -> {
+          String stack = Json.textAt(lock, "", "Spec", "Labels", StackDeployment.NAMESPACE);
+          readExpiry(lock).ifPresent(it -> locks.put(stack, it));
+        });
+    return locks;
+  }
+
+  /** A damaged lock counts as expired, as it does for the commands. */
+  private static Optional<Instant> readExpiry(@Nullable Object lock) {
     try {
-      return times.stream().findFirst().map(Instant::parse);
+      return Optional.of(
+          Instant.parse(Json.textAt(lock, "", "Spec", "Labels", StackDeployment.LOCK_EXPIRY)));
     } catch (DateTimeParseException damaged) {
       return Optional.empty();
     }

@@ -17,10 +17,12 @@ public record NotificationFilter(Set<NotificationResult> results, Set<String> ki
   /**
    * Excluded by default, because they are routine: each booting node creates several {@code enroll}
    * decisions, whose result is sent as {@code join} or {@code alarm}, join tokens are rotated every
-   * day, and a failed backup is an {@code alarm} too.
+   * day, and a failed backup is an {@code alarm} too. Updates of services are the users' own
+   * changes.
    */
   private static final List<DecisionKind> ROUTINE =
-      List.of(DecisionKind.BACKUP, DecisionKind.ENROLL, DecisionKind.JOIN_TOKEN);
+      List.of(
+          DecisionKind.BACKUP, DecisionKind.ENROLL, DecisionKind.JOIN_TOKEN, DecisionKind.UPDATE);
 
   public NotificationFilter {
     results = Set.copyOf(results);

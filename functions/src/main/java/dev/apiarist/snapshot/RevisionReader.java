@@ -67,7 +67,8 @@ final class RevisionReader {
                 sleep(Json.objectAt(specs.get(spec), "RestartPolicy")),
                 Json.listAt(specs.get(spec), "Networks").stream()
                     .map(network -> Json.textAt(network, "", "Target"))
-                    .collect(Collectors.toSet())));
+                    .collect(Collectors.toSet()),
+                Json.textAt(specs.get(spec), "", "ContainerSpec", "Image")));
   }
 
   private static Duration stopGracePeriod(Object spec) {

@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.Mode;
 import dev.apiarist.cluster.Service.RestartPolicy;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SpecHistory;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,7 @@ record ServiceReader(
     Optional<String> previousImage = readPreviousImage(tree, image, labels);
     Service.UpdateStatus update = readUpdateStatus(Json.textAt(tree, "", "UpdateStatus", "State"));
     Optional<Instant> updateStartedAt = NodeReader.readInstant(tree, "UpdateStatus", "StartedAt");
+    SpecHistory specs = readSpecs(tree);
     RestartPolicy restarts = readRestartPolicy(Json.objectAt(template, "RestartPolicy"));
     List<String> healthCheck = Json.textsAt(template, "ContainerSpec", "Healthcheck", "Test");
     boolean startsFirst = Json.textAt(spec, "", "UpdateConfig", "Order").equals("start-first");
@@ -112,6 +115,7 @@ record ServiceReader(
                 previousImage,
                 update,
                 updateStartedAt,
+                specs,
                 startsFirst,
                 restarts,
                 Json.textAt(template, "", "RestartPolicy", "Condition").equals("on-failure"),
@@ -131,8 +135,26 @@ record ServiceReader(
   }
 
   static String templateHash(@Nullable Object service) {
-    String template = Json.write(Json.objectAt(service, "Spec", "TaskTemplate"));
-    return HexFormat.of().formatHex(Hash.sha256(template), 0, 4);
+    return hash(Json.objectAt(service, "Spec", "TaskTemplate"));
+  }
+
+  private static String hash(Object tree) {
+    return HexFormat.of().formatHex(Hash.sha256(Json.write(tree)), 0, 4);
+  }
+
+  private static SpecHistory readSpecs(@Nullable Object service) {
+    return new SpecHistory(
+        readSpec(Json.objectAt(service, "Spec")),
+        Optional.ofNullable(Json.at(service, "PreviousSpec")).map(ServiceReader::readSpec),
+        Json.textAt(service, "", "UpdateStatus", "State").startsWith("rollback"));
+  }
+
+  private static SpecHistory.Spec readSpec(Object spec) {
+    Map<String, @Nullable Object> settings = new TreeMap<>(Json.objectAt(spec, "TaskTemplate"));
+    settings.keySet().removeAll(Set.of("ForceUpdate", "Placement"));
+    settings.put("Ports", Json.listAt(spec, "EndpointSpec", "Ports"));
+    return new SpecHistory.Spec(
+        Json.textAt(settings, "", "ContainerSpec", "Image"), hash(settings));
   }
 
   Service build(RevisionReader revisions) {

@@ -93,6 +93,7 @@ public record ClusterStatus(
     Map<ServiceId, JobRecord> jobs,
     Map<String, String> operations,
     Map<String, String> autoUpgrades,
+    RunningUpdates updates,
     Optional<Pause> pause,
     Map<String, String> errors) {
   private static final SwarmState NOTHING =
@@ -177,6 +178,7 @@ public record ClusterStatus(
     Map<ServiceId, JobRecord> jobs = new HashMap<>();
     Map<String, String> operations = new TreeMap<>();
     Map<String, String> autoUpgrades = Map.of();
+    RunningUpdates updates = RunningUpdates.NONE;
     Map<String, String> errors = new HashMap<>();
     // Auto Scaling takes longest to answer.
     CompletableFuture<SwarmView> connection = start(clients.directory()::open);
@@ -201,6 +203,7 @@ public record ClusterStatus(
         state = observation.snapshot().swarm();
         usage = observation.snapshot().usage();
         memoryUsed = observation.memoryUsed();
+        updates = RunningUpdates.read(swarm, state, Optional.of(facts.memory()), clients.now());
         spotOnly = SpotOnlyServices.find(state, observation.snapshot().groups());
         fallbackGroups = FallbackGroups.find(observation.snapshot());
         Gate gate = observation.snapshot().gate();
@@ -270,6 +273,7 @@ public record ClusterStatus(
         jobs,
         operations,
         autoUpgrades,
+        updates,
         pause,
         errors);
   }
@@ -342,6 +346,7 @@ public record ClusterStatus(
         Map.of(),
         Map.of(),
         Map.of(),
+        RunningUpdates.read(managers, snapshot.swarm(), Optional.empty(), snapshot.takenAt()),
         Optional.empty(),
         Map.of());
   }

@@ -97,6 +97,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
     report.putAll(
         UnspreadServices.find(
             cluster.swarm().with(Node.Availability.PAUSE, cluster.usage()::hasFullDisk), now));
+    report.putAll(cluster.updates().report());
     report.putAll(IdleConnections.find(cluster.swarm().services()));
     UseReport.write(cluster.swarm(), cluster.usage(), now).ifPresent(it -> report.put("use", it));
     return report;

@@ -33,9 +33,9 @@ public record Decision(
   /** The member with the subject's type. Some decisions about capacity also have it as an input. */
   public static final String SUBJECT_TYPE = "subjectType";
 
-  /** The inputs that name the group, its size or the node of a decision. */
+  /** The inputs that name the group, its size, the node or the stack of a decision. */
   private static final List<String> NAMES =
-      List.of("group", "size", "instance", "node", "hostname");
+      List.of("group", "size", "instance", "node", "hostname", "stack");
 
   public Decision {
     inputs = Map.copyOf(inputs);

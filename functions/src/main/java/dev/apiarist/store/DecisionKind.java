@@ -33,6 +33,7 @@ public enum DecisionKind {
   SCALE_SERVICE,
   SUBSCRIPTION,
   TAKEOVER,
+  UPDATE,
   UPGRADE,
   VOLUME;
 

@@ -26,8 +26,6 @@ class StackLockReadingTest {
     config("damaged", StackDeployment.LOCK_EXPIRY, "soon");
     DockerSwarmClient manager = swarm.manager();
 
-    assertThat(manager.stackLockedUntil("shop")).contains(Instant.parse(EXPIRY));
-    assertThat(manager.stackLockedUntil("blog")).isEmpty();
-    assertThat(manager.stackLockedUntil("damaged")).isEmpty();
+    assertThat(manager.stackLocks()).isEqualTo(Map.of("shop", Instant.parse(EXPIRY)));
   }
 }

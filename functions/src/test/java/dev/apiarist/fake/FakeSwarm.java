@@ -129,9 +129,9 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   }
 
   @Override
-  public Optional<Instant> stackLockedUntil(String stack) {
+  public Map<String, Instant> stackLocks() {
     failIfRequested();
-    return Optional.ofNullable(stackLocks.get(stack));
+    return Map.copyOf(stackLocks);
   }
 
   public void lockStack(String stack, Instant until) {

@@ -174,8 +174,8 @@ record FakeSwarmAt(FakeSwarm swarm, List<String> addresses) implements SwarmClie
   }
 
   @Override
-  public Optional<Instant> stackLockedUntil(String stack) {
-    return connected().stackLockedUntil(stack);
+  public Map<String, Instant> stackLocks() {
+    return connected().stackLocks();
   }
 
   private SwarmClient connected() {

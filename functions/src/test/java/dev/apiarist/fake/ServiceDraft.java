@@ -2,6 +2,7 @@ package dev.apiarist.fake;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SpecHistory;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
@@ -314,6 +315,7 @@ public final class ServiceDraft {
         previousImage,
         update,
         updateStartedAt,
+        new SpecHistory(new SpecHistory.Spec(image, image), Optional.empty(), false),
         startsFirst,
         restarts,
         /* restartsOnlyOnFailure= */ false,
@@ -325,7 +327,7 @@ public final class ServiceDraft {
         slotUse,
         published,
         new TaskSpecRevision(
-            id, template.hashCode() + releases, template, stopGracePeriod, sleep, networks),
+            id, template.hashCode() + releases, template, stopGracePeriod, sleep, networks, ""),
         Long.toHexString(template.hashCode() + releases),
         updateConfig,
         false,

@@ -98,6 +98,8 @@ class NotificationSenderTest {
     "enroll, DONE, changed, false",
     "enroll, FAILED, failed, false",
     "join-token, DONE, changed, false",
+    "update, DONE, changed, false",
+    "update, FAILED, failed, false",
     "alarm, FAILED, failed, true",
   })
   void sendsChangesFailuresAndRefusalsByDefault(

@@ -58,6 +58,7 @@ class SnapshotFidelityTest {
     assertThat(snapshot.swarm().services())
         .usingRecursiveComparison()
         .ignoringFields("labels", "templateHash")
+        .ignoringFieldsMatchingRegexes("specs.*hash")
         .isEqualTo(swarm.swarm().services());
     assertThat(snapshot.swarm().services().stream().map(Service::allowsAdditionalTasks))
         .isEqualTo(swarm.swarm().services().stream().map(Service::allowsAdditionalTasks).toList());

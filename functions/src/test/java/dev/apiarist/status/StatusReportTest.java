@@ -96,6 +96,7 @@ class StatusReportTest {
             Map.of(),
             Map.of(),
             Map.of(),
+            RunningUpdates.NONE,
             Optional.empty(),
             Map.of());
     return new StatusReport("", "", List.of()).write(cluster, Instant.EPOCH);

@@ -44,8 +44,10 @@ public interface SwarmClient {
   /** Returns whether a manager that restarts needs a person to unlock it. */
   boolean isAutolocked();
 
-  /** Returns when the lock expires that {@code ./apiarist stack} holds while it changes a stack. */
-  Optional<Instant> stackLockedUntil(String stack);
+  /**
+   * Returns the stacks that {@code ./apiarist stack} has locked, each with the expiry of its lock.
+   */
+  Map<String, Instant> stackLocks();
 
   List<Node> nodes();
 

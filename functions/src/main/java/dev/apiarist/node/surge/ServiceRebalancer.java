@@ -144,7 +144,7 @@ public final class ServiceRebalancer {
   private static boolean isBeingDeployed(ClusterState state, Service service, Instant now) {
     return StackDeployment.isInProgress(service, state.services(), now)
         || Optional.ofNullable(service.labels().get(StackDeployment.NAMESPACE))
-            .flatMap(state.swarm()::stackLockedUntil)
+            .map(stack -> state.swarm().stackLocks().get(stack))
             .filter(now::isBefore)
             .isPresent();
   }

@@ -1,5 +1,7 @@
 package dev.apiarist.cli.stack.engine;
 
+import dev.apiarist.cluster.Excerpt;
+
 /** The reference to an image, such as {@code registry/web:1@sha256:…}. */
 public record Image(String reference) {
   public boolean hasDigest() {
@@ -17,6 +19,6 @@ public record Image(String reference) {
 
   /** Returns it without its registry, and with a short digest. */
   public String brief() {
-    return reference.replaceFirst(".*/", "").replaceFirst("@sha256:(\\w{7}).*", "@$1");
+    return Excerpt.ofImage(reference);
   }
 }
