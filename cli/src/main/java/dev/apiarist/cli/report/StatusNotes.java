@@ -83,6 +83,15 @@ final class StatusNotes {
         "To keep them, add sysctls: {net.ipv4.tcp_keepalive_time: 600} to the service. See docs/production.md#idle-connections");
   }
 
+  /**
+   * Names the services whose requests keep failing. Visitors can cause that, so it is no problem.
+   */
+  static String failingRequests(Map<String, @Nullable Object> status) {
+    return note(
+        "for several minutes, at least 5% of the requests have got a status 5xx from ",
+        Json.textsAt(status, "failingRequests"), "See docs/applications.md#failed-requests");
+  }
+
   private static boolean hasProblem(
       Map<String, @Nullable Object> status, String subject, String start) {
     return Json.listAt(status, "problems").stream()

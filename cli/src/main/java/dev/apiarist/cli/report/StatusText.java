@@ -41,6 +41,7 @@ public final class StatusText {
     List<@Nullable Object> journal = Json.listAt(reports, "decisions", "decisions");
     return summary(status)
         + StatusNotes.busyNodes(status)
+        + StatusNotes.failingRequests(status)
         + unreserved(reports)
         + problems(status)
         + changes(reports)
@@ -121,7 +122,8 @@ public final class StatusText {
     Overview cluster = new Overview(reports);
     return Json.at(reports, "plan", "message") == null
         ? failure("Note: ", cluster.reports.failure) + DetailsText.changes(cluster)
-        : failure("What happens next is unknown: ", cluster.reports.failure);
+        : failure("What happens next is unknown: ", cluster.reports.failure)
+            + DetailsText.changes(cluster);
   }
 
   /** What to do when the functions of the cluster have another version than this command. */

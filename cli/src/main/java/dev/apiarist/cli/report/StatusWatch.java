@@ -78,6 +78,7 @@ public final class StatusWatch {
             .orElse(Stream.of(cluster.reports.failure));
     return StatusText.summary(status)
         + StatusNotes.busyNodes(status)
+        + StatusNotes.failingRequests(status)
         + StatusText.unreserved(reports)
         + StatusText.problems(status)
         + DetailsText.overview(cluster)

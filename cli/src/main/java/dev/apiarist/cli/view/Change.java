@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record Change(
     List<String> about, String what, String why, boolean isPlanned, List<String> steps) {
-  private Change(String about, String what, String why, boolean isPlanned) {
+  Change(String about, String what, String why, boolean isPlanned) {
     this(List.of(about), what, why, isPlanned, List.of());
   }
 
@@ -35,6 +35,11 @@ public record Change(
 
   public String text() {
     return title() + ": " + why;
+  }
+
+  /** Returns it as a sentence of its subject's details. */
+  Note note() {
+    return new Note("It " + what, why);
   }
 
   public static Stream<Change> increases(Reports reports) {

@@ -67,7 +67,7 @@ public record Details(
         says,
         cluster.advice.lines(service),
         curves(cluster, subject),
-        happened,
+        JournalEntry.withoutRepeatingAlarms(happened),
         other,
         isUnknown);
   }

@@ -1,8 +1,11 @@
 package dev.apiarist.cli.view;
 
 import dev.apiarist.json.Json;
+import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.NodeNames;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,8 +24,11 @@ public record JournalEntry(
     String age,
     List<String> about,
     List<String> concerns,
+    String kind,
     String outcome,
     String why) {
+  /** A merged entry shows one time, which must be about right for all of its subjects. */
+  private static final Duration CLOSE = Duration.ofMinutes(1);
 
   /** Returns the subjects and the reason as one line. */
   public String text() {
@@ -35,7 +41,7 @@ public record JournalEntry(
     NodeNames gone =
         NodeNames.read(null, List.of(Json.objectAt(decision.value())), reports.names.hostnames());
     Stream<String> inputs =
-        Stream.of("group", "instance", "node", "hostname")
+        Stream.of("group", "instance", "node", "hostname", "stack")
             .filter(input -> decision.has("inputs", input))
             .map(input -> reports.address(input, decision.text("inputs", input)));
     Stream<String> others =
@@ -46,6 +52,7 @@ public record JournalEntry(
         Format.between(at, reports.now),
         List.of(gone.of(address(reports, decision))),
         Stream.concat(inputs, others).toList(),
+        decision.text("kind"),
         decision.text("outcome"),
         gone.in(reports.plain(decision.text("reason"))));
   }
@@ -76,15 +83,42 @@ public record JournalEntry(
         it -> !it.outcome.equals("waiting") && it.at.plusSeconds(60).isAfter(now);
     Stream<JournalEntry> latest =
         journal.stream().filter(it -> shown.addAll(it.about) || isRecent.test(it));
-    return Format.alike(latest, it -> List.of(it.outcome, it.why))
-        .map(JournalEntry::merge)
+    List<List<JournalEntry>> groups = new ArrayList<>();
+    for (JournalEntry entry : latest.toList()) {
+      groups.stream()
+          .filter(it -> entry.repeats(it.getFirst()))
+          .findFirst()
+          .ifPresentOrElse(it -> it.add(entry), () -> groups.add(new ArrayList<>(List.of(entry))));
+    }
+    return groups.stream().map(JournalEntry::merge).toList();
+  }
+
+  /** Leaves out each alarm that only repeats another entry, such as a job's first failure. */
+  static List<JournalEntry> withoutRepeatingAlarms(List<JournalEntry> all) {
+    List<JournalEntry> others = all.stream().filter(it -> !it.isAlarm()).toList();
+    return all.stream()
+        .filter(
+            entry ->
+                !entry.isAlarm()
+                    || others.stream()
+                        .noneMatch(it -> it.about.equals(entry.about) && entry.repeats(it)))
         .toList();
+  }
+
+  private boolean isAlarm() {
+    return kind.equals(DecisionKind.ALARM.word());
+  }
+
+  private boolean repeats(JournalEntry other) {
+    return outcome.equals(other.outcome)
+        && why.equals(other.why)
+        && Duration.between(at, other.at).abs().compareTo(CLOSE) <= 0;
   }
 
   private static JournalEntry merge(List<JournalEntry> equal) {
     JournalEntry first = equal.getFirst();
     List<String> about = equal.stream().flatMap(it -> it.about.stream()).distinct().toList();
     return new JournalEntry(
-        first.key, first.at, first.age, about, List.of(), first.outcome, first.why);
+        first.key, first.at, first.age, about, List.of(), first.kind, first.outcome, first.why);
   }
 }

@@ -35,6 +35,7 @@ public final class Overview {
   final List<JournalEntry> journal;
   final List<Problem> problems;
   final AdviceView advice;
+  private final List<Change> releases;
 
   /** One line about the cluster, with the level {@code ok}, {@code work} or {@code problem}. */
   final Note summary;
@@ -63,7 +64,14 @@ public final class Overview {
     Stream<JsonValue> refusals = reports.plan.each("refused").filter(it -> !found.isShown(it));
     refused = Refusal.summary(reports, refusals.filter(it -> !leaving.contains(it.text("node"))));
     unneeded = Change.together(departures.stream().filter(Departure::adviceOnly));
-    doing = Change.doing(reports, groups, departures, journal);
+    releases = Stream.concat(Releases.lockedStacks(reports), Releases.updates(reports)).toList();
+    doing =
+        Stream.of(
+                releases.stream(),
+                Releases.starts(reports),
+                Change.doing(reports, groups, departures, journal).stream())
+            .flatMap(it -> it)
+            .toList();
     before =
         JournalEntry.latest(
             journal.stream().filter(it -> !found.isShown(it)).toList(), doing, reports.now);
@@ -120,6 +128,11 @@ public final class Overview {
         .filter(it -> it.about().contains(address))
         .map(it -> new Note(label, it.text(), it.action(), it.docs()))
         .toList();
+  }
+
+  /** Returns the release of a stack, or the update of a service, if it is unfinished. */
+  Stream<Change> releases(String name) {
+    return releases.stream().filter(it -> it.about().contains(name));
   }
 
   /** Returns the nodes, and the instances that have none. */

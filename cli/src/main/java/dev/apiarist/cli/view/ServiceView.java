@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param tally such as {@code 3 of 4}
  * @param runs the same as a sentence
  * @param failure why its tasks fail, if there is no status to tell
+ * @param errors its share of failed requests, if that is high
  * @param cpus what each task reserves, in billionths
  */
 record ServiceView(
@@ -43,6 +44,7 @@ record ServiceView(
     String tally,
     String runs,
     String failure,
+    String errors,
     long cpus,
     long memory,
     List<Curve> curves,
@@ -123,6 +125,7 @@ record ServiceView(
         tally,
         or(rests, runs(running, desired, 0)),
         last.filter(Task::hasFailed).map(it -> failure(reports, it, starting > 0)).orElse(""),
+        errors(status.at("requests")),
         reserved.nanoCpus(),
         reserved.memoryBytes(),
         Curve.of(
@@ -131,21 +134,36 @@ record ServiceView(
             new NodeView.Share(reserved.memoryBytes(), Curve.UNKNOWN, 0)),
         Note.of(
             "",
-            or(rests, runs(running, desired, nodes) + starts + update(inspected)),
+            or(rests, runs(running, desired, nodes) + starts),
             count(status.number("desired"), "replica"),
             reports.shorten(status.text("scaling"))),
         Note.of(
-            "image", service.map(Service::image).orElse("").replaceFirst("@sha256:.*", ""),
-            "last run", reports.plain(RunTexts.describe(status.at("lastRun"))),
-            "run before", reports.plain(RunTexts.describe(status.at("previousRun"))),
-            "next run", reports.plain(status.text("nextRun")),
-            "constraints", list(service.stream().flatMap(it -> it.constraints().stream())),
-            "each task", when(service.isPresent(), "reserves " + reservation(reserved)),
-            "CPU target", service.flatMap(ServiceView::cpuTarget).orElse(""),
-            "mean use", when(reports.use.has() && running > 0, meanUse(use, running)),
-            "ports", list(status.each("ports").map(ServiceView::port)),
-            "volumes", list(volumes.map(ServiceView::volume)),
-            "local volumes", list(local.stream().sorted())));
+            "image",
+            service.map(Service::image).orElse("").replaceFirst("@sha256:.*", ""),
+            "requests",
+            status.text("requests", "text"),
+            "schedule",
+            service.filter(Service::isScheduled).flatMap(it -> it.label("cron")).orElse(""),
+            "last run",
+            reports.plain(RunTexts.describe(status.at("lastRun"))),
+            "run before",
+            reports.plain(RunTexts.describe(status.at("previousRun"))),
+            "next run",
+            reports.plain(status.text("nextRun")),
+            "constraints",
+            list(service.stream().flatMap(it -> it.constraints().stream())),
+            "each task",
+            when(service.isPresent(), "reserves " + reservation(reserved)),
+            "CPU target",
+            service.flatMap(ServiceView::cpuTarget).orElse(""),
+            "mean use",
+            when(reports.use.has() && running > 0, meanUse(use, running)),
+            "ports",
+            list(status.each("ports").map(ServiceView::port)),
+            "volumes",
+            list(volumes.map(ServiceView::volume)),
+            "local volumes",
+            list(local.stream().sorted())));
   }
 
   private static String runs(long running, long desired, long nodes) {
@@ -163,14 +181,10 @@ record ServiceView(
     return count(tasks, "task") + (tasks == 1 ? " is" : " are");
   }
 
-  private static String update(JsonValue service) {
-    return switch (service.text("UpdateStatus", "State")) {
-      case "updating" -> " It is being updated.";
-      case "paused" -> " Its update is paused.";
-      case "rollback_started" -> " It is being rolled back.";
-      case "rollback_paused" -> " Its rollback is paused.";
-      default -> "";
-    };
+  private static String errors(JsonValue requests) {
+    return requests.is("high") && requests.at("errorPercent").value() instanceof Number percent
+        ? Math.round(percent.doubleValue()) + "% 5xx"
+        : "";
   }
 
   private static Optional<Task> lastEnded(List<Task> history) {

@@ -94,6 +94,7 @@ public record Subject(
   private static Subject service(Overview cluster, ServiceView service) {
     String name = service.name();
     List<Note> says = new ArrayList<>(service.says());
+    cluster.releases(name).map(Change::note).forEach(says::add);
     cluster.waiting.stream()
         .filter(it -> it.service().equals(name))
         .forEach(it -> says.add(new Note(count(it.count(), "task", "wait"), it.why())));
@@ -155,15 +156,20 @@ public record Subject(
 
   /** {@code docker stack deploy} begins the names of services with that of their stack. */
   private static Optional<Subject> stack(Overview cluster, String name) {
-    List<Note> says = new ArrayList<>();
+    List<Note> says = new ArrayList<>(cluster.releases(name).map(Change::note).toList());
     List<Member> services = new ArrayList<>();
     for (ServiceView it : cluster.services) {
       if (it.name().startsWith(name + "_")) {
         services.add(new Member(it.name(), it.name(), 0, ""));
-        String why = cluster.reports.status.find("services", "service", it.name()).text("scaling");
+        JsonValue status = cluster.reports.status.find("services", "service", it.name());
+        String why = status.text("scaling");
         says.add(
             new Note(
                 it.name(), it.runs() + Format.prefixed(" Why: ", cluster.reports.shorten(why))));
+        cluster
+            .releases(it.name())
+            .forEach(update -> says.add(new Note(update.title(), update.why())));
+        says.addAll(Note.of("Requests to " + it.name(), status.text("requests", "text")));
         says.addAll(cluster.problems(it.name(), "Problem of " + it.name()));
       }
     }

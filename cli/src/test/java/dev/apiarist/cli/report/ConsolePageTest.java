@@ -90,6 +90,21 @@ class ConsolePageTest {
   }
 
   @Test
+  void showsAReleaseAndFailingRequests() throws IOException {
+    Map<String, @Nullable Object> reports = Json.parseObject(BUSY);
+    Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
+    status.put("lockedStacks", List.of("shop"));
+    Json.listAt(status, "services")
+        .forEach(it -> Json.asObject(it).put("requests", Map.of("high", true, "errorPercent", 12)));
+
+    open(() -> Json.write(reports), "");
+
+    assertThat(browser.text("#doing")).contains("shop has a release in progress");
+    assertThat(browser.text("#services .bad")).contains("12% 5xx");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
   void showsUseBesideReservationsAndMarksWhatIsUnknown() throws IOException {
     open(() -> MEASURED, "#" + MeasuredCluster.SILENT);
 

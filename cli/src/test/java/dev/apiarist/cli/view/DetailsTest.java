@@ -71,10 +71,51 @@ class DetailsTest {
         read(
             """
             {"plan": {"snapshot": {"tasks": [], "services": [
-              {"ID": "s1", "Spec": {"Name": "agent"}, "UpdateStatus": {"State": "updating"}}]}}}
+              {"ID": "s1", "Spec": {"Name": "agent", "TaskTemplate": {"ContainerSpec": {"Image": "agent:2"}}},
+               "PreviousSpec": {"TaskTemplate": {"ContainerSpec": {"Image": "agent:1"}}}, "UpdateStatus": {"State": "updating"}}]}}}
             """);
 
-    assertThat(says(cluster, "agent")).containsExactly("0 tasks are running. It is being updated.");
+    assertThat(says(cluster, "agent"))
+        .containsExactly(
+            "0 tasks are running.", "It is being updated | from agent:1 to agent:2 (0 up to date)");
+  }
+
+  @Test
+  void tellsTheScheduleOfAJobAndItsFirstFailureOnce() {
+    Overview cluster =
+        read(
+            """
+            {"plan": {"snapshot": {"services": [{"ID": "s1", "Spec": {"Name": "dump", "Labels": {"apiarist.cron": "0 3 * * *"},
+               "Mode": {"Replicated": {"Replicas": 0}}, "TaskTemplate": {"RestartPolicy": {"Condition": "none"}}}}]}},
+             "decisions": {"decisions": [
+               {"at": "2026-12-24T04:00:00Z", "kind": "alarm", "subject": "dump", "outcome": "done", "reason": "ended"},
+               {"at": "2026-12-24T03:00:10Z", "kind": "alarm", "subject": "dump", "outcome": "failed", "reason": "it has failed"},
+               {"at": "2026-12-24T03:00:09Z", "kind": "job", "subject": "dump", "outcome": "failed", "reason": "it has failed"}]}}
+            """);
+
+    assertThat(details(cluster, "dump").subject().facts())
+        .contains(new Note("schedule", "0 3 * * *"));
+    assertThat(details(cluster, "dump").happened())
+        .map(JournalEntry::why)
+        .containsExactly("ended", "it has failed");
+  }
+
+  @Test
+  void tellsTheRequestsOfAServiceAndMarksAHighShareOfErrors() {
+    Overview cluster =
+        read(
+            """
+            {"status": {"services": [{"service": "shop_db"},
+              {"service": "shop_api", "requests": {"text": "few fail", "errorPercent": 0.2, "high": false}},
+              {"service": "shop_web", "requests": {"text": "many fail", "errorPercent": 11.8, "high": true}}]}}
+            """);
+
+    assertThat(cluster.services).map(ServiceView::errors).containsExactly("", "", "12% 5xx");
+    assertThat(Subject.find(cluster, "shop_web").facts())
+        .contains(new Note("requests", "many fail"));
+    assertThat(says(cluster, "shop"))
+        .filteredOn(it -> it.startsWith("Requests"))
+        .containsExactly("Requests to shop_api | few fail", "Requests to shop_web | many fail");
   }
 
   @Test

@@ -27,6 +27,64 @@ class OverviewTest {
       """;
 
   @Test
+  void mergesOnlyEntriesThatAreCloseInTime() {
+    Overview cluster =
+        read(
+            """
+            {"status": {"at": "2026-12-24T10:30:00Z"}, "decisions": {"decisions": [
+              {"at": "2026-12-24T10:28:00Z", "subject": "staging_data", "reason": "it is attached"},
+              {"at": "2026-12-24T10:27:30Z", "subject": "staging_queue", "reason": "it is attached"},
+              {"at": "2026-12-24T10:20:00Z", "subject": "web", "reason": "it grows"},
+              {"at": "2026-12-24T10:01:00Z", "subject": "shop_data", "reason": "it is attached"}]}}
+            """);
+
+    assertThat(cluster.before)
+        .map(it -> it.age() + " " + it.about())
+        .containsExactly(
+            "2 min [staging_data, staging_queue]", "10 min [web]", "29 min [shop_data]");
+  }
+
+  @Test
+  void showsAReleaseWithoutASnapshot() {
+    Overview cluster =
+        read(
+            """
+            {"status": {"services": [{"service": "shop_web"}], "lockedStacks": ["shop"],
+               "updates": [{"service": "shop_web", "what": "is being updated", "detail": "from web:1 to web:2"}]},
+             "decisions": {"decisions": [{"subject": "shop_db", "reason": "it is updated", "inputs": {"stack": "shop"}}]}}
+            """);
+
+    assertThat(cluster.doing)
+        .map(Change::title)
+        .containsExactly("shop has a release in progress", "shop_web is being updated");
+    assertThat(Clusters.says(cluster, "shop"))
+        .contains("shop_web is being updated | from web:1 to web:2");
+    assertThat(Clusters.details(cluster, "shop").happened())
+        .map(JournalEntry::text)
+        .containsExactly("shop_db: it is updated");
+  }
+
+  @Test
+  void showsJobsAndNewServicesWhichHaveNoUpdateStatus() {
+    Overview cluster =
+        read(
+            """
+            {"plan": {"snapshot": {"nodes": [{"ID": "n1"}], "services": [
+               {"ID": "s1", "Spec": {"Name": "migrate", "Mode": {"ReplicatedJob": {}}, "TaskTemplate": {"ContainerSpec": {"Image": "web:2"}}}},
+               {"ID": "s2", "CreatedAt": "2026-12-24T10:01:00Z", "Spec": {"Name": "db", "Mode": {"Global": {}}}},
+               {"ID": "s3", "CreatedAt": "2026-12-24T10:01:00Z", "Spec": {"Name": "started", "Mode": {"Global": {}}}},
+               {"ID": "s4", "Spec": {"Name": "old", "Mode": {"Global": {}}}}],
+              "tasks": [{"NodeID": "n1", "ServiceID": "s1", "DesiredState": "complete", "Status": {"State": "running"}},
+               {"NodeID": "n1", "ServiceID": "s2", "Status": {"State": "starting"}},
+               {"NodeID": "n1", "ServiceID": "s3", "Status": {"State": "running"}},
+               {"NodeID": "n1", "ServiceID": "s4", "Status": {"State": "starting"}}]}}}
+            """);
+
+    assertThat(lines(cluster.doing))
+        .containsExactly("migrate is running | 1 task of web:2", "db is starting | 1 task");
+  }
+
+  @Test
   void tellsOfEachHotNodeItsCureOrWhyItHasNone() {
     Overview hot =
         Clusters.read(
