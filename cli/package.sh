@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# package.sh CHECKOUT OUT: writes a release of the built checkout to OUT, with this machine's Java and Node.js.
+# package.sh CHECKOUT OUT: writes a release of the built checkout to OUT. One archive has this machine's Java and Node.js,
+# and the portable one has neither.
 set -euo pipefail
 
 readonly CHECKOUT="$1" OUT="$2"
@@ -7,7 +8,7 @@ VERSION="$("$CHECKOUT/dev/version.sh")"
 NAME="apiarist-$VERSION-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')"
 CDK_CLI="$(grep -o 'aws-cdk@[0-9.]*' "$CHECKOUT/cli/src/main/java/dev/apiarist/cli/deploy/Cdk.java")"
 MAVEN_VERSION="$(sed -n 's/^version=//p' "$CHECKOUT/cli/target/maven-archiver/pom.properties")"
-readonly VERSION NAME CDK_CLI MAVEN_VERSION FOLDER="$OUT/$NAME"
+readonly VERSION NAME CDK_CLI MAVEN_VERSION FOLDER="$OUT/$NAME" PORTABLE="apiarist-$VERSION-portable"
 
 fail() {
   echo "package.sh: $*" >&2
@@ -116,8 +117,8 @@ npm install --silent --no-audit --no-fund --prefix "$FOLDER/node" "$CDK_CLI"
 
 mapfile -t libraries < <(find "$FOLDER/lib" -type f ! -name 'apiarist*.jar' | sort)
 {
-  echo "This release contains Java in jre and Node.js $(node --version) in node. Unused classes are removed from aws-cdk-lib, and"
-  echo "the Lambda layers from the two cdk-asset jars."
+  echo "The archives for Linux contain Java in jre and Node.js $(node --version) in node. The portable archive contains neither."
+  echo "Unused classes are removed from aws-cdk-lib, and the Lambda layers from the two cdk-asset jars."
   "$CHECKOUT/cli/notices.sh" "$CHECKOUT/cli/target/THIRD-PARTY.txt" "${libraries[@]}" "$FOLDER"/{jre,node}
 } >"$FOLDER/THIRD-PARTY-NOTICES"
 
@@ -128,6 +129,10 @@ mapfile -t libraries < <(find "$FOLDER/lib" -type f ! -name 'apiarist*.jar' | so
 cp "$CHECKOUT/functions/target/apiarist-lambda.zip" .
 add_notices apiarist-lambda.zip
 "$FOLDER/jre/bin/java" -cp "$FOLDER/lib/apiarist.jar" dev.apiarist.infra.StandardTemplate apiarist.template.json
+# The Dockerfile relies on the included Java. S leaves the targets of symbolic links unchanged.
+tar --create --gzip --file "$PORTABLE.tar.gz" --owner 0 --group 0 --transform "s,^[^/]*,$PORTABLE,S" \
+  --exclude="$NAME"/{jre,node/bin,node/LICENSE,lib/apiarist.aot,Dockerfile} "$NAME" &
 tar --create --gzip --file "$NAME.tar.gz" --owner 0 --group 0 "$NAME"
+wait $!
 rm -r "$FOLDER"
-sha256sum "$NAME.tar.gz" apiarist-lambda.zip apiarist.template.json >SHA256SUMS
+sha256sum "$NAME.tar.gz" "$PORTABLE.tar.gz" apiarist-lambda.zip apiarist.template.json >SHA256SUMS

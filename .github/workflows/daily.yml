@@ -17,6 +17,9 @@ jobs:
   machines:
     uses: ./.github/workflows/machines.yml
 
+  package:
+    uses: ./.github/workflows/package.yml
+
   check:
     strategy:
       fail-fast: false

@@ -28,26 +28,7 @@ jobs:
 
   package:
     needs: [test, machines]
-    strategy:
-      matrix:
-        runner: [ubuntu-24.04, ubuntu-24.04-arm]
-    runs-on: ${{ matrix.runner }}
-    steps:
-      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
-        with:
-          persist-credentials: false
-      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
-        with:
-          node-version: 24
-      - run: .ci/release package dist
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
-        with:
-          name: ${{ matrix.runner }}
-          path: dist
+    uses: ./.github/workflows/package.yml
 
   # Runs if the repository has the variables TRIAL_ROLE and TRIAL_REGION. The role must trust the repository's tags (OIDC),
   # have administrator permissions in a bootstrapped account, and allow sessions of six hours. A failure stops the release.

@@ -134,6 +134,17 @@ class LauncherTest extends LauncherCheckout {
     assertThat(launch("test").error()).contains("test needs a clone");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"exec", "run"})
+  void passesTheArgumentsAndInputOfAProgramThroughABuild(String command) throws IOException {
+    fakeProgram("bin/mvn", "echo 'Apache Maven 3.9.9'; [ \"$1\" = --version ] || cat");
+    fakeProgram("jdk/bin/java", "echo \"$* in $(locale charmap) reads $(cat)\"");
+    fakeProgram("pipe", "echo dump | \"$CHECKOUT/apiarist\" $1 web -- ls --help --aws é");
+
+    assertThat(run("pipe", Map.of("LC_ALL", "C"), command).output())
+        .endsWith("Main " + command + " web -- ls --help --aws é in UTF-8 reads dump");
+  }
+
   @Test
   void explainsACommandOfStack() throws IOException {
     Files.writeString(checkout.resolve("cli/target/.built"), "");

@@ -36,6 +36,7 @@ class ReleaseStepsTest extends LauncherCheckout {
     shell(
         """
         mkdir ARCH; cd ARCH; tar czf apiarist-0.4.0-linux-ARCH.tar.gz -C .. release
+        echo ARCH >apiarist-0.4.0-portable.tar.gz
         echo ARCH | tee apiarist-lambda.zip >apiarist.template.json; sha256sum api* >SHA256SUMS
         """
             .replace("ARCH", architecture));
@@ -81,6 +82,7 @@ class ReleaseStepsTest extends LauncherCheckout {
         .containsExactlyInAnyOrder(
             "apiarist-0.4.0-linux-arm64.tar.gz: OK",
             "apiarist-0.4.0-linux-x64.tar.gz: OK",
+            "apiarist-0.4.0-portable.tar.gz: OK",
             "apiarist-lambda.zip: OK",
             "apiarist.template.json: OK");
   }
@@ -93,7 +95,7 @@ class ReleaseStepsTest extends LauncherCheckout {
 
     Files.createDirectory(checkout.resolve("x64/apiarist-0.4.0-linux-x64"));
 
-    assertThat(shell(".ci/release publish v0.4.0 x64").error()).contains("the four files");
+    assertThat(shell(".ci/release publish v0.4.0 x64").error()).contains("the five files");
   }
 
   @Test
