@@ -127,6 +127,6 @@ install_service apiarist-prune 'removes old containers and images' @PROGRAM_PRUN
 if [[ $role == manager ]]; then
   install_service apiarist-events 'wakes the controller when services or nodes change' @PROGRAM_EVENTS@
   install_service apiarist-backup "backs up the swarm's state when it is due" @PROGRAM_BACKUP@
-  allow_docker_over_ssh || log "./apiarist connect cannot reach this manager"
 fi
+allow_docker_over_ssh || log "./apiarist connect and exec cannot reach this $role"
 log "$instance has joined as a $role"

@@ -146,7 +146,7 @@ ExecStartPost=-/usr/bin/curl -sS -m 20 -o /dev/null --unix-socket $socket http:/
   fi
 }
 
-# allow_docker_over_ssh: adds the user of `./apiarist connect`, and EC2 Instance Connect, with which sshd accepts a key for one
+# allow_docker_over_ssh: adds the user of `./apiarist connect` and `exec`, and EC2 Instance Connect, with which sshd accepts a key for one
 # minute: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/ec2-instance-connect-set-up.html
 # SSH arrives through Session Manager only. Images without its agent, such as Debian's, need neither.
 allow_docker_over_ssh() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What the node script prepares on managers for {@code ./apiarist connect}. */
+/** What the node script prepares for {@code ./apiarist connect} and {@code exec}. */
 @Execution(ExecutionMode.CONCURRENT)
 class DockerAccessTest {
   private static final String ADD_USER = "useradd --create-home --groups docker swarm";
@@ -82,7 +82,8 @@ class DockerAccessTest {
     manager.program("apt-get", "exit 100");
 
     assertThat(boot(manager).output())
-        .contains("./apiarist connect cannot reach this manager", "has joined as a manager");
+        .contains(
+            "./apiarist connect and exec cannot reach this manager", "has joined as a manager");
   }
 
   @Test
@@ -95,14 +96,14 @@ class DockerAccessTest {
   }
 
   @Test
-  void skipsWorkers() throws IOException {
+  void addsTheUserOnWorkersToo() throws IOException {
     boot(manager);
     Machine worker = launch("web", Node.Role.WORKER);
     worker.program("amazon-ssm-agent", "exit 0");
 
     boot(worker);
 
-    assertThat(worker.lines("calls.log")).doesNotContain(ADD_USER);
+    assertThat(worker.lines("calls.log")).contains(ADD_USER);
   }
 
   private static Commands.Result boot(Machine machine) throws IOException {

@@ -143,11 +143,15 @@ final class NagExemptions {
         policy,
         wildcard(
             "/^Resource::\\*$/g",
-            "DescribeAutoScalingGroups does not support resource-level permissions."),
+            "DescribeAutoScalingGroups does not support resource-level permissions."));
+  }
+
+  static void sshPolicy(Construct policy) {
+    suppress(
+        policy,
         wildcard(
             "/^Resource::arn:.*:ec2:.*:instance/\\*$/g",
-            "Managers come and go; the statements' conditions limit them to the cluster's"
-                + " managers."),
+            "Nodes come and go; the statements' conditions limit them to the cluster's nodes."),
         wildcard(
             "/^Resource::arn:.*:ssm:.*:session/\\*$/g",
             "A session's ID is made when it starts, and only its starter gets the token that opens"

@@ -190,7 +190,11 @@ public final class Swarm extends Construct {
     output(
         "DeployPolicyArn",
         "The IAM policy that allows docker commands from outside, as root on the swarm",
-        DeployPolicy.create(this, resourceNames).getManagedPolicyArn());
+        AccessPolicies.deploy(this, resourceNames).getManagedPolicyArn());
+    output(
+        "ExecPolicyArn",
+        "The IAM policy that allows commands in tasks, as root on the workers",
+        AccessPolicies.exec(this, resourceNames).getManagedPolicyArn());
     output("AlarmTopicArn", "The SNS topic for alarms and alerts", alarms.topic().getTopicArn());
     output(
         "WebhookDeadLetterQueueUrl",

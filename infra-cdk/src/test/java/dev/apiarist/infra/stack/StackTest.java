@@ -101,6 +101,7 @@ class StackTest {
             "Version",
             "LifecycleQueueUrl",
             "DeployPolicyArn",
+            "ExecPolicyArn",
             "DefaultDNSTarget",
             "AlarmTopicArn",
             "WebhookDeadLetterQueueUrl",

@@ -11,31 +11,47 @@ import software.amazon.awscdk.services.iam.PolicyStatement;
 import software.constructs.Construct;
 
 /**
- * The policy for people and pipelines that run docker commands against the managers, as {@code
- * ./apiarist connect} sets them up. It equals root on the swarm. No role of the stack has it.
+ * The policies for people and pipelines that run docker commands on nodes, as {@code ./apiarist
+ * connect} sets them up. No role of the stack has them.
  */
-final class DeployPolicy {
+final class AccessPolicies {
   private static final String DOCUMENT_CHECK = "ssm:SessionDocumentAccessCheck";
 
-  private DeployPolicy() {}
+  private AccessPolicies() {}
 
-  static ManagedPolicy create(Construct scope, ResourceNames resourceNames) {
-    Stack stack = Stack.of(scope);
-    String instances = stack.formatArn(arn("ec2", "instance", "*").build());
+  /** Reaches the managers, which equals root on the swarm. */
+  static ManagedPolicy deploy(Construct scope, ResourceNames resourceNames) {
     ManagedPolicy policy =
         ManagedPolicy.Builder.create(scope, "DeployPolicy")
             .managedPolicyName(resourceNames.prefixed("deploy"))
             .description("docker commands on the managers of " + resourceNames.cluster())
-            .statements(
-                List.of(
-                    findManagers(),
-                    sendKey(instances, resourceNames),
-                    startSession(instances, resourceNames),
-                    useSshOnly(stack),
-                    openChannel(stack)))
+            .statements(List.of(findManagers()))
             .build();
     NagExemptions.deployPolicy(policy);
+    allowSsh(policy, Node.Role.MANAGER, resourceNames);
     return policy;
+  }
+
+  /** Reaches the workers, for {@code ./apiarist exec}. It equals root on them. */
+  static ManagedPolicy exec(Construct scope, ResourceNames resourceNames) {
+    ManagedPolicy policy =
+        ManagedPolicy.Builder.create(scope, "ExecPolicy")
+            .managedPolicyName(resourceNames.prefixed("exec"))
+            .description("docker commands on the workers of " + resourceNames.cluster())
+            .build();
+    allowSsh(policy, Node.Role.WORKER, resourceNames);
+    return policy;
+  }
+
+  private static void allowSsh(ManagedPolicy policy, Node.Role role, ResourceNames resourceNames) {
+    Stack stack = Stack.of(policy);
+    String instances = stack.formatArn(arn("ec2", "instance", "*").build());
+    policy.addStatements(
+        sendKey(instances, role, resourceNames),
+        startSession(instances, role, resourceNames),
+        useSshOnly(stack),
+        openChannel(stack));
+    NagExemptions.sshPolicy(policy);
   }
 
   private static PolicyStatement findManagers() {
@@ -46,11 +62,12 @@ final class DeployPolicy {
   /**
    * https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/ec2-instance-connect-configure-IAM-role.html
    */
-  private static PolicyStatement sendKey(String instances, ResourceNames resourceNames) {
+  private static PolicyStatement sendKey(
+      String instances, Node.Role role, ResourceNames resourceNames) {
     PolicyStatement statement =
         PolicyStatements.allow(
             "SendKey", List.of("ec2-instance-connect:SendSSHPublicKey"), List.of(instances));
-    Map<String, Object> conditions = managers("aws:ResourceTag/", resourceNames);
+    Map<String, Object> conditions = tags("aws:ResourceTag/", role, resourceNames);
     conditions.put("ec2:osuser", "swarm");
     statement.addCondition("StringEquals", conditions);
     return statement;
@@ -61,10 +78,11 @@ final class DeployPolicy {
    * not allow that document:
    * https://docs.aws.amazon.com/systems-manager/latest/userguide/getting-started-default-session-document.html
    */
-  private static PolicyStatement startSession(String instances, ResourceNames resourceNames) {
+  private static PolicyStatement startSession(
+      String instances, Node.Role role, ResourceNames resourceNames) {
     PolicyStatement statement =
         PolicyStatements.allow("StartSession", List.of("ssm:StartSession"), List.of(instances));
-    statement.addCondition("StringEquals", managers("ssm:resourceTag/", resourceNames));
+    statement.addCondition("StringEquals", tags("ssm:resourceTag/", role, resourceNames));
     statement.addCondition("BoolIfExists", Map.of(DOCUMENT_CHECK, "true"));
     return statement;
   }
@@ -91,10 +109,11 @@ final class DeployPolicy {
         List.of(stack.formatArn(arn("ssm", "session", "*").build())));
   }
 
-  private static Map<String, Object> managers(String prefix, ResourceNames resourceNames) {
+  private static Map<String, Object> tags(
+      String prefix, Node.Role role, ResourceNames resourceNames) {
     Map<String, Object> tags = new LinkedHashMap<>();
     tags.put(prefix + "apiarist:cluster", resourceNames.cluster().value());
-    tags.put(prefix + "apiarist:role", Node.Role.MANAGER.word());
+    tags.put(prefix + "apiarist:role", role.word());
     return tags;
   }
 

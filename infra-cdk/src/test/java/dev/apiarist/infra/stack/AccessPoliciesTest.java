@@ -8,18 +8,18 @@ import dev.apiarist.json.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The policy for docker commands from outside (docs/access.md). */
-class DeployPolicyTest {
+/** The policies for docker commands from outside (docs/access.md). */
+class AccessPoliciesTest {
   private static final String MANAGERS =
       "\"%1$sapiarist:cluster\":\"demo\",\"%1$sapiarist:role\":\"manager\"";
 
   private final StackView stack = Stacks.example();
-  private final Resource policy = stack.only("AWS::IAM::ManagedPolicy");
+  private final Resource policy = output("DeployPolicyArn");
 
   @Test
   void allowsExactlyWhatAnSshConnectionToAManagerTakes() {
     assertThat(policy.at("ManagedPolicyName")).isEqualTo("apiarist-demo-deploy");
-    assertThat(policy.statements().stream().map(DeployPolicyTest::describe))
+    assertThat(policy.statements().stream().map(AccessPoliciesTest::describe))
         .containsExactly(
             "autoscaling:DescribeAutoScalingGroups on * if null",
             "ec2-instance-connect:SendSSHPublicKey on"
@@ -38,11 +38,30 @@ class DeployPolicyTest {
   }
 
   @Test
-  void belongsToNobodyUntilTheOwnerAttachesIt() {
-    assertThat(List.of("Roles", "Users", "Groups"))
-        .allSatisfy(property -> assertThat(policy.at(property)).isNull());
-    assertThat(stack.referenced(Json.at(stack.section("Outputs"), "DeployPolicyArn", "Value")))
-        .isEqualTo(policy);
+  void allowsTheSameConnectionToWorkersInASecondPolicy() {
+    Resource exec = output("ExecPolicyArn");
+
+    assertThat(exec.at("ManagedPolicyName")).isEqualTo("apiarist-demo-exec");
+    assertThat(exec.statements().stream().map(AccessPoliciesTest::describe))
+        .containsExactlyElementsOf(
+            policy.statements().stream()
+                .filter(it -> !it.sid().equals("FindManagers"))
+                .map(it -> describe(it).replace("manager", "worker"))
+                .toList());
+  }
+
+  @Test
+  void belongToNobodyUntilTheOwnerAttachesThem() {
+    assertThat(stack.all("AWS::IAM::ManagedPolicy"))
+        .containsExactlyInAnyOrder(policy, output("ExecPolicyArn"))
+        .allSatisfy(
+            it ->
+                assertThat(List.of("Roles", "Users", "Groups"))
+                    .allMatch(key -> it.at(key) == null));
+  }
+
+  private Resource output(String name) {
+    return stack.referenced(Json.at(stack.section("Outputs"), name, "Value"));
   }
 
   private static String describe(Statement statement) {
