@@ -12,6 +12,7 @@ import dev.apiarist.cli.deploy.ConnectCommand;
 import dev.apiarist.cli.deploy.ImageCommand;
 import dev.apiarist.cli.deploy.PreflightCommand;
 import dev.apiarist.cli.deploy.StackCommand;
+import dev.apiarist.cli.exec.ExecCommand;
 import dev.apiarist.cli.local.DemoCommand;
 import dev.apiarist.cli.local.DownCommand;
 import dev.apiarist.cli.local.ServeCommand;
@@ -68,7 +69,10 @@ public final class Main {
       "\n  Your AWS credentials have expired. Log in again. Commands renew those of a profile: set AWS_PROFILE."
           + AwsAccess.REQUESTS_CONTINUE;
 
-  /** Runs one command. The exit status is 1 when it fails, and 2 when the arguments are wrong. */
+  /**
+   * Runs one command. The exit status is usually 1 when it fails, and 2 when the arguments are
+   * wrong.
+   */
   public static void main(String[] arguments) {
     // Without a locale, as in many CI containers, Java would print ? for all but ASCII.
     System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
@@ -83,8 +87,10 @@ public final class Main {
           if (!(failure instanceof CommandException) && System.getenv("APIARIST_TRACE") != null) {
             failure.printStackTrace(command.getErr());
           }
-          return 1;
+          return command.getCommandSpec().exitCodeOnExecutionException();
         });
+    // picocli would replace a program's argument @FILE with that file's words, even after --.
+    commandLine.setExpandAtFiles(arguments.length == 0 || !arguments[0].matches("exec|run"));
     try {
       HttpsSettings.apply(System.getenv());
       return commandLine.execute(arguments);
@@ -147,6 +153,7 @@ public final class Main {
             "Deploy services",
             new ConnectCommand(),
             new StackCommands(),
+            new ExecCommand(),
             new StackCommand.Router(),
             new StackCommand.Monitoring(),
             new StackCommand.Example()),

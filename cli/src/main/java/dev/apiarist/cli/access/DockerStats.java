@@ -29,20 +29,13 @@ import java.util.regex.Pattern;
 /**
  * Reads the use of a foreign swarm with {@code docker stats} on each node. It changes nothing.
  *
- * @param target a Docker host or context, with the placeholders {@code {address}} and {@code
- *     {name}}
  * @param docker runs a command
  */
-public record DockerStats(String target, Function<List<String>, Command.Result> docker) {
-  private static final String ADDRESS = "{address}";
-  private static final String NAME = "{name}";
+public record DockerStats(HostPattern target, Function<List<String>, Command.Result> docker) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** A jump host's sshd refuses some connections above 10 that have not logged in yet. */
   private static final int AT_ONCE = 8;
-
-  /** A node chooses its own name, which must not become an option of ssh or another host. */
-  private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
 
   private static final String FORMAT = "{{.ID}} {{.CPUPerc}} {{.MemUsage}}";
   private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
@@ -52,11 +45,8 @@ public record DockerStats(String target, Function<List<String>, Command.Result> 
       Pattern.compile(
           "([0-9a-f]{12})\\S* (\\d{1,6}\\.\\d+)% (\\d{1,4}(?:\\.\\d+)?)(B|[KMGT]iB) / (?!0B).+");
 
-  public DockerStats {
-    if (!target.contains(ADDRESS) && !target.contains(NAME)) {
-      throw new IllegalArgumentException(
-          "--stats-from needs {address} or {name}, as in 'ssh://admin@{address}'");
-    }
+  public DockerStats(String target, Function<List<String>, Command.Result> docker) {
+    this(new HostPattern("--stats-from", target), docker);
   }
 
   DockerStats(String target) {
@@ -87,8 +77,7 @@ public record DockerStats(String target, Function<List<String>, Command.Result> 
   }
 
   private Map<String, Container> ask(Node node, SwarmState swarm) {
-    String host = fill(fill(target, ADDRESS, node.address()), NAME, node.name());
-    String option = (target.contains("://") ? "--host=" : "--context=") + host;
+    String option = target.dockerOption(node);
     Command.Result result =
         docker.apply(List.of("docker", option, "stats", "--no-stream", "--format", FORMAT));
     if (!result.succeeded()) {
@@ -105,16 +94,10 @@ public record DockerStats(String target, Function<List<String>, Command.Result> 
             .flatMap(it -> it.map(UsageReports::shortId).stream())
             .toList();
     if (!expected.isEmpty() && expected.stream().noneMatch(containers::containsKey)) {
-      throw new ProgramException(host + " runs none of its tasks, so it may be another engine");
+      throw new ProgramException(
+          target.host(node) + " runs none of its tasks, so it may be another engine");
     }
     return containers;
-  }
-
-  private static String fill(String text, String placeholder, String value) {
-    if (text.contains(placeholder) && !HOST.matcher(value).matches()) {
-      throw new ProgramException("its " + placeholder + " is no host name or IPv4 address");
-    }
-    return text.replace(placeholder, value);
   }
 
   /** The memory includes recently used files, because {@code docker stats} has only the sum. */

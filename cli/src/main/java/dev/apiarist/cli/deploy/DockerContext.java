@@ -4,15 +4,9 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.local.checkout.EndpointsFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -41,20 +35,7 @@ final class DockerContext {
   }
 
   static int run(Map<String, String> environment, String... arguments) {
-    try {
-      Path script = Files.createTempFile("apiarist-connect", ".sh");
-      try (InputStream text =
-          Objects.requireNonNull(DockerContext.class.getResourceAsStream("connect.sh"))) {
-        Files.copy(text, script, StandardCopyOption.REPLACE_EXISTING);
-        List<String> command = new ArrayList<>(List.of("sh", script.toString()));
-        command.addAll(List.of(arguments));
-        return run(environment, command);
-      } finally {
-        Files.delete(script);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot run connect.sh", e);
-    }
+    return ConnectScript.run(command -> run(environment, command), arguments);
   }
 
   /**

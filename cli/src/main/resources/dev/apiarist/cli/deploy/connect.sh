@@ -5,7 +5,8 @@
 #   sh connect.sh CLUSTER                 make the context
 #   sh connect.sh CLUSTER remove          remove it, and after the last one all that this file wrote
 #   sh connect.sh CLUSTER tcp://… FOLDER  make it for a manager that is reached directly, with the certificates in FOLDER
-#   sh connect.sh HOST PORT               ssh's ProxyCommand
+#   sh connect.sh HOST node               open the connection to the instance $APIARIST_INSTANCE, for `./apiarist exec`
+#   sh connect.sh HOST PORT [node]        ssh's ProxyCommand, for any manager or for that instance
 : "${1:?usage: sh connect.sh CLUSTER}"
 set -eu
 files=$HOME/.ssh/apiarist
@@ -24,7 +25,24 @@ need() {
   done
 }
 
-# proxy CLUSTER.REGION.ACCOUNT.apiarist PORT: carries SSH to any manager in service, so the context survives their
+need_instance() {
+  instance=${APIARIST_INSTANCE:-}
+  case $instance in
+    i-*[!0-9a-f]*) ;;
+    i-?*) return ;;
+  esac
+  fail "APIARIST_INSTANCE is no instance ID"
+}
+
+# start_session INSTANCE PORT: returns only if the instance has not got the key.
+start_session() {
+  if aws ec2-instance-connect send-ssh-public-key --instance-id "$1" --instance-os-user swarm \
+    --ssh-public-key "file://$files/key.pub" >/dev/null; then
+    exec aws ssm start-session --target "$1" --document-name AWS-StartSSHSession --parameters "portNumber=$2"
+  fi
+}
+
+# proxy CLUSTER.REGION.ACCOUNT.apiarist PORT [node]: carries SSH to any manager in service, so the context survives their
 # replacement. With credentials of another account it never reaches that account's cluster of the same name.
 proxy() {
   IFS=. read -r cluster region account _ <<HOST
@@ -32,16 +50,16 @@ $1
 HOST
   export AWS_REGION="$region" AWS_DEFAULT_REGION="$region"
   need aws session-manager-plugin
+  if [ "${3:-}" = node ]; then
+    need_instance
+    start_session "$instance" "$2"
+    exit 1
+  fi
   managers=$(aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "apiarist-$cluster-managers" \
     --query "AutoScalingGroups[?contains(AutoScalingGroupARN, ':$account:')].Instances[] | [?LifecycleState=='InService'].InstanceId" --output text) ||
     fail "AWS refuses to list the managers"
   [ -n "$managers" ] || fail "no manager of the cluster '$cluster' is in service in $region. Are your credentials for account $account?"
-  for manager in $managers; do
-    if aws ec2-instance-connect send-ssh-public-key --instance-id "$manager" --instance-os-user swarm \
-      --ssh-public-key "file://$files/key.pub" >/dev/null; then
-      exec aws ssm start-session --target "$manager" --document-name AWS-StartSSHSession --parameters "portNumber=$2"
-    fi
-  done
+  for manager in $managers; do start_session "$manager" "$2"; done
   fail "no manager of the cluster '$cluster' accepts a key"
 }
 
@@ -121,6 +139,21 @@ connect() {
   make_context "$1" "host=ssh://$host"
 }
 
+# connect_node HOST: opens the shared connection, or prints why that fails. On its own, docker would start two sessions.
+connect_node() {
+  need_instance
+  [ -f "$files/config" ] || fail "$files/config is missing"
+  # Any version may have written these files. Other commands may be running the script, so it is replaced in one step.
+  if ! grep -qxF "Host i-*.$1" "$files/config"; then
+    cp "$0" "$files/connect.$$"
+    mv "$files/connect.$$" "$files/connect"
+    printf '\nHost i-*.%s\n  ProxyCommand sh "%s" %s %%p node\n' "$1" "$files/connect" "$1" >>"$files/config"
+  fi
+  set -- -n -o BatchMode=yes -o ConnectTimeout=45 "$instance.$1" true
+  # Other commands will share the proxy, so this terminal's Ctrl-C should not reach it. macOS has no setsid.
+  "$(command -v setsid || echo env)" ssh "$@" >/dev/null 2>&1 || ssh -o ControlPath=none "$@"
+}
+
 remove() {
   need docker
   if is_ours "$1"; then docker context rm -f "$1" >/dev/null; fi
@@ -135,6 +168,7 @@ remove() {
 case ${2:-} in
   '') connect "$1" ;;
   remove) remove "$1" ;;
+  node) connect_node "$1" ;;
   tcp://*) make_context "$1" "host=$2,ca=$3/ca.pem,cert=$3/cert.pem,key=$3/key.pem" ;;
-  *) proxy "$1" "$2" ;;
+  *) proxy "$@" ;;
 esac

@@ -237,6 +237,24 @@ class ConnectCommandTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"", "i-", "i-0a b", "--debug"})
+    void asksAwsForANodeOnlyWithAnInstanceId(String instance) throws Exception {
+      Result result =
+          run(
+              List.of(
+                  "env",
+                  "APIARIST_INSTANCE=" + instance,
+                  "sh",
+                  SCRIPT.toString(),
+                  HOST,
+                  "22",
+                  "node"));
+
+      assertThat(result.output()).contains("is no instance ID");
+      assertThat(home.resolve("calls")).doesNotExist();
+    }
+
+    @ParameterizedTest
     @CsvSource({
       "exit 0, no manager of the cluster 'shop' is in service in eu-central-1",
       "exit 253, AWS refuses to list the managers",

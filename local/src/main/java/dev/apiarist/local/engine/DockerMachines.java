@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DockerMachines implements Machines {
   /** The container label with the instance ID. */
-  static final String INSTANCE_LABEL = Installation.LABEL + ".instance";
+  public static final String INSTANCE_LABEL = Installation.LABEL + ".instance";
 
   /**
    * The tag with the share of its CPUs that a machine's containers really get, such as {@code 5%}.

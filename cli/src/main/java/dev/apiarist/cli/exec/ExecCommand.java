@@ -1,0 +1,92 @@
+package dev.apiarist.cli.exec;
+
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.stack.ShutdownHook;
+import dev.apiarist.cli.stack.engine.DockerContext;
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.Excerpt;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a command in a running task, on any node. */
+@Command(
+    name = "exec",
+    header = "Run a command or a shell in a running task.",
+    customSynopsis = "./apiarist exec [OPTIONS] SERVICE[.SLOT] -- COMMAND...",
+    description = {
+      "Like `docker exec`, for any node in the swarm of your Docker context."
+          + " The exit status is the command's, or 125 if the task cannot be reached.",
+      "See docs/exec.md."
+    },
+    exitCodeOnExecutionException = 125)
+public final class ExecCommand implements Callable<Integer> {
+  @Parameters(
+      index = "0",
+      paramLabel = "SERVICE[.SLOT]",
+      description = "A service, or one of its tasks, such as `shop_web.2`.")
+  private String target = "";
+
+  @Mixin private CommandWords command = new CommandWords();
+  @Mixin private NodeAccess nodes = new NodeAccess();
+
+  @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
+  private String context = "";
+
+  @Option(
+      names = {"-T", "--no-tty"},
+      description = "Give the command no terminal, even if your input and output are one.")
+  private boolean refusesTerminal;
+
+  @Option(
+      names = {"-i", "--interactive"},
+      description = "No effect: the command always gets your input.")
+  boolean isInteractive;
+
+  /** A terminal would corrupt redirected output. */
+  @Option(
+      names = {"-t", "--tty"},
+      description = "No effect: the command gets a terminal if your input and output are one.")
+  boolean asksForTerminal;
+
+  @Override
+  public Integer call() {
+    List<String> words = command.words();
+    TaskContainer container = open();
+    try (var _ =
+        new ShutdownHook(() -> say("interrupted. The command may still run in the task"))) {
+      return container.exec(words, !refusesTerminal && TaskContainer.isInTerminal());
+    }
+  }
+
+  private TaskContainer open() {
+    try (DockerContext manager = new DockerContext(context)) {
+      RunningTask task = RunningTask.find(connect(manager), target);
+      say(
+          "using %s on %s, in the Docker context %s"
+              .formatted(task.name(), task.node().name(), manager.name()));
+      return nodes.open(manager, task.node(), task.container());
+    }
+  }
+
+  /** With a shared connection, ssh hides why AWS has refused it. */
+  private static Swarm connect(DockerContext manager) {
+    try {
+      return Swarm.connect(manager, "", InstantSource.system());
+    } catch (CommandException failed) {
+      String cluster = SessionManager.of(manager).orElseThrow(() -> failed).cluster();
+      throw new CommandException(
+          "%1$s\n  -> you need AWS credentials with the IAM policy apiarist-%2$s-deploy. To see what fails: ./apiarist connect %2$s"
+              .formatted(failed.getMessage(), cluster),
+          failed);
+    }
+  }
+
+  private static void say(String text) {
+    System.err.println("apiarist: " + Excerpt.printable(text));
+  }
+}

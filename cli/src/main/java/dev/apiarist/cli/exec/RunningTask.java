@@ -1,0 +1,88 @@
+package dev.apiarist.cli.exec;
+
+import static java.util.Comparator.comparing;
+import static java.util.Comparator.reverseOrder;
+import static java.util.stream.Collectors.joining;
+
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.json.Json;
+import dev.apiarist.snapshot.SwarmReader;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A task in which a command can run.
+ *
+ * @param name as in {@code docker service ps}: the service, and its slot or else its node's ID
+ */
+record RunningTask(String name, Node node, String container) {
+  /**
+   * Finds a task by its name, or the first one of a service.
+   *
+   * @throws CommandException with the user's next step, if there is none
+   */
+  static RunningTask find(Swarm swarm, String name) {
+    LiveService service = service(swarm, name.split("\\.", 2)[0]);
+    List<RunningTask> running = of(service, swarm);
+    if (running.isEmpty()) {
+      throw new CommandException(
+          """
+          %1$s has no running task
+            -> to see why: docker service ps --no-trunc %1$s
+            -> to use a new task: ./apiarist run -i %1$s -- COMMAND
+          """
+              .formatted(service.name()));
+    }
+    return running.stream()
+        .filter(it -> name.equals(service.name()) || name.equals(it.name))
+        .findFirst()
+        .orElseThrow(() -> notAmong(running, name));
+  }
+
+  /** Docker also takes a name such as {@code db} for the beginning of another service's ID. */
+  private static LiveService service(Swarm swarm, String name) {
+    return Optional.of(name)
+        .filter(it -> it.matches("[\\w-]+"))
+        .flatMap(swarm::findWithTasks)
+        .filter(it -> it.name().equals(name))
+        .orElseThrow(
+            () ->
+                new CommandException(
+                    "no service is called %s\n  -> docker service ls lists the names, such as STACK_SERVICE"
+                        .formatted(name)));
+  }
+
+  /** During an update, a slot can have two tasks. The newer one will stay. */
+  private static List<RunningTask> of(LiveService service, Swarm swarm) {
+    List<Node> nodes =
+        Json.listAt(swarm.send("GET", "/nodes", "", new byte[0]).json()).stream()
+            .map(SwarmReader::readNode)
+            .filter(it -> it.state() != Node.State.DOWN)
+            .toList();
+    return service.tasks().stream()
+        .filter(it -> it.state() == Task.State.RUNNING && it.isActive())
+        .sorted(comparing(Task::slot).thenComparing(Task::created, reverseOrder()))
+        .flatMap(it -> of(service.name(), it, nodes).stream())
+        .toList();
+  }
+
+  private static Optional<RunningTask> of(String service, Task task, List<Node> nodes) {
+    return nodes.stream()
+        .filter(node -> task.node().equals(Optional.of(node.id())))
+        .findFirst()
+        .flatMap(
+            node -> {
+              String slot = task.slot() == 0 ? node.id().value() : Long.toString(task.slot());
+              return task.container().map(it -> new RunningTask(service + "." + slot, node, it));
+            });
+  }
+
+  private static CommandException notAmong(List<RunningTask> running, String name) {
+    String names = running.stream().map(RunningTask::name).distinct().collect(joining(", "));
+    return new CommandException(name + " is not running\n  -> choose from " + names);
+  }
+}
