@@ -18,7 +18,7 @@ final class SnapshotFormat {
   private static final String PLATFORM = "{\"Architecture\": \"\", \"OS\": \"\"}";
   private static final String PLUGINS = "[{\"Type\": \"\", \"Name\": \"\"}]";
   private static final String PORTS =
-      "{\"Ports\": [{\"Protocol\": \"\", \"PublishedPort\": 0, \"PublishMode\": \"\"}]}";
+      "{\"Ports\": [{\"Protocol\": \"\", \"TargetPort\": 0, \"PublishedPort\": 0, \"PublishMode\": \"\"}]}";
   private static final String TASK =
       """
       {"ForceUpdate": 0, "Runtime": "", "LogDriver": {"Name": ""}, "Networks": [{"Target": ""}],

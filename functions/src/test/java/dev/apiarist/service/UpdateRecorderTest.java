@@ -214,7 +214,9 @@ class UpdateRecorderTest {
     service.putAll(Map.of("ID", "s2", "CreatedAt", now()));
     pass();
     service.put("ID", "s3");
-    Json.objectAt(service, "Spec", "Labels").put("apiarist.runUntil", "2099-01-01T00:00:00Z");
+    Json.objectAt(service, "Spec")
+        .put("Labels", Map.of("apiarist.runUntil", "2099-01-01T00:00:00Z"));
+    template().put("RestartPolicy", Map.of("Condition", "none"));
     pass();
 
     assertThat(entries()).containsExactly("done: it is created with the image web:1");

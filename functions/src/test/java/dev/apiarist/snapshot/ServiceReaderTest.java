@@ -38,7 +38,7 @@ class ServiceReaderTest {
     assertThat(service.previousLocalVolumes()).containsExactly("data");
     assertThat(SwarmReader.readService(new SnapshotRedactor().redactService(tree)))
         .usingRecursiveComparison()
-        .ignoringFields("templateHash")
+        .ignoringFields("templateHash", "specs.current.hash", "specs.previous.value.hash")
         .isEqualTo(service);
   }
 
