@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that the controller's own role has the permissions to be started by a message, to read
@@ -35,6 +37,7 @@ class ControllerPermissionsTest {
       groups:
         web: {min: 1, max: 4}
         big: {max: 2, instanceType: m7g.large}
+        spot: {max: 2, instanceType: m7g.large, spot: 50%}
       ingress: {group: web, publish: PORT-PORT}
       """
           .replace("PORT", String.valueOf(PUBLISHED));
@@ -80,11 +83,12 @@ class ControllerPermissionsTest {
     assertThat(Polling.until(LIMIT, () -> events.depth().equals(new Queue.Depth(0, 0)))).isTrue();
   }
 
-  @Test
-  void readsTheInstanceTypeOfAnEmptyGroup() {
+  @ParameterizedTest
+  @ValueSource(strings = {"big", "spot"})
+  void readsTheInstanceTypeOfAnEmptyGroup(String name) {
     List<String> types =
         aws().autoScalingGroups("small").groups().stream()
-            .filter(group -> group.shortName().equals("big"))
+            .filter(group -> group.shortName().equals(name))
             .map(Group::instanceTypes)
             .findFirst()
             .orElseThrow();

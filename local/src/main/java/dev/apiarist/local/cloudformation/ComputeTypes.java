@@ -80,7 +80,9 @@ record ComputeTypes(
         mixed
             .map(it -> it.required("LaunchTemplateSpecification"))
             .orElseGet(() -> properties.required("LaunchTemplate"));
-    properties.acceptOnly("HealthCheckType", "EC2").acceptOnly("CapacityRebalance", "false");
+    properties.acceptOnly("HealthCheckType", "EC2");
+    // It has no effect, because EC2 recommends no rebalancing here.
+    properties.accept("CapacityRebalance");
     // It has no effect, because the local cloud has no zonal shifts.
     properties.accept("AvailabilityZoneImpairmentPolicy");
     if (!properties.flag("NewInstancesProtectedFromScaleIn")) {
@@ -109,12 +111,18 @@ record ComputeTypes(
     return CreatedResource.of(name);
   }
 
-  /** Returns the launch template and types of a mixed instances policy without Spot instances. */
+  /**
+   * Returns the launch template and types of a mixed instances policy. All its instances are
+   * On-Demand.
+   */
   private static Properties types(Properties policy) {
     policy
         .required("InstancesDistribution")
-        .acceptOnly("OnDemandPercentageAboveBaseCapacity", "100")
-        .accept("OnDemandAllocationStrategy", "OnDemandBaseCapacity", "SpotAllocationStrategy");
+        .accept(
+            "OnDemandPercentageAboveBaseCapacity",
+            "OnDemandAllocationStrategy",
+            "OnDemandBaseCapacity",
+            "SpotAllocationStrategy");
     return policy.required("LaunchTemplate");
   }
 

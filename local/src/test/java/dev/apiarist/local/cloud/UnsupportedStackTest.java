@@ -40,9 +40,6 @@ class UnsupportedStackTest {
         "Lifecycle | SnapStart | {} | AWS::Lambda::Function.SnapStart",
         "Lifecycle | Runtime | \"nodejs22.x\" | Runtime only with the value java25",
         "Sweep | ScheduleExpression | \"cron(0 12 * * ? *)\" | use rate(",
-        "Group | MixedInstancesPolicy |"
-            + " {\"InstancesDistribution\": {\"OnDemandPercentageAboveBaseCapacity\": 30}} |"
-            + " OnDemandPercentageAboveBaseCapacity only with the value 100, not 30",
         "Group | MinSize | \"many\" | MinSize must be a whole number, not many",
         "Steps | RedrivePolicy | {} | AWS::SQS::Queue.RedrivePolicy",
         "LifecycleSteps | FunctionResponseTypes | [] | EventSourceMapping.FunctionResponseTypes",
