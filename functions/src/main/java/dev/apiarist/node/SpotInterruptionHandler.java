@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Replaces Spot instances that EC2 is about to interrupt.
@@ -26,6 +27,12 @@ public record SpotInterruptionHandler(ClusterClients clients) {
   /** EC2 announced that it will reclaim a Spot instance within two minutes. */
   public static final Kind<Instant> SPOT_INTERRUPTION =
       Kind.since("SPOT_INTERRUPTION", Duration.ofMinutes(15));
+
+  /** Auto Scaling has accepted the termination, but may still list the instance as in service. */
+  private static final Kind<Boolean> SPOT_TERMINATED =
+      Kind.present("SPOT_TERMINATED", SPOT_INTERRUPTION.lifetime());
+
+  private static final Duration NOTICE = Duration.ofMinutes(2);
 
   /**
    * Stores interruption warnings and cordons the nodes of these instances.
@@ -64,14 +71,18 @@ public record SpotInterruptionHandler(ClusterClients clients) {
   public void terminate(ClusterState state, Guard guard) {
     for (Group group : state.groups()) {
       for (Group.Member member : group.members()) {
-        if (member.countsInDesiredCapacity() && isInterrupted(state, member.instance().value())) {
-          guard.run(Subject.of(member.instance()), () -> terminate(group, member.instance()));
+        String id = member.instance().value();
+        if (member.countsInDesiredCapacity()
+            && isInterrupted(state, id)
+            && !state.memory().has(SPOT_TERMINATED, id)) {
+          guard.run(
+              Subject.of(member.instance()), () -> terminate(state, group, member.instance()));
         }
       }
     }
   }
 
-  private void terminate(Group group, InstanceId instance) {
+  private void terminate(ClusterState state, Group group, InstanceId instance) {
     try {
       clients.terminate(
           instance,
@@ -83,12 +94,18 @@ public record SpotInterruptionHandler(ClusterClients clients) {
         throw failed;
       }
     }
+    state.memory().put(SPOT_TERMINATED, instance.value(), true);
   }
 
   private boolean isStillWanted(InstanceId instance) {
     return clients.groups().groups().stream()
         .flatMap(group -> group.members().stream())
         .anyMatch(it -> it.instance().equals(instance) && it.countsInDesiredCapacity());
+  }
+
+  /** Returns when EC2 interrupts an instance at the latest; empty without a warning. */
+  public static Optional<Instant> deadline(ClusterState state, String instance) {
+    return state.memory().get(SPOT_INTERRUPTION, instance).map(it -> it.plus(NOTICE));
   }
 
   public static boolean isInterrupted(ClusterState state, String instance) {

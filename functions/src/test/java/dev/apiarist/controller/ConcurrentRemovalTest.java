@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.group.Group;
 import dev.apiarist.node.SpotInterruptionHandler;
 import dev.apiarist.store.Decision.Outcome;
 import java.util.List;
@@ -62,5 +63,23 @@ class ConcurrentRemovalTest {
     assertThat(cluster.journal.decisions())
         .filteredOn(it -> it.outcome() == Outcome.FAILED)
         .hasSize(isTerminating ? 0 : 1);
+  }
+
+  @Test
+  void ofASpotInstanceIsNotRepeatedWhileAutoScalingStillListsIt() {
+    InstanceId spot = cluster.workers(1).getFirst();
+    List<Group> earlier = cluster.asg.view();
+    new SpotInterruptionHandler(cluster.cluster()).recordWarnings(List.of(spot));
+    cluster.pass();
+    cluster.asg.failTerminations(ErrorCode.BUSY);
+    cluster.asg.lagOnce(earlier);
+    cluster.asg.lagOnce(earlier);
+
+    cluster.pass();
+
+    assertThat(cluster.journal.decisions())
+        .noneMatch(it -> it.outcome() == Outcome.FAILED)
+        .filteredOn(it -> it.reason().contains("EC2 interrupts"))
+        .hasSize(1);
   }
 }

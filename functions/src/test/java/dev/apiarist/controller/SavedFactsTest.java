@@ -74,6 +74,7 @@ class SavedFactsTest {
           "LAST_UPDATE": {"action":"UPDATE","status":"IN_PROGRESS","image":"web:2","hash":"1a2b3c4d",
             "previousImage":"web:1","startedAt":"2026-12-31T12:00:00Z","earlier":["5e6f7a8b"]},
           "NODE_STOPPING": {},
+          "SPOT_TERMINATED": {},
           "DOUBT": {"pool":"web","cause":"TASKS","first":"2026-12-31T12:00:00Z",
             "last":"2026-12-31T12:05:00Z","service":"s1","why":"a new node has failed"},
           "LAST_SEEN": {"since":"2026-12-31T12:00:00Z"},

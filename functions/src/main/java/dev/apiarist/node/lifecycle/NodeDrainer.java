@@ -139,14 +139,16 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
       state.change(node, NodeChange.availability(Node.Availability.DRAIN));
       return new InProgress("its node is being drained");
     }
-    return connected.<Stage>map(InProgress::new).orElseGet(() -> removeWhenEmpty(state, node));
+    return connected
+        .<Stage>map(InProgress::new)
+        .orElseGet(() -> removeWhenEmpty(state, node, machine));
   }
 
-  private Stage removeWhenEmpty(ClusterState state, Node node) {
+  private Stage removeWhenEmpty(ClusterState state, Node node, String machine) {
     List<UnfinishedWork> work = state.unfinishedWork(node);
     Optional<UnfinishedWork> job = work.stream().filter(UnfinishedWork::isLongJob).findFirst();
     if (job.isPresent()) {
-      return new InProgress(job.get().describe() + ". It is cut short if the instance ends first");
+      return new InProgress(describe(job.get(), SpotInterruptionHandler.deadline(state, machine)));
     }
     Instant soon = clients.now().plus(Surge.TIMEOUT);
     List<UnfinishedWork> late =
@@ -187,6 +189,14 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
     }
     late.forEach(it -> remarks.add(it.describeLoss()));
     return new Removed(remarks.stream().distinct().reduce((some, next) -> some + "; " + next));
+  }
+
+  private static String describe(UnfinishedWork job, Optional<Instant> interruption) {
+    return interruption
+        .filter(job.until()::isAfter)
+        .map(end -> new UnfinishedWork(job.task(), job.service(), end))
+        .map(it -> it.describe() + ". EC2 then takes the Spot instance back")
+        .orElse(job.describe() + ". It is cut short if the instance ends first");
   }
 
   /** Limits the wait for replacements, because a crash loop may always have a starting task. */

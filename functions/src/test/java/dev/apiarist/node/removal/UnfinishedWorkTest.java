@@ -14,12 +14,14 @@ import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.fake.Agent;
 import dev.apiarist.fake.ServiceSettings;
 import dev.apiarist.json.Json;
+import dev.apiarist.node.SpotInterruptionHandler;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +88,16 @@ class UnfinishedWorkTest {
     void isSparedByARequestForFewerNodes() {
       assertThat(cluster.shrink(1).shortfall().orElseThrow()).contains("finishing its work");
       assertThat(cluster.state(instance)).isEqualTo("InService");
+    }
+
+    @Test
+    void isPromisedNoMoreTimeThanItsSpotInstanceHas() {
+      Instant end = cluster.clock.instant().plusSeconds(120);
+      new SpotInterruptionHandler(cluster.cluster()).recordWarnings(List.of(instance));
+      cluster.run(Duration.ofMinutes(1));
+
+      assertThat(cluster.journal.decisions(DecisionKind.LEAVE).getLast().reason())
+          .contains("finishing its work, until " + end, "Spot instance");
     }
 
     @Test
