@@ -16,8 +16,9 @@ public final class CommandWords {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
+  /** Begins with the service, because the positions of a mixin must begin at 0. */
   @Parameters(
-      index = "1..*",
+      index = "0..*",
       arity = "1..*",
       paramLabel = "COMMAND",
       description = "The program and its arguments, after `--`. No shell reads them.")
@@ -32,7 +33,7 @@ public final class CommandWords {
     CommandLine line = command.commandLine();
     List<String> all = line.getParseResult().originalArgs();
     List<String> words = all.stream().dropWhile(it -> !it.equals("--")).skip(1).toList();
-    if (words.size() != parsed.size()) {
+    if (words.isEmpty() || words.size() != parsed.size() - 1) {
       // Otherwise `ls -t` would lose its option to this command.
       throw new ParameterException(
           line,
