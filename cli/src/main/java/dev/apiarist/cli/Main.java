@@ -30,6 +30,7 @@ import dev.apiarist.cli.report.PlanCommand;
 import dev.apiarist.cli.report.SnapshotCommand;
 import dev.apiarist.cli.report.StatusCommand;
 import dev.apiarist.cli.report.VolumesCommand;
+import dev.apiarist.cli.run.RunCommand;
 import dev.apiarist.cli.stack.StackCommands;
 import dev.apiarist.cli.trial.TrialCommand;
 import dev.apiarist.cluster.DependencyException;
@@ -154,6 +155,7 @@ public final class Main {
             new ConnectCommand(),
             new StackCommands(),
             new ExecCommand(),
+            new RunCommand(),
             new StackCommand.Router(),
             new StackCommand.Monitoring(),
             new StackCommand.Example()),

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class StackReleaseTest extends StackShell {
   /** The image borrows the node's programs. Its registry refuses connections at once. */
   private static final String IMAGE =
-      "mkdir /tmp/r; cp -P /bin /lib* /tmp/r; tar -C /tmp/r -c . | docker import - 127.0.0.1:9/base";
+      "mkdir /tmp/r; cp -P /bin /lib* /tmp/r; tar -C /tmp/r -c . | docker import"
+          + " --change 'ENTRYPOINT [\"env\", \"ENTERED=yes\"]' - 127.0.0.1:9/base";
 
   private static final String STACK =
       """
@@ -32,6 +33,7 @@ class StackReleaseTest extends StackShell {
         web:
           <<: *base
           command: [python3, -u, /web.py]
+          environment: ["SERVICE={{.Service.Name}}"]
           configs: [{source: web, target: /web.py}]
           secrets: [db]
           healthcheck: {test: [CMD, bash, -c, '</dev/tcp/127.0.0.1/80'], interval: 1s, retries: 30}
@@ -95,6 +97,18 @@ class StackReleaseTest extends StackShell {
           time.sleep(0.05)
       """;
 
+  /** It outlasts a look at its task, so that its log is both followed and read again. */
+  private static final String ONE_OFF =
+      """
+      import os, socket, sys, time
+      print(os.environ["SERVICE"], os.environ["ENTERED"], open("/run/secrets/db").read()[:5], sys.argv[1:])
+      print("x" * 17000, flush=True)
+      time.sleep(3)
+      print(len(set(socket.gethostbyname_ex("web")[2])), "servers", sys.stdin.read(), end="")
+      print("a warning", file=sys.stderr)
+      sys.exit(3)
+      """;
+
   /** The second file comes from standard input. */
   private static final String UNTIDY =
       """
@@ -148,6 +162,7 @@ class StackReleaseTest extends StackShell {
     assertThat(succeed(deploy("--dry-run"))).contains("shop_web will be created");
     assertThat(docker("config ls -q; docker secret ls -q; docker service ls -q")).isEmpty();
     succeed(deploy("--watch=1s"));
+    assertRunsOneOffCommands();
 
     // As the controller does: it scales a service, and starts a scheduled run.
     docker("service scale --detach shop_web=3 shop_nightly=1");
@@ -224,6 +239,24 @@ class StackReleaseTest extends StackShell {
         .contains("shop_db will be removed first", "shop_extra will be removed at the end");
     assertThat(docker("service ls --format '{{.Name}}'").lines())
         .containsExactly("shop_api", "shop_seed", "shop_store");
+  }
+
+  private void assertRunsOneOffCommands() {
+    shell.put("PROGRAM", ONE_OFF);
+    String command = " --timeout=3m shop_web -- python3 -c \"$PROGRAM\" '{{.Task.ID}}' @web.py ''";
+    String output =
+        "shop_web yes first ['{{.Task.ID}}', '@web.py', '']\n" + "x".repeat(17000) + "\n2 servers";
+
+    Command.Result logged = inShell("run", "\"$@\"" + command);
+    Command.Result piped = inShell("run", "echo input | \"$@\" -i" + command);
+
+    assertThat(logged.output()).as(logged.error()).isEqualTo(output);
+    assertThat(piped.output()).as(piped.error()).isEqualTo(output + " input");
+    for (Command.Result result : List.of(logged, piped)) {
+      assertThat(result.error()).containsOnlyOnce("a warning");
+      assertThat(result.status()).isEqualTo(3);
+    }
+    assertThat(docker("service ls --quiet --filter label=apiarist.runUntil")).isEmpty();
   }
 
   private List<String> environmentOf(String service) {

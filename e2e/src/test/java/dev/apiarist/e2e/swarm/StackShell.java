@@ -74,12 +74,16 @@ abstract class StackShell {
 
   /** Runs a script in the application's folder. Its arguments are {@code ./apiarist stack}. */
   Command.Result inShell(String script) {
+    return inShell("stack", script);
+  }
+
+  Command.Result inShell(String subcommand, String script) {
     List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && " + script));
     command.add(folder.toString());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
         List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of("dev.apiarist.cli.Main", "stack"));
+    command.addAll(List.of("dev.apiarist.cli.Main", subcommand));
     Command.Result result = Command.run(Duration.ofMinutes(6), shell, command);
     System.out.println(script + "\n" + result.output() + "\n" + result.error());
     assertThat(result.output() + result.error()).doesNotContain("-password");

@@ -1,0 +1,160 @@
+package dev.apiarist.cli.run;
+
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.exec.CommandWords;
+import dev.apiarist.cli.exec.NodeAccess;
+import dev.apiarist.cli.exec.TaskContainer;
+import dev.apiarist.cli.stack.ShutdownHook;
+import dev.apiarist.cli.stack.StackCommands;
+import dev.apiarist.cli.stack.engine.DockerContext;
+import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.engine.Time;
+import dev.apiarist.cli.stack.files.RegistryLogins;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.json.Json;
+import dev.apiarist.snapshot.SwarmReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments and the help of {@code run}. */
+@Command(
+    name = "run",
+    header = "Run a command once, in a new task of a service.",
+    customSynopsis = "./apiarist run [OPTIONS] SERVICE -- COMMAND...",
+    description = {
+      "The task has the service's image, variables, secrets, networks and role, but gets no requests. Ctrl-C stops it.",
+      "Returns the command's exit status, or 125 if there is none. Works on the swarm of your Docker context. See docs/exec.md."
+    },
+    exitCodeOnExecutionException = 125)
+public final class RunCommand implements Callable<Integer> {
+  private static final Duration LOG_TIMEOUT = Duration.ofSeconds(30);
+
+  @Parameters(index = "0", paramLabel = "SERVICE", description = "The service's name.")
+  String service = "";
+
+  @Mixin CommandWords command = new CommandWords();
+
+  @Option(
+      names = {"-i", "--interactive"},
+      description = "Connect your terminal or your pipes. Needs the same access as `exec`.")
+  boolean isInteractive;
+
+  @Option(
+      names = {"-t", "--tty"},
+      description = "The same as `-i`, so that Docker's `-it` works.")
+  boolean asksForTerminal;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = StackCommands.TimeText.class,
+      description = "When to stop the task (default: 12h).")
+  Duration timeout = Duration.ofHours(12);
+
+  @Option(
+      names = "--no-entrypoint",
+      description = "Skip the entrypoint of the service or its image.")
+  boolean skipsEntrypoint;
+
+  @Option(names = "--with-registry-auth", description = "Send your registry login to the node.")
+  boolean sendsLogin;
+
+  @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
+  String context = "";
+
+  @Mixin NodeAccess nodes = new NodeAccess();
+
+  @Override
+  public Integer call() {
+    List<String> words = command.words();
+    if (timeout.toSeconds() == 0) {
+      throw new CommandException("--timeout must be at least 1s: every task has a time limit");
+    }
+    try (DockerContext docker = new DockerContext(context)) {
+      say("using the Docker context %s (%s)".formatted(docker.name(), docker.host()));
+      return run(docker, Swarm.connect(docker, "", Time.REAL), words);
+    }
+  }
+
+  private int run(DockerContext docker, Swarm swarm, List<String> words) {
+    ServiceCopy copy = ServiceCopy.of(swarm, service);
+    String login = sendsLogin ? new RegistryLogins(Map.of()).of(copy.original().image()) : "";
+    Spec spec = spec(copy, words, swarm.now().plus(timeout).truncatedTo(ChronoUnit.SECONDS));
+    announce(spec);
+    TemporaryService temporary = new TemporaryService(swarm, Time.REAL, spec, RunCommand::say);
+    Run run = new Run(temporary, login, Time.REAL, RunCommand::say);
+    List<String> client = List.of("docker", "--context", docker.name());
+    try (DockerLog log = new DockerLog(client, Time.REAL, LOG_TIMEOUT, System.out, System.err);
+        var _ = new ShutdownHook(() -> interrupt(temporary, log))) {
+      return hasSession()
+          ? run.withSession(task -> enter(open(docker, swarm, task), copy, words))
+          : run.withLog(log);
+    }
+  }
+
+  private boolean hasSession() {
+    return isInteractive || asksForTerminal;
+  }
+
+  /** The task of a session only sleeps, so that a console's output stays out of the logs. */
+  private Spec spec(ServiceCopy copy, List<String> words, Instant until) {
+    if (hasSession()) {
+      return copy.running(List.of("sleep"), List.of(Long.toString(timeout.toSeconds())), until);
+    }
+    return skipsEntrypoint
+        ? copy.running(words, List.of(), until)
+        : copy.running(copy.entrypoint(), words, until);
+  }
+
+  private TaskContainer open(DockerContext docker, Swarm swarm, Task task) {
+    Object node =
+        swarm.send("GET", "/nodes/" + task.node().orElseThrow().value(), "", new byte[0]).json();
+    return nodes.open(docker, SwarmReader.readNode(node), task.container().orElseThrow());
+  }
+
+  private int enter(TaskContainer container, ServiceCopy copy, List<String> words) {
+    List<String> program =
+        new ArrayList<>(skipsEntrypoint ? List.of() : entrypoint(container, copy));
+    program.addAll(words);
+    return container.exec(program, TaskContainer.isInTerminal());
+  }
+
+  /** An entrypoint often turns secrets into variables. */
+  private static List<String> entrypoint(TaskContainer container, ServiceCopy copy) {
+    if (!copy.entrypoint().isEmpty()) {
+      return copy.entrypoint();
+    }
+    String image = copy.original().image().reference();
+    return Json.textsAt(
+        Json.parse(container.docker("image", "inspect", "--format={{json .Config}}", image)),
+        "Entrypoint");
+  }
+
+  private static void announce(Spec spec) {
+    say("starting %s from %s".formatted(spec.name(), spec.image().brief()));
+    for (String path : spec.service().writableBinds()) {
+      say("warning: " + path + " is a path on a node, and the task may run on another node");
+    }
+  }
+
+  /** Prints last, because a full pipe would block it. */
+  private static void interrupt(TemporaryService service, DockerLog log) {
+    log.close();
+    service.remove();
+    say("interrupted. The command may have done a part of its work");
+  }
+
+  private static void say(String message) {
+    System.err.println("apiarist: " + message);
+  }
+}

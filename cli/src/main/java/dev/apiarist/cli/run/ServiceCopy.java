@@ -1,0 +1,136 @@
+package dev.apiarist.cli.run;
+
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.EvacuationConstraints;
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.json.Json;
+import dev.apiarist.snapshot.MountReader;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Copies the task template of a service, without all that would attract requests or restart it. */
+record ServiceCopy(Spec original) {
+  /** With its suffix, the name has Swarm's limit of 63 characters. */
+  private static final int MAX_PREFIX_LENGTH = 50;
+
+  private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.*?}}");
+  private static final Pattern NAME_OR_LABEL =
+      Pattern.compile("(?<=[{(\\s])(?:\\.Service\\.Name|index +\\.Service\\.Labels +\"([^\"]*)\")");
+  private static final Pattern OWN_PATH = Pattern.compile("\\{\\{[^}]*\\.(Service|Task)\\.");
+
+  /** Refuses a service whose copy would lack its files. */
+  ServiceCopy {
+    if (original.image().reference().isEmpty()) {
+      throw new CommandException(original.name() + " has no containers");
+    }
+    for (Object mount : Json.listAt(original.json(), "TaskTemplate", "ContainerSpec", "Mounts")) {
+      if (MountReader.isUnsharedVolume(mount) || OWN_PATH.matcher(Json.write(mount)).find()) {
+        throw new CommandException(
+            "a new task may not get the files that %1$s has in %2$s\n  Use its running task: ./apiarist exec %1$s -- COMMAND"
+                .formatted(original.name(), Json.textAt(mount, "", "Target")));
+      }
+    }
+  }
+
+  /** Takes only a whole name or ID. The engine would also accept the beginning of an ID. */
+  static ServiceCopy of(Swarm swarm, String service) {
+    return Optional.of(service)
+        .filter(it -> it.matches("[a-zA-Z0-9][\\w-]*"))
+        .flatMap(swarm::find)
+        .filter(it -> it.name().equals(service) || it.service().id().value().equals(service))
+        .map(LiveService::spec)
+        .map(ServiceCopy::new)
+        .orElseThrow(
+            () ->
+                new CommandException(
+                    "no service is called " + service + ". To list them: docker service ls"));
+  }
+
+  /** Empty if the service uses that of its image. */
+  List<String> entrypoint() {
+    return Json.textsAt(original.json(), "TaskTemplate", "ContainerSpec", "Command");
+  }
+
+  /**
+   * Returns a service with a new name. Swarm expands no templates in its program (moby/swarmkit
+   * {@code template/expand.go}).
+   *
+   * @param entrypoint empty for that of the image
+   */
+  Spec running(List<String> entrypoint, List<String> arguments, Instant until) {
+    Map<String, @Nullable Object> template = template();
+    Map<String, @Nullable Object> container = Json.objectAt(template, "ContainerSpec");
+    container.put("Command", entrypoint);
+    container.put("Args", arguments);
+    Map<String, @Nullable Object> spec = Json.object("Name", newName(), "TaskTemplate", template);
+    spec.put("Labels", Map.of(LabelKeys.RUN_UNTIL, until.toString()));
+    // A failed replicated-job would run again after each change of the leader.
+    spec.put("Mode", Map.of("Replicated", Map.of("Replicas", 1)));
+    spec.put("EndpointSpec", Map.of("Mode", "dnsrr"));
+    return new Spec(spec).withoutHealthCheck().withConstraints(constraints());
+  }
+
+  private String newName() {
+    String name = original.name();
+    return name.substring(0, Math.min(name.length(), MAX_PREFIX_LENGTH))
+        + "-run-"
+        + UUID.randomUUID().toString().substring(0, 8);
+  }
+
+  private Map<String, @Nullable Object> template() {
+    Map<String, @Nullable Object> spec = Json.parseObject(Json.write(original.json()));
+    Map<String, @Nullable Object> template = Json.objectAt(spec, "TaskTemplate");
+    template.put("RestartPolicy", Map.of("Condition", "none"));
+    // Old clients write the networks beside the template.
+    template.putIfAbsent("Networks", Json.listAt(spec, "Networks"));
+    Json.listAt(template, "Networks").forEach(it -> Json.objectAt(it).remove("Aliases"));
+    if (Json.textAt(template, "", "LogDriver", "Name").equals("none")) {
+      template.put("LogDriver", Map.of("Name", "local"));
+    }
+    adapt(Json.objectAt(template, "ContainerSpec"));
+    return template;
+  }
+
+  private void adapt(Map<String, @Nullable Object> container) {
+    // Other containers can resolve a host name, and proxies find containers by their labels.
+    List.of("Hostname", "Labels", "TTY", "OpenStdin").forEach(container::remove);
+    // Process 1 ignores signals that it does not handle, and a server's own may mean nothing to it.
+    container.putIfAbsent("Init", true);
+    container.put("StopSignal", "SIGTERM");
+    container.put("Env", Json.textsAt(container, "Env").stream().map(this::asInOriginal).toList());
+  }
+
+  /** Makes the templates of a variable see the original's name and labels. */
+  private String asInOriginal(String variable) {
+    return TEMPLATE
+        .matcher(variable)
+        .replaceAll(it -> Matcher.quoteReplacement(withLiterals(it.group())));
+  }
+
+  private String withLiterals(String template) {
+    return NAME_OR_LABEL
+        .matcher(template)
+        .replaceAll(it -> Matcher.quoteReplacement(Json.write(labelOrName(it.group(1)))));
+  }
+
+  private String labelOrName(@Nullable String label) {
+    return label == null ? original.name() : original.service().labels().getOrDefault(label, "");
+  }
+
+  /** The controller would remove its former constraints by an update, and so repeat the command. */
+  private List<String> constraints() {
+    List<String> constraints = new ArrayList<>(original.service().constraints());
+    constraints.removeIf(EvacuationConstraints.EVERYWHERE::equals);
+    return constraints;
+  }
+}
