@@ -72,6 +72,12 @@ hosts() {
     sed -n 's|^ssh://\([a-z0-9.-]*\.apiarist\)$|\1|p' | sort -u
 }
 
+# control_path: ssh fails if a socket's path has over 107 bytes, or 103 on macOS. It adds 58 bytes to the folder.
+control_path() {
+  [ "$(uname)" = Linux ] && longest=107 || longest=103
+  if [ $(($(printf %s "$files" | wc -c) + 58)) -le "$longest" ]; then echo "$files/%C"; else echo none; fi
+}
+
 # write_files HOST: all but one line of ~/.ssh/config is in a folder of its own. A second run changes nothing.
 write_files() {
   umask 077
@@ -89,7 +95,7 @@ Host *.apiarist
   LogLevel ERROR
   ServerAliveInterval 15
   ControlMaster auto
-  ControlPath "$files/%C"
+  ControlPath "$(control_path)"
   ControlPersist 10m
 CONFIG
   # %h would put any name that a link or a git submodule contains into a shell command (CVE-2023-51385).

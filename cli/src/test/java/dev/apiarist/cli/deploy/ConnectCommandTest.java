@@ -145,9 +145,20 @@ class ConnectCommandTest {
               Host shop.eu-central-1.123456789012.apiarist
                 ProxyCommand sh "FILES/connect" shop.eu-central-1.123456789012.apiarist %p
               """
+                  .replace("FILES/%C", home.toString().length() > 35 ? "none" : "FILES/%C")
                   .replace("FILES", files.toString()));
       assertThat(home.resolve("contexts/shop"))
           .hasContent("\"Apiarist cluster shop\" host=ssh://" + HOST);
+    }
+
+    @Test
+    void sharesNoConnectionIfItsSocketsPathWouldBeTooLong() throws Exception {
+      home = home.resolve("first.lastname@a-long-company.example");
+      prepareALaptop();
+
+      assertThat(connect("shop").status()).isZero();
+
+      assertThat(files.resolve("config")).content().contains("ControlPath \"none\"");
     }
 
     @Test
