@@ -104,6 +104,10 @@ class SharedCloudTest {
     }
   }
 
+  @Nested
+  @Order(3)
+  class Exec extends ExecTest {}
+
   /** Last, because it leaves a second worker. */
   @Nested
   @Order(4)
