@@ -79,6 +79,7 @@ final class Checks {
             lane("monitoring", monitoring()),
             lane("example", List.of(example())),
             lane("release", List.of(release(), role())),
+            lane("commands", commands()),
             end())
         .flatMap(List::stream)
         .toList();
@@ -319,6 +320,22 @@ final class Checks {
             ReleaseCheck::run,
             "An application is deployed, updated and rolled back with ./apiarist stack.")
         .after(DOCKER);
+  }
+
+  private static List<Check> commands() {
+    return List.of(
+        check(
+                "exec",
+                5,
+                CommandChecks::exec,
+                "./apiarist exec reaches a task on a worker, with arguments, input, output and exit status.")
+            .after(DOCKER),
+        check(
+                "run",
+                8,
+                CommandChecks::run,
+                "./apiarist run starts a copy of a service, with and without input, and removes it.")
+            .after(DOCKER));
   }
 
   private static Check example() {

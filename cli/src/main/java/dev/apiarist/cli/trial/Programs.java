@@ -37,23 +37,27 @@ final class Programs {
 
   /** Runs {@code ./apiarist} as a user does, in a folder that also gets its temporary files. */
   static void apiarist(Path folder, Consumer<String> lines, String... arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Djava.io.tmpdir=" + folder, "--enable-native-access=ALL-UNNAMED"));
-    // Short commands start faster without the optimising compiler.
-    command.add("-XX:TieredStopAtLevel=1");
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), "dev.apiarist.cli.Main"));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-    builder.environment().put("APIARIST_HOME", Checkout.here().root().toString());
     try {
-      int status = run(builder, lines);
+      int status = run(apiarist(folder, List.of(arguments)), lines);
       if (status != 0) {
         throw new CommandException("./apiarist " + arguments[0] + " ended with status " + status);
       }
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot run ./apiarist " + arguments[0], failed);
     }
+  }
+
+  static ProcessBuilder apiarist(Path folder, List<String> arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Djava.io.tmpdir=" + folder, "--enable-native-access=ALL-UNNAMED"));
+    // Short commands start faster without the optimising compiler.
+    command.add("-XX:TieredStopAtLevel=1");
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), "dev.apiarist.cli.Main"));
+    command.addAll(arguments);
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+    builder.environment().put("APIARIST_HOME", Checkout.here().root().toString());
+    return builder;
   }
 
   /** Returns the exit status. An interruption ends the program and all that it has started. */
