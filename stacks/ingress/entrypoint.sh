@@ -21,11 +21,11 @@ for secret in "$(dirname "$ROUTES_TOKEN_FILE")"/dfp_users_*; do
 done >"$users"
 
 # Replaces routes.cfg if there are new routes and HAProxy accepts them. Their entity tag is a part of their hash. The
-# request also carries the $report about request counters, if there is one.
+# request also carries the header $report with counters, if there is one.
 report=
 pull() {
   tag="$(sha256sum routes.cfg 2>/dev/null | cut -c 1-32)"
-  if ! timeout 10 wget -q -O new.cfg --header "If-None-Match: \"$tag\"" ${report:+--header "X-Apiarist-Requests: $report"} \
+  if ! timeout 10 wget -q -O new.cfg --header "If-None-Match: \"$tag\"" ${report:+--header "$report"} \
     --header "Authorization: Bearer $(cat "$ROUTES_TOKEN_FILE")" "$WEBHOOK_URL/v1/routes?format=haproxy" 2>errors; then
     grep -v ' 304 ' errors >&2
     return 1
@@ -33,12 +33,19 @@ pull() {
   haproxy -c -q -f new.cfg && mv new.cfg routes.cfg
 }
 
-# Prints the time and the request counters that haproxy.cfg asks for, as "100.25 web=7,api=0,". Prints nothing without them.
+# sample WORDS COLUMNS prints the time and these columns of HAProxy's statistics, as "100.25 web=0/7,api=0/0,". It takes the
+# backends that haproxy.cfg names after the WORDS, and prints nothing without them.
 sample() {
-  sed -n 's/^# count \(.*\)/^\1,BACKEND,/p' haproxy.cfg >counted
-  [ -s counted ] || return 0
-  counters=$(timeout 3 wget -q -O - 'http://127.0.0.1:8404/;csv' | grep -f counted | cut -d , -f 1,8 | tr ',\n' '=,')
+  sed -n "s/^$1 \(.*\)/^\1,BACKEND,/p" haproxy.cfg >counted
+  address=$(sed -n '/^frontend request\.counters$/{n;s/.* //p;}' haproxy.cfg)
+  [ -s counted ] && [ -n "$address" ] || return 0
+  counters=$(timeout 3 wget -q -O - "http://$address/;csv" | grep -f counted | cut -d , -f "1,$2" | sed 's/,/=/' | tr ',\n' '/,')
   [ -z "$counters" ] || echo "$(cut -d ' ' -f 1 /proc/uptime) $counters"
+}
+
+# header NAME SAMPLE SAMPLE prints a report, if both samples exist.
+header() {
+  [ -z "$2" ] || [ -z "$3" ] || echo "$1: $(cat /proc/sys/kernel/hostname) $2 $3"
 }
 
 # Fails the load balancer's health check first, answers requests until no new ones arrive, and stops.
@@ -63,19 +70,26 @@ cp routes.cfg haproxy.cfg
 haproxy -W -db -f "$users" -f haproxy.cfg &
 proxy=$!
 trap leave TERM USR1 # HAProxy's images set USR1 as their stop signal
-turn=0 last=''
+turn=0 requests='' responses=''
 while kill -0 "$proxy"; do
   sleep 5 &
   wait $!
-  report=
-  if [ $((turn % 6)) -eq 0 ]; then
-    earlier=$last
-    last=$(sample)
-    [ -z "$earlier" ] || [ -z "$last" ] || report="$(cat /proc/sys/kernel/hostname) $earlier $last"
-  fi
+  case $((turn % 6)) in
+    0)
+      earlier=$requests
+      requests=$(sample '# count' 8) # stot
+      report=$(header X-Apiarist-Requests "$earlier" "$requests")
+      ;;
+    1)
+      earlier=$responses
+      responses=$(sample backend 44,49) # hrsp_5xx and req_tot
+      report=$(header X-Apiarist-Responses "$earlier" "$responses")
+      ;;
+    *) report= ;;
+  esac
   turn=$((turn + 1))
   if pull; then
-    turn=0 last='' # a reload resets the counters
+    turn=0 requests='' responses='' # a reload resets the counters
     cp routes.cfg haproxy.cfg
     kill -USR2 "$proxy"
   fi

@@ -117,6 +117,7 @@ class IngressTest {
       }
 
       assertThat(load.failures()).isEmpty();
+      cloud.await("requests in the status", () -> showsRequests(cloud));
       cloud.run("docker service update --detach --label-add com.df.usersSecret=staff mail");
       cloud.await(
           "a password", () -> statuses(routers(cloud), "mail", "ann:wrong").equals(BOTH_REFUSE));
@@ -132,6 +133,12 @@ class IngressTest {
           "all nodes", () -> cloud.cluster().swarm().nodes().stream().allMatch(Node::isReady));
       cloud.await("more jobs", () -> Json.longAt(totals(page), 0, "jobs") > jobs);
     }
+  }
+
+  private static boolean showsRequests(SmallCloud cloud) {
+    String status = WebhookApi.of(cloud).send("GET", "/v1/status", "").body();
+    return Json.listAt(Json.parseObject(status), "services").stream()
+        .anyMatch(service -> Json.longAt(service, 0, "requests", "count") > 0);
   }
 
   private static boolean growsUnderRequests(SmallCloud cloud) {

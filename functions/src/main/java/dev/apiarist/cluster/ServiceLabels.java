@@ -24,7 +24,7 @@ public final class ServiceLabels {
       scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter autoscale
       requests cpu memory warmUp cron runTimeout reschedule protect evacuate kind migration
       evacuating surge relieved previousImage promotedFrom resumed runUntil
-      scrapePort scrapeInterval scrapeTimeout scrapeType metricsPath
+      scrapePort scrapeInterval scrapeTimeout scrapeType metricsPath errorAlarm
       notify distribute shortName nodeInfo\
       """;
 

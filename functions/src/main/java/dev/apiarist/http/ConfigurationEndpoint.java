@@ -4,10 +4,12 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.controller.load.RouterRates;
+import dev.apiarist.controller.load.RouterResponses;
 import dev.apiarist.json.Json;
 import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.request.RequestFingerprint;
 import dev.apiarist.routing.RequestCounters;
+import dev.apiarist.routing.ResponseCounters;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -51,11 +53,9 @@ final class ConfigurationEndpoint {
    * Handles {@code GET /v1/routes?format=&exposedByDefault=&constraints=}. Returns status 304 if
    * the router has the configuration. The entity tag consists of the first 32 digits of the body's
    * SHA-256 hash.
-   *
-   * @param counters what the router reports about its requests
    */
-  synchronized HttpResponse routes(
-      QueryString query, Optional<String> known, Optional<String> counters) {
+  synchronized HttpResponse routes(HttpRequest request) {
+    QueryString query = request.query();
     String format = query.get("format");
     String type = TYPES.get(format);
     if (type == null) {
@@ -86,11 +86,9 @@ final class ConfigurationEndpoint {
               + " most %d different pairs of exposedByDefault and constraints"
                   .formatted(ConfigurationPublisher.MAX_FILTERS));
     }
-    counters
-        .flatMap(header -> RequestCounters.read(header, routes.get()))
-        .ifPresent(report -> store(report, memory));
+    storeReports(request, routes.get(), memory);
     String tag = "\"" + RequestFingerprint.of(routes.get()) + "\"";
-    return known.equals(Optional.of(tag))
+    return request.header("if-none-match").equals(Optional.of(tag))
         ? HttpResponse.empty(304).with("ETag", tag)
         : new HttpResponse(200, Map.of("Content-Type", type, "ETag", tag), routes.get());
   }
@@ -104,9 +102,16 @@ final class ConfigurationEndpoint {
     return cached;
   }
 
-  private void store(RequestCounters report, ControllerMemory memory) {
+  private void storeReports(HttpRequest request, String routes, ControllerMemory memory) {
     try {
-      RouterRates.store(report, memory, clock.instant());
+      request
+          .header(RequestCounters.HEADER)
+          .flatMap(header -> RequestCounters.read(header, routes))
+          .ifPresent(report -> RouterRates.store(report, memory, clock.instant()));
+      request
+          .header(ResponseCounters.HEADER)
+          .flatMap(header -> ResponseCounters.read(header, routes))
+          .ifPresent(report -> RouterResponses.store(report, memory, clock.instant()));
     } catch (DependencyException failed) {
       // The router needs its routes anyway, and the controller notices a missing report.
     }

@@ -8,7 +8,6 @@ import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.request.ScaleResult;
-import dev.apiarist.routing.RequestCounters;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -180,9 +179,7 @@ public final class HttpApi {
       case DECISIONS -> reportEndpoints.decisions(query);
       case RUN_LOG -> reportEndpoints.runLog(query);
       case METRICS -> metrics.handle();
-      case ROUTES ->
-          configurations.routes(
-              query, request.header("if-none-match"), request.header(RequestCounters.HEADER));
+      case ROUTES -> configurations.routes(request);
       case RULES -> configurations.rules(query.get("match[]"));
       case PLAN -> reportEndpoints.plan(request);
     };

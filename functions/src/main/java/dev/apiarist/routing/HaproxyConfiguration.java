@@ -98,7 +98,7 @@ final class HaproxyConfiguration {
         http-request deny deny_status 400
       """;
 
-  /** Only the router itself can read these statistics: see {@link RequestCounters}. */
+  /** Only the router itself can read these statistics: see {@link CounterSamples}. */
   private static final String COUNTERS =
       """
       frontend request.counters
@@ -144,14 +144,14 @@ final class HaproxyConfiguration {
   }
 
   String text() {
-    StringBuilder text = new StringBuilder(BEGINNING);
+    StringBuilder text = new StringBuilder(BEGINNING).append(FailureLog.RULES);
     routes.values().stream().sorted(ORDER).forEach(route -> text.append(rules(route)));
     text.append(NOT_FOUND);
     routes.values().stream()
         .map(HttpRoute::backend)
         .distinct()
         .forEach(backend -> text.append(backend.text()));
-    text.append(counted.isEmpty() ? "" : COUNTERS);
+    text.append(routes.isEmpty() ? "" : COUNTERS);
     counted.forEach(backend -> text.append(RequestCounters.MARK + backend + "\n"));
     return text.toString();
   }

@@ -94,6 +94,7 @@ public record ClusterStatus(
     Map<String, String> operations,
     Map<String, String> autoUpgrades,
     RunningUpdates updates,
+    RequestReport requests,
     Optional<Pause> pause,
     Map<String, String> errors) {
   private static final SwarmState NOTHING =
@@ -179,6 +180,7 @@ public record ClusterStatus(
     Map<String, String> operations = new TreeMap<>();
     Map<String, String> autoUpgrades = Map.of();
     RunningUpdates updates = RunningUpdates.NONE;
+    RequestReport requests = RequestReport.NONE;
     Map<String, String> errors = new HashMap<>();
     // Auto Scaling takes longest to answer.
     CompletableFuture<SwarmView> connection = start(clients.directory()::open);
@@ -230,6 +232,8 @@ public record ClusterStatus(
         new ProblemDetector(clients, swarm, observation, plan, facts.journal(), problems).detect();
         problems.addAll(new RoleProblems(roles, state, observation.snapshot().groups()).find());
         problems.addAll(new ExposedRoles(roles, state.nodes(), groups).find(clients.instances()));
+        requests = RequestReport.read(state, facts.memory(), clients.now());
+        problems.addAll(requests.problems());
         for (Service service : state.services()) {
           ServiceAutoscaler.unread(service, facts.memory(), clients.now())
               .ifPresent(why -> problems.add(unreadLoad(service, why)));
@@ -274,6 +278,7 @@ public record ClusterStatus(
         operations,
         autoUpgrades,
         updates,
+        requests,
         pause,
         errors);
   }
@@ -347,6 +352,7 @@ public record ClusterStatus(
         Map.of(),
         Map.of(),
         RunningUpdates.read(managers, snapshot.swarm(), Optional.empty(), snapshot.takenAt()),
+        RequestReport.NONE,
         Optional.empty(),
         Map.of());
   }

@@ -99,6 +99,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             cluster.swarm().with(Node.Availability.PAUSE, cluster.usage()::hasFullDisk), now));
     report.putAll(cluster.updates().report());
     report.putAll(IdleConnections.find(cluster.swarm().services()));
+    report.putAll(cluster.requests().notes());
     UseReport.write(cluster.swarm(), cluster.usage(), now).ifPresent(it -> report.put("use", it));
     return report;
   }
@@ -307,6 +308,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
         .ifPresent(it -> shown.putAll(it.report(now)));
     Optional.ofNullable(cluster.scaling().get(service.id()))
         .ifPresent(why -> shown.put("scaling", why));
+    cluster.requests().write(service).ifPresent(it -> shown.put("requests", it));
     if (service.labels().containsKey(Service.PREVIOUS_IMAGE)) {
       service.previousImage().ifPresent(image -> shown.put("previousImage", image));
     }

@@ -69,6 +69,7 @@ class SavedFactsTest {
           "RETURNED": {"since":"2026-12-31T12:00:00Z"},
           "UPDATE_SEEN": {"since":"2026-12-31T12:00:00Z"},
           "RUN_LOG": {"at":"2026-12-31T12:00:00Z","lines":["no such database"],"missing":""},
+          "ROUTER_RESPONSES": {"at":"2026-12-31T12:00:00Z","minutes":{"web":"30/7/1 60/9/0"}},
           "SPREADING": {},
           "UPDATES_RECORDED": {"hash":"1a2b3c4d5e6f7a8b"},
           "LAST_UPDATE": {"action":"UPDATE","status":"IN_PROGRESS","image":"web:2","hash":"1a2b3c4d",

@@ -97,6 +97,7 @@ class StatusReportTest {
             Map.of(),
             Map.of(),
             RunningUpdates.NONE,
+            RequestReport.NONE,
             Optional.empty(),
             Map.of());
     return new StatusReport("", "", List.of()).write(cluster, Instant.EPOCH);

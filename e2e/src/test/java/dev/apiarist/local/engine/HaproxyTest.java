@@ -8,11 +8,14 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.load.Responses;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.program.Command;
 import dev.apiarist.program.Polling;
 import dev.apiarist.program.ProgramException;
 import dev.apiarist.request.RequestFingerprint;
+import dev.apiarist.routing.RequestCounters;
+import dev.apiarist.routing.ResponseCounters;
 import dev.apiarist.routing.RouterConfiguration;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,11 +27,16 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Scanner;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,6 +58,7 @@ class HaproxyTest {
       "src/test/resources/dev/apiarist/local/engine/lenient-server.js";
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final String BEHIND_A_PROXY = "behind-a-proxy";
+  private static final String SHORT_PAUSES = "short-pauses";
   private static final String PASSWORD = "ä:' \"$HOME\" #\\";
   private static final List<String> FORGED =
       List.of("X-Forwarded-For: 192.0.2.1", "x_forwarded_for: 192.0.2.1", "Forwarded: for=a");
@@ -58,6 +67,10 @@ class HaproxyTest {
   private final HttpClient client = HttpClient.newHttpClient();
   private final int port = EngineFixture.freePort();
   private final int tlsPort = EngineFixture.freePort();
+  private final int countersPort = EngineFixture.freePort();
+  private final List<String> log = new CopyOnWriteArrayList<>();
+  private final List<RequestCounters> requests = new CopyOnWriteArrayList<>();
+  private final List<ResponseCounters> responses = new CopyOnWriteArrayList<>();
   private final List<HttpServer> servers = new ArrayList<>();
   private final List<Service> services = new ArrayList<>();
   private final Map<String, Integer> ports = new HashMap<>();
@@ -87,8 +100,21 @@ class HaproxyTest {
     Files.writeString(folder.resolve("token"), "secret");
     Files.writeString(folder.resolve("dfp_users_statistics"), "eve:x");
     Files.writeString(folder.resolve("dfp_users_staff"), "ann:$1, bob : " + PASSWORD + " \n");
-    router = program.directory(folder.toFile()).inheritIO().start();
+    if (test.getTags().contains(SHORT_PAUSES)) {
+      Path sleep = Files.writeString(folder.resolve("sleep"), "#!/bin/sh\nexec /bin/sleep 0.3\n");
+      Files.setPosixFilePermissions(sleep, PosixFilePermissions.fromString("rwx------"));
+      environment.put("PATH", folder + ":" + environment.get("PATH"));
+    }
+    router =
+        program.directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    Thread.ofPlatform().daemon().start(this::readLog);
     await("/hello/v1", "hello1 /hello/v1");
+  }
+
+  private void readLog() {
+    try (Scanner lines = new Scanner(router.getInputStream(), StandardCharsets.UTF_8)) {
+      lines.useDelimiter("\n").forEachRemaining(log::add);
+    }
   }
 
   @AfterEach
@@ -348,6 +374,69 @@ class HaproxyTest {
     assertThat(router.exitValue()).isZero();
   }
 
+  @Test
+  @Tag(SHORT_PAUSES)
+  void logsAndReportsFailedRequestsIncludingItsOwnAnswers() throws IOException {
+    addService("gone", Map.of("com.df.servicePath", "/gone"), EngineFixture.freePort());
+    addService(
+        "slow", Map.of("com.df.servicePath", "/slow", "com.df.timeoutServer", "1"), serve(_ -> {}));
+    service("shop", Map.of("com.df.servicePath", "/shop", "com.df.requests", "9/s"));
+    assertThat(Polling.until(LIMIT, () -> reported("shop").seconds() > 0)).isTrue();
+
+    assertThat(curl(port, "/shop")).endsWith("200");
+    assertThat(curl(port, "/other")).endsWith("404");
+    assertThat(curl(port, "/shop/..")).endsWith("400");
+    assertThat(curl(port, "/no valid request")).endsWith("400");
+    assertThat(curl(port, "/shop/fail?token=secret")).endsWith("500");
+    stopping.set(true);
+    assertThat(curl(port, "/shop/a%20b;id=secret", "--request", "POST")).endsWith("502");
+    assertThat(curl(port, "http://www.example.com/gone?secret")).endsWith("503");
+    assertThat(curl(port, "/slow?secret")).endsWith("504");
+
+    assertThat(Polling.until(LIMIT, () -> reported("slow").count() > 0 && log.size() >= 4))
+        .isTrue();
+    assertThat(log)
+        .noneMatch(line -> line.contains("secret"))
+        .satisfiesExactlyInAnyOrder(
+            it -> assertThat(it).contains("500 shop GET www.example.com/shop/fail task=127.0.0.1"),
+            it -> assertThat(it).contains("502 shop POST www.example.com/shop/a%20b "),
+            it -> assertThat(it).contains("503 gone GET www.example.com/gone "),
+            it -> assertThat(it).contains("504 slow GET www.example.com/slow "));
+    assertThat(List.of("shop", "gone", "slow", "hello2"))
+        .map(service -> reported(service).errors() + " of " + reported(service).count())
+        .containsExactly("2 of 3", "1 of 1", "1 of 1", "0 of 0");
+    assertThat(
+            Polling.until(
+                LIMIT,
+                () -> requests.stream().anyMatch(it -> it.rates().getOrDefault("shop", 0.0) > 0)))
+        .isTrue();
+  }
+
+  @Test
+  void logsTenFailedRequestsASecond() {
+    long start = Instant.now().getEpochSecond();
+    for (int request = 0; request < 300; request++) {
+      assertThat(get("/hello/v1/fail")).isEqualTo("500");
+    }
+    long seconds = Instant.now().getEpochSecond() - start + 1;
+
+    assertThat(
+            Polling.until(LIMIT, () -> get("/hello/v2/fail").equals("500") && lines("hello2") > 0))
+        .as("the log continues")
+        .isTrue();
+    assertThat(lines("hello1")).isBetween(10L, 10 * seconds);
+  }
+
+  private long lines(String service) {
+    return log.stream().filter(line -> line.contains("500 " + service)).count();
+  }
+
+  private Responses reported(String service) {
+    return responses.stream()
+        .map(it -> it.responses().getOrDefault(service, Responses.NOT_COUNTED))
+        .reduce(Responses.NOT_COUNTED, Responses::plusLater);
+  }
+
   /** Starts a service that answers with its name and the path that it gets. */
   private void service(String name, Map<String, String> labels) throws IOException {
     route(name, labels, serve(exchange -> answer(exchange, name)));
@@ -363,11 +452,15 @@ class HaproxyTest {
     return sitePort;
   }
 
-  private void route(String name, Map<String, String> labels, int serverPort) {
+  private void addService(String name, Map<String, String> labels, int serverPort) {
     Map<String, String> all = new HashMap<>(labels);
     all.put("com.df.port", "8080");
     services.add(new ServiceDraft(new ServiceId(name), name).labels(all).service());
     ports.put(name, serverPort);
+  }
+
+  private void route(String name, Map<String, String> labels, int serverPort) {
+    addService(name, labels, serverPort);
     String text = RouterConfiguration.haproxy(services, (service, why) -> {});
     for (Map.Entry<String, Integer> each : ports.entrySet()) {
       text =
@@ -376,6 +469,7 @@ class HaproxyTest {
     routes =
         text.replace("bind :80\n", "bind 127.0.0.1:" + port + "\n")
             .replace("bind :443\n", "bind 127.0.0.1:" + tlsPort + "\n")
+            .replace(":8404\n", ":" + countersPort + "\n")
             .replace("dst_port 443", "dst_port " + tlsPort);
   }
 
@@ -388,6 +482,9 @@ class HaproxyTest {
             + (" " + headers.get("X_Forwarded_For"))
             + (" " + headers.get("Forwarded"));
     if (stopping.getAndSet(false)) {
+      exchange.close();
+    } else if (exchange.getRequestURI().getPath().endsWith("/fail")) {
+      exchange.sendResponseHeaders(500, -1);
       exchange.close();
     } else {
       send(exchange, 200, name + " " + exchange.getRequestURI());
@@ -407,6 +504,12 @@ class HaproxyTest {
   /** Answers like {@code GET /v1/routes}. */
   private void sendRoutes(HttpExchange exchange) throws IOException {
     pulls.incrementAndGet();
+    report(exchange, RequestCounters.HEADER)
+        .flatMap(header -> RequestCounters.read(header, routes))
+        .ifPresent(requests::add);
+    report(exchange, ResponseCounters.HEADER)
+        .flatMap(header -> ResponseCounters.read(header, routes))
+        .ifPresent(responses::add);
     String tag = "\"" + RequestFingerprint.of(routes) + "\"";
     if (!"Bearer secret".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       send(exchange, 401, "");
@@ -416,6 +519,12 @@ class HaproxyTest {
     } else {
       send(exchange, 200, routes);
     }
+  }
+
+  /** Only in a container is the host name the ID that a report needs. */
+  private static Optional<String> report(HttpExchange exchange, String header) {
+    return Optional.ofNullable(exchange.getRequestHeaders().getFirst(header))
+        .map(it -> it.replaceFirst("^\\S+", "0123456789ab"));
   }
 
   private static void send(HttpExchange exchange, int status, String text) throws IOException {

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.load.LoadTarget;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.controller.job.CronLabel;
+import dev.apiarist.controller.load.ErrorAlarm;
 import dev.apiarist.settings.KeySuggestion;
 import dev.apiarist.settings.Quantities;
 import java.util.List;
@@ -128,6 +129,9 @@ public final class IneffectiveLabels {
     }
     if (name.equals("runUntil") && !service.isOneOff()) {
       return Optional.of("has no effect: only ./apiarist run sets it");
+    }
+    if (name.equals(ErrorAlarm.LABEL)) {
+      return ErrorAlarm.problem(service, value);
     }
     if (name.equals("kind")) {
       return expected(Workload.Kind.read(value).isPresent(), "server, worker or job", value);

@@ -1,22 +1,16 @@
 package dev.apiarist.controller.load;
 
-import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.load.LoadReading;
 import dev.apiarist.cluster.load.LoadSource;
-import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.json.Json;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,16 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param rates by the name of the service
  */
 public record RouterRates(Instant at, Map<String, Double> rates) {
-  /** A router reports every 30 seconds, and skips a report when it reloads. */
-  private static final Duration MAX_AGE = Duration.ofMinutes(2);
-
-  // These two limit the writes that a router's token can cause.
-  private static final Duration MIN_INTERVAL = Duration.ofSeconds(15);
-  static final int MAX_ROUTERS = 1000;
-
   /** By the short ID of the router's container. */
   static final Kind<RouterRates> LAST =
-      Kind.of("ROUTER_RATES", MAX_AGE, RouterRates::read, RouterRates::tree).in("requests");
+      Kind.of("ROUTER_RATES", RouterReports.MAX_AGE, RouterRates::read, RouterRates::tree)
+          .in("requests");
 
   private static RouterRates read(Object tree) {
     Map<String, Double> rates = new TreeMap<>();
@@ -49,35 +37,18 @@ public record RouterRates(Instant at, Map<String, Double> rates) {
 
   /** Stores what a router has sent. */
   public static void store(RequestCounters counters, ControllerMemory memory, Instant now) {
-    boolean isDue =
-        memory
-            .get(LAST, counters.router())
-            .map(last -> !now.isBefore(last.at.plus(MIN_INTERVAL)))
-            .orElseGet(() -> memory.subjects(LAST).size() < MAX_ROUTERS);
-    if (isDue) {
-      memory.put(LAST, counters.router(), new RouterRates(now, counters.rates()));
-    }
+    reports(memory).storeIfDue(counters.router(), new RouterRates(now, counters.rates()));
   }
 
-  /**
-   * Returns the rates of each router, which are empty if it has not reported. A service is a router
-   * if one of its running tasks reports. Its other running tasks then must report too.
-   */
+  /** Returns the rates of each router, which are empty if it has not reported. */
   static List<Map<String, Double>> ofRouters(List<Task> tasks, ControllerMemory memory) {
-    List<Task> running = tasks.stream().filter(Task::isRunning).toList();
-    Set<ServiceId> services =
-        running.stream()
-            .filter(task -> last(task, memory).isPresent())
-            .map(Task::service)
-            .collect(Collectors.toSet());
-    return running.stream()
-        .filter(task -> services.contains(task.service()))
-        .map(task -> last(task, memory).map(RouterRates::rates).orElse(Map.of()))
+    return reports(memory).ofRouters(tasks).stream()
+        .map(report -> report.map(RouterRates::rates).orElse(Map.of()))
         .toList();
   }
 
-  private static Optional<RouterRates> last(Task router, ControllerMemory memory) {
-    return router.container().flatMap(id -> memory.get(LAST, UsageReports.shortId(id)));
+  private static RouterReports<RouterRates> reports(ControllerMemory memory) {
+    return new RouterReports<>(LAST, RouterRates::at, memory);
   }
 
   /** Adds up what the routers have measured for a service. */

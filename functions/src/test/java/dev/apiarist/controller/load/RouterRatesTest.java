@@ -142,12 +142,12 @@ class RouterRatesTest {
   void causeFewWrites() {
     routers.forEach(router -> report(router, TWO_A_SECOND));
     report(routers.getFirst(), "1 web.1=0,web.2=0, 2 web.1=9,web.2=9,");
-    for (int other = 0; other < RouterRates.MAX_ROUTERS; other++) {
+    for (int other = 0; other < RouterReports.MAX_ROUTERS; other++) {
       report("f%011d".formatted(other), TWO_A_SECOND);
     }
 
     assertThat(reading()).isEqualTo(new LoadReading.Value(4));
-    assertThat(stored()).hasSize(RouterRates.MAX_ROUTERS);
+    assertThat(stored()).hasSize(RouterReports.MAX_ROUTERS);
   }
 
   @Test

@@ -1,0 +1,56 @@
+package dev.apiarist.controller.load;
+
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.use.UsageReports;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.ControllerMemory.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The stored reports of one kind, by the short ID of the router's container. */
+record RouterReports<T>(Kind<T> kind, Function<T, Instant> time, ControllerMemory memory) {
+  /** A router reports every 30 seconds, and skips a report when it reloads. */
+  static final Duration MAX_AGE = Duration.ofMinutes(2);
+
+  // These two limit the writes that a router's token can cause.
+  private static final Duration MIN_INTERVAL = Duration.ofSeconds(15);
+  static final int MAX_ROUTERS = 1000;
+
+  void storeIfDue(String router, T report) {
+    boolean isDue =
+        memory
+            .get(kind, router)
+            .map(last -> !time.apply(report).isBefore(time.apply(last).plus(MIN_INTERVAL)))
+            .orElseGet(() -> memory.subjects(kind).size() < MAX_ROUTERS);
+    if (isDue) {
+      memory.put(kind, router, report);
+    }
+  }
+
+  /**
+   * Returns the report of each router, which is empty if it has not reported. A service is a router
+   * if one of its running tasks reports. Its other running tasks then must report too.
+   */
+  List<Optional<T>> ofRouters(List<Task> tasks) {
+    List<Task> running = tasks.stream().filter(Task::isRunning).toList();
+    Set<ServiceId> services =
+        running.stream()
+            .filter(task -> last(task).isPresent())
+            .map(Task::service)
+            .collect(Collectors.toSet());
+    return running.stream()
+        .filter(task -> services.contains(task.service()))
+        .map(this::last)
+        .toList();
+  }
+
+  private Optional<T> last(Task router) {
+    return router.container().flatMap(id -> memory.get(kind, UsageReports.shortId(id)));
+  }
+}

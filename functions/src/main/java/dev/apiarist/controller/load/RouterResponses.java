@@ -1,0 +1,95 @@
+package dev.apiarist.controller.load;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.load.Responses;
+import dev.apiarist.json.Json;
+import dev.apiarist.routing.ResponseCounters;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.ControllerMemory.Kind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The responses that one router has reported in the last minutes.
+ *
+ * @param minutes by the name of the service, from the minute of {@code at} backwards
+ */
+public record RouterResponses(Instant at, Map<String, List<Responses>> minutes) {
+  /** Five whole minutes, and the one that has begun. */
+  static final int MINUTES = 6;
+
+  static final Kind<RouterResponses> LAST =
+      Kind.of(
+              "ROUTER_RESPONSES",
+              RouterReports.MAX_AGE,
+              RouterResponses::read,
+              RouterResponses::tree)
+          .in("responses");
+
+  private static final RouterResponses NONE = new RouterResponses(Instant.EPOCH, Map.of());
+
+  /** Adds what a router has sent to the present minute. */
+  public static void store(ResponseCounters counters, ControllerMemory memory, Instant now) {
+    RouterResponses last = memory.get(LAST, counters.router()).orElse(NONE);
+    Map<String, List<Responses>> minutes = new TreeMap<>();
+    for (Map.Entry<String, Responses> service : counters.responses().entrySet()) {
+      List<Responses> own = new ArrayList<>(last.minutesOf(service.getKey(), now));
+      own.set(0, own.getFirst().plusLater(service.getValue()));
+      minutes.put(service.getKey(), own);
+    }
+    reports(memory).storeIfDue(counters.router(), new RouterResponses(now, minutes));
+  }
+
+  /** Returns the responses of each running router. They are empty if it has not reported. */
+  public static List<RouterResponses> ofRouters(List<Task> tasks, ControllerMemory memory) {
+    return reports(memory).ofRouters(tasks).stream().map(it -> it.orElse(NONE)).toList();
+  }
+
+  private static RouterReports<RouterResponses> reports(ControllerMemory memory) {
+    return new RouterReports<>(LAST, RouterResponses::at, memory);
+  }
+
+  /** Returns {@link #MINUTES} minutes of a service, from the present one backwards. */
+  List<Responses> minutesOf(String service, Instant now) {
+    List<Responses> stored = minutes.getOrDefault(service, List.of());
+    int age = Math.clamp(now.getEpochSecond() / 60 - at.getEpochSecond() / 60, 0, MINUTES);
+    return IntStream.range(-age, MINUTES - age)
+        .mapToObj(it -> it >= 0 && it < stored.size() ? stored.get(it) : Responses.NOT_COUNTED)
+        .toList();
+  }
+
+  private static RouterResponses read(Object tree) {
+    Map<String, List<Responses>> minutes = new TreeMap<>();
+    Json.texts(Json.objectAt(tree, "minutes"))
+        .forEach((service, text) -> minutes.put(service, readMinutes(text)));
+    return new RouterResponses(Instant.parse(Json.textAt(tree, "", "at")), minutes);
+  }
+
+  private static List<Responses> readMinutes(String text) {
+    return Stream.of(text.split(" "))
+        .map(minute -> Stream.of(minute.split("/")).map(Long::valueOf).toList())
+        .map(numbers -> new Responses(numbers.get(0), numbers.get(1), numbers.get(2)))
+        .toList();
+  }
+
+  private Map<String, @Nullable Object> tree() {
+    Map<String, String> texts = new TreeMap<>();
+    minutes.forEach((service, own) -> texts.put(service, writeMinutes(own)));
+    return Json.object("at", at.toString(), "minutes", texts);
+  }
+
+  /** The text is short, because DynamoDB charges each write by its size. */
+  private static String writeMinutes(List<Responses> minutes) {
+    return minutes.stream()
+        .map(it -> it.seconds() + "/" + it.count() + "/" + it.errors())
+        .collect(joining(" "));
+  }
+}

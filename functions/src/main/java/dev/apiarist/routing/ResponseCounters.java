@@ -1,0 +1,46 @@
+package dev.apiarist.routing;
+
+import dev.apiarist.cluster.load.Responses;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A router's report about all services. In its {@link CounterSamples}, each backend has the
+ * responses with a status 5xx, and the requests that have ended. Routers of 0.4 do not send it.
+ *
+ * @param router the short ID of its container
+ * @param responses by the name of the service
+ */
+public record ResponseCounters(String router, Map<String, Responses> responses) {
+  public static final String HEADER = "x-apiarist-responses";
+
+  /**
+   * Reads the header. Empty if it is malformed, or has the responses of no service with a route.
+   *
+   * @param configuration the current one of HAProxy
+   */
+  public static Optional<ResponseCounters> read(String header, String configuration) {
+    return CounterSamples.read(header)
+        .map(samples -> of(samples, CounterSamples.backends(configuration, "backend ")))
+        .filter(it -> !it.responses.isEmpty());
+  }
+
+  private static ResponseCounters of(CounterSamples samples, List<String> backends) {
+    Map<String, Double> errors = samples.increases(backends, 0);
+    Map<String, Responses> responses = new TreeMap<>();
+    long seconds = Math.round(samples.seconds());
+    for (Map.Entry<String, Double> service : samples.increases(backends, 1).entrySet()) {
+      long count = service.getValue().longValue();
+      Double failed = errors.get(service.getKey());
+      // The router's own backends have a dot.
+      if (failed != null && !service.getKey().contains(".")) {
+        // HAProxy does not read both counters at the same moment.
+        responses.put(
+            service.getKey(), new Responses(seconds, count, Math.min(count, failed.longValue())));
+      }
+    }
+    return new ResponseCounters(samples.router(), responses);
+  }
+}
