@@ -17,8 +17,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "exec",
     header = "Run a command or a shell in a running task.",
-    customSynopsis =
-        "./apiarist exec [-i] [-t] [-T] [--node-host HOST] [OPTIONS] SERVICE[.SLOT] -- COMMAND...",
+    customSynopsis = {
+      "./apiarist exec [-i] [-t] [-T] [--node-host HOST] [OPTIONS]",
+      "                       SERVICE[.SLOT] -- COMMAND..."
+    },
     description = {
       "Like `docker exec`, for any node in the swarm of your Docker context."
           + " The exit status is the command's, or 125 if the task cannot be reached.",

@@ -30,7 +30,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "run",
     header = "Run a command once, in a new task of a service.",
-    customSynopsis = "./apiarist run [-i] [-t] [--node-host HOST] [OPTIONS] SERVICE -- COMMAND...",
+    customSynopsis = {
+      "./apiarist run [-i] [-t] [--node-host HOST] [OPTIONS]",
+      "                      SERVICE -- COMMAND..."
+    },
     description = {
       "The task has the service's image, variables, secrets, networks and role, but gets no requests. Ctrl-C stops it.",
       "Returns the command's exit status, or 125 if there is none. Works on the swarm of your Docker context. See docs/exec.md."
