@@ -70,6 +70,8 @@ run_test() {
     exec "$ROOT/.ci/run" "$@"
   elif [[ "${1:-}" == --machines ]]; then
     test_machines "${@:2}"
+  elif [[ "${1:-}" == --week ]]; then
+    test_week "${@:2}"
   elif [[ "${1:-}" =~ ^[^-][^:]*$ ]]; then # neither an option nor a goal of Maven
     test_classes "$@"
   else
@@ -88,6 +90,12 @@ test_machines() {
   [[ -e "$void" ]] || return "$status"
   mapfile -t reasons <"$void"
   fail "This run is void, because a guest starved. Repeat it with a free CPU for each guest." "${reasons[@]}"
+}
+
+# test_week [WeekIT#METHOD] [-DNAME=VALUE]...
+test_week() {
+  [[ " $*" == *' '[!-]* ]] || set -- WeekIT "$@"
+  test_classes "$@"
 }
 
 # test_with_maven [--lint] [--share N] [ARGUMENTS FOR MAVEN]: runs the tests that dev/shares.txt does not list, and those of the share.

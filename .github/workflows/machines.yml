@@ -1,4 +1,4 @@
-name: Machines
+name: Machines and week
 
 on:
   workflow_call:
@@ -8,6 +8,10 @@ permissions:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        test: [machines, week]
     runs-on: ubuntu-24.04
     timeout-minutes: 150
     steps:
@@ -21,13 +25,13 @@ jobs:
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with:
           node-version: 24
-      # Root installs QEMU, builds the disks and connects the guests.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./apiarist test --machines
+      # Root installs packages, builds the disks and connects the guests.
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./apiarist test --${{ matrix.test }}
       - if: failure()
         run: sudo chown -R "$USER" target
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: machine-logs
-          path: target/machines/**/*.log
+          name: ${{ matrix.test }}-logs
+          path: target/${{ matrix.test }}/**/*.log
           overwrite: true

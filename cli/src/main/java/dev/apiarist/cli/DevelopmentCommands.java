@@ -16,7 +16,7 @@ final class DevelopmentCommands {
             "Install the tools that the other commands need, and build.",
             "Installs Debian packages and a Docker engine, and builds the project."),
         command(
-                "test [[--machines] [CLASS...] | --all | [--lint] [--share N] [arguments for Maven]]",
+                "test [[--machines | --week] [CLASS...] | --all | [--lint] [--share N] [arguments for Maven]]",
                 "Run the tests.",
                 "Runs `mvn verify`, but only one of the tests with Docker engines. With"
                     + " `-pl functions`, only one module is tested. With `-Plocalstack`, the tests run"
@@ -26,6 +26,8 @@ final class DevelopmentCommands {
             .addOption(flag("--all", "Run every share and check, the demos and the trial."))
             .addOption(flag("--lint", "Also run shellcheck, Error Prone and the format check."))
             .addOption(flag("--machines", "Run only the tests with real machines in QEMU."))
+            .addOption(
+                flag("--week", "Run only a week of releases and failures with a real application."))
             .addOption(number("--share", "Add this share of the tests with engines, or `all`.")),
         command(
                 "simulate [--first-seed N] [--seeds N] [--hours N] [--shrink N] [--trace] [STORY...]",

@@ -204,7 +204,7 @@ class DefaultNetworkingIT {
             "--timeout=12m",
             "--compose-file=" + cloud.folder().resolve("shop.yml"),
             "shop");
-    GuestCloud.say("deploying version " + version);
+    Progress.say("deploying version " + version);
     Command.Result result = Command.run(Duration.ofMinutes(20), shell, command);
     assertThat(result.status()).as("%s", result).isZero();
   }

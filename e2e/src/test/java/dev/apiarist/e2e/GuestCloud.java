@@ -10,13 +10,10 @@ import dev.apiarist.local.engine.GuestImage;
 import dev.apiarist.local.engine.GuestMachines;
 import dev.apiarist.local.engine.StandIn;
 import dev.apiarist.program.Command;
-import dev.apiarist.program.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +57,7 @@ final class GuestCloud implements AutoCloseable {
       throws IOException {
     Path folder = RESULTS.resolve(test.getSimpleName());
     Command.run(TIMEOUT, Map.of(), List.of("rm", "-rf", folder.toString())).required("rm");
-    say("guests: %d, disk: %s, logs: %s".formatted(guests, image, folder));
+    Progress.say("guests: %d, disk: %s, logs: %s".formatted(guests, image, folder));
     SmallCloud small =
         SmallCloud.start(
             Files.createDirectories(folder.resolve("cloud")),
@@ -173,14 +170,6 @@ final class GuestCloud implements AutoCloseable {
 
   /** Waits for a condition. It counts as false while it throws a runtime exception. */
   static void await(String what, Duration limit, BooleanSupplier condition) {
-    say("waiting for " + what);
-    TolerantCondition fulfilled = new TolerantCondition(condition);
-    assertThat(Polling.until(limit, INTERVAL, fulfilled))
-        .withFailMessage(() -> fulfilled.describeTimeout(what))
-        .isTrue();
-  }
-
-  static void say(String progress) {
-    System.out.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + progress);
+    Progress.await(what, limit, INTERVAL, condition);
   }
 }

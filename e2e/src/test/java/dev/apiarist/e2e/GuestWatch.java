@@ -39,7 +39,7 @@ final class GuestWatch implements BeforeTestExecutionCallback, AfterTestExecutio
 
   @Override
   public void beforeTestExecution(ExtensionContext context) {
-    GuestCloud.say("== " + context.getRequiredTestMethod().getName());
+    Progress.say("== " + context.getRequiredTestMethod().getName());
     Future<?> _ =
         timer.scheduleAtFixedRate(
             this::measure, 0, Starvation.WINDOW.toMillis(), TimeUnit.MILLISECONDS);
@@ -59,9 +59,9 @@ final class GuestWatch implements BeforeTestExecutionCallback, AfterTestExecutio
     long packets = cloud.get().guests().stream().mapToLong(Guest::countNewPacketsToOutside).sum();
     Optional<String> starvation = findStarvation().map(it -> test + " is void: " + it);
     // JUnit reports only when the whole class has ended.
-    context.getExecutionException().ifPresent(it -> GuestCloud.say(test + ": " + it));
+    context.getExecutionException().ifPresent(it -> Progress.say(test + ": " + it));
     if (starvation.isPresent()) {
-      GuestCloud.say(starvation.get());
+      Progress.say(starvation.get());
       Files.write(GuestCloud.RESULTS.resolve("void"), List.of(starvation.get()), CREATE, APPEND);
     }
     Files.writeString(

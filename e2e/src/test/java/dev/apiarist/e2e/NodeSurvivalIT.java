@@ -175,7 +175,7 @@ class NodeSurvivalIT {
                   .isEmpty());
     }
     String leak = containerOf(endedTasks("leak").getFirst());
-    GuestCloud.say("just before the kill: " + guest.run("docker logs --tail 1 " + leak));
+    Progress.say("just before the kill: " + guest.run("docker logs --tail 1 " + leak));
     awaitReport("the kill", it -> it.killed().equals(Set.of(leak)));
     awaitReport("the cache", it -> it.containers().containsKey(containerOf(cache)));
     awaitInLog("Memory cgroup out of memory");
@@ -282,7 +282,7 @@ class NodeSurvivalIT {
     assertThat(firstBoot).contains("module ip_vs").anyMatch(it -> it.contains("--dport 4789"));
     int enroll = enrollPort();
 
-    GuestCloud.say("rebooting");
+    Progress.say("rebooting");
     cloud.small().cloud().services().ec2().reboot(guest.instance());
 
     guest.withoutPort(

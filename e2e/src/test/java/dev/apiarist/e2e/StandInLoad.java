@@ -37,7 +37,7 @@ final class StandInLoad implements AutoCloseable {
     assertThat(status).as("the status of the clients of %s", log).isZero();
     List<String> all = SmallCloud.read(log).lines().toList();
     List<String> lost = all.stream().filter(it -> !it.startsWith(ANSWERED)).toList();
-    GuestCloud.say("%s: lost %d of %d".formatted(log.getFileName(), lost.size(), all.size()));
+    Progress.say("%s: lost %d of %d".formatted(log.getFileName(), lost.size(), all.size()));
     return lost;
   }
 

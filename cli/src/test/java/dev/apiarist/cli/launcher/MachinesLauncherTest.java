@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests which classes {@code ./apiarist test --machines} runs, and how it reports a void run. */
+/** Tests which classes {@code test --machines} and {@code --week} run, and how a void run ends. */
 class MachinesLauncherTest extends LauncherCheckout {
   @BeforeEach
   void becomeRootOnDebian() throws IOException {
@@ -37,6 +37,16 @@ class MachinesLauncherTest extends LauncherCheckout {
     assertThat(launch("test", "--machines", "-Da=b", "NodeSurvivalIT#leak").output())
         .contains("NodeSurvivalIT --include-methodname .*#leak")
         .doesNotContain("DefaultNetworkingIT");
+  }
+
+  @Test
+  void runsTheWeekOrOneOfItsEvents() throws IOException {
+    write("local/src/test/java/WeekIT.java", "");
+
+    assertThat(launch("test", "--week").output()).endsWith("--select-class WeekIT");
+    assertThat(launch("test", "--week", "WeekIT#dump").output())
+        .containsOnlyOnce("--select-class")
+        .endsWith("WeekIT --include-methodname .*#dump");
   }
 
   @Test

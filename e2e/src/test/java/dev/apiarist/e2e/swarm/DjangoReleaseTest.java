@@ -7,7 +7,6 @@ import dev.apiarist.program.Command;
 import dev.apiarist.program.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,33 +16,17 @@ import org.junit.jupiter.api.Test;
 /** Releases an application of Django, gunicorn, PostgreSQL, Redis and RQ under steady writes. */
 @Tag("integration")
 class DjangoReleaseTest extends StackShell {
-  private static final Path SHOP = Path.of("src/test/resources/dev/apiarist/e2e/swarm/shop");
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String SMOKE_TEST =
       "--check='docker exec $(docker ps --quiet --filter name=shop_load) python3 smoke.py'";
 
   /** The images are only on the node. Their registry refuses connections at once. */
-  private static final String BUILD =
-      """
-      set -e
-      build() {
-        docker create --pull=never --name "$1" --workdir /app --env RELEASE="$1" \
-          --env DJANGO_SETTINGS_MODULE=shop.settings --env PYTHONUNBUFFERED=1 "$2" sh
-        docker cp "$SHOP/$1/." "$1:/app"
-        docker commit "$1" "127.0.0.1:9/shop:$1"
-      }
-      build first "$BASE"
-      build new-column 127.0.0.1:9/shop:first
-      build bad-migration 127.0.0.1:9/shop:new-column
-      build broken 127.0.0.1:9/shop:new-column
-      """;
-
   @BeforeEach
   void buildReleases() throws IOException {
     shell.put("BASE", DjangoImage.loadInto(shell));
-    shell.put("SHOP", SHOP.toAbsolutePath().toString());
-    succeed(inShell(BUILD));
-    Files.copy(SHOP.resolve("stack.yml"), folder.resolve("stack.yml"));
+    shell.put("SHOP", DjangoImage.SHOP.toString());
+    succeed(inShell("sh \"$SHOP/build.sh\" $BASE 127.0.0.1:9/shop"));
+    Files.copy(DjangoImage.SHOP.resolve("stack.yml"), folder.resolve("stack.yml"));
   }
 
   @Test

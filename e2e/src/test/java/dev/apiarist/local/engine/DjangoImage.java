@@ -1,6 +1,7 @@
 package dev.apiarist.local.engine;
 
 import dev.apiarist.program.Command;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -8,6 +9,10 @@ import java.util.Map;
 
 /** Django, gunicorn, RQ, boto3, PostgreSQL and Redis from Debian's packages, in one image. */
 public final class DjangoImage {
+  /** The folder of an application for this image. Its {@code build.sh} builds the releases. */
+  public static final Path SHOP =
+      Path.of("src/test/resources/dev/apiarist/e2e/swarm/shop").toAbsolutePath();
+
   private static final List<String> RECIPE = List.of("django-image.sh", "program-image.sh");
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
@@ -21,6 +26,13 @@ public final class DjangoImage {
       docker run --rm --pull=never --network host --log-driver none --volume "$FOLDER:/recipe:ro" \
         --entrypoint bash "$BASE" /recipe/django-image.sh >"$FOLDER/root.tar"
       docker import --change "LABEL dev.apiarist.recipe=${IMAGE#*:}" "$FOLDER/root.tar" "$IMAGE"
+      """;
+
+  private static final String PUBLISH_SHOP =
+      """
+      trap 'docker images --format "{{.Repository}}:{{.Tag}}" "$REPOSITORY" | xargs -r docker rmi || true' EXIT
+      sh "$SHOP/build.sh" "$BASE" "$REPOSITORY"
+      docker push --quiet --all-tags "$REPOSITORY"
       """;
 
   private DjangoImage() {}
@@ -46,6 +58,16 @@ public final class DjangoImage {
     docker.run("push", "--quiet", pushed);
     docker.attempt("rmi", pushed);
     return registry.forMachines() + "/django:1";
+  }
+
+  /** Publishes the releases of the {@link #SHOP}, and returns their repository for services. */
+  public static String publishShop(ImageRegistry.Address registry) {
+    String repository = registry.forThisHost() + "/shop";
+    Map<String, String> names =
+        Map.of("SHOP", SHOP.toString(), "BASE", onThisHost(), "REPOSITORY", repository);
+    Command.run(LIMIT, names, List.of("bash", "-euc", PUBLISH_SHOP))
+        .required("cannot publish " + repository);
+    return registry.forMachines() + "/shop";
   }
 
   private static String onThisHost() {

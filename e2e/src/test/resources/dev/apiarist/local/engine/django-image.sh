@@ -13,12 +13,12 @@ apt-get download postgresql-17 postgresql-client-17 libedit2 libicu76 libxml2 >&
 for package in *.deb; do dpkg-deb --fsys-tarfile "$package" | tar -C / -x --keep-directory-symlink \
   --exclude={bitcode,'llvmjit*',django/contrib,'*.po',./usr/share/{doc,man,locale}}; done
 # The models of AWS's other services are large.
-find $modules/botocore/data -mindepth 1 -maxdepth 1 -type d ! -name cloudwatch -exec rm -r {} +
+find $modules/botocore/data -mindepth 1 -maxdepth 1 -type d ! -name cloudwatch ! -name sqs -exec rm -r {} +
 python3 -m compileall -q $modules >&2
 
 root="$(mktemp -d)"
 # pg_isready brings libpq, which psycopg2 needs too.
-PATH=$library/bin:$PATH bash "${0%/*}/program-image.sh" python3 postgres initdb pg_isready psql redis-server bash sh sleep | tar -C "$root" -x
+PATH=$library/bin:$PATH bash "${0%/*}/program-image.sh" python3 postgres initdb pg_isready psql redis-server bash cat curl sh sleep | tar -C "$root" -x
 chmod 0755 "$root"
 # boto3 cannot be imported without the certificates.
 cp --archive --parents $modules $library/lib /usr/share/{postgresql,zoneinfo} /etc/ssl/certs/ca-certificates.crt "$root"

@@ -11,7 +11,7 @@ for package in *.deb; do dpkg-deb --extract "$package" /; done
 
 root="$(mktemp -d)"
 chmod 0755 "$root"
-PATH=$library/bin:$PATH bash "${0%/*}/program-image.sh" postgres initdb psql cat sh sleep timeout | tar -C "$root" -x
+PATH=$library/bin:$PATH bash "${0%/*}/program-image.sh" postgres initdb pg_ctl pg_dump pg_isready pg_restore psql cat sh sleep timeout | tar -C "$root" -x
 rm -r $library/lib/{bitcode,llvmjit*}
 cp --recursive --parents $library/lib /usr/share/{postgresql,zoneinfo} "$root"
 echo 'postgres:x:999:999::/:/bin/sh' >>"$root/etc/passwd"
@@ -22,8 +22,13 @@ install --mode=0755 /dev/stdin "$root/usr/bin/start" <<END
 #!/bin/sh
 set -e
 if [ ! -s $data/PG_VERSION ]; then
-  initdb --pwfile="\$POSTGRES_PASSWORD_FILE" --auth=scram-sha-256 --no-locale --encoding=UTF8 $data
+  initdb --pwfile="\$POSTGRES_PASSWORD_FILE" --auth-local=trust --auth-host=scram-sha-256 --no-locale --encoding=UTF8 $data
   echo 'host all all all scram-sha-256' >>$data/pg_hba.conf
+  if [ -d /docker-entrypoint-initdb.d ]; then
+    pg_ctl --pgdata=$data --options="-c listen_addresses=''" --wait start
+    for script in /docker-entrypoint-initdb.d/*.sql; do psql --set=ON_ERROR_STOP=1 --file="\$script"; done
+    pg_ctl --pgdata=$data --wait stop
+  fi
 fi
 exec postgres -D $data -h '*'
 END

@@ -1,6 +1,7 @@
 # Each folder beside this file has what a release changes in the application. dnsrr is for kernels without IPVS.
 x-app: &app
   image: 127.0.0.1:9/shop:${TAG}
+  environment: {JOBS: rq}
   depends_on: [db, redis]
   stop_grace_period: 1m
 x-unchanging: &unchanging
@@ -9,7 +10,7 @@ x-unchanging: &unchanging
 services:
   web:
     <<: *app
-    command: [python3, -m, gunicorn, "--bind=:80", --timeout=120, "django.core.wsgi:get_wsgi_application()"]
+    command: [sh, entry.sh, serve]
     healthcheck:
       test: [CMD, bash, -c, 'exec <>/dev/tcp/127.0.0.1/80; printf "GET /up HTTP/1.0\r\n\r\n" >&0; read -r _ status _; [ $$status = 200 ]']
       interval: 5s

@@ -9,7 +9,7 @@ from shop.worker import queue
 
 def write(request: HttpRequest) -> HttpResponse:
     row = Row.objects.create()
-    if row.id % 4 == 0:
+    if os.environ.get("JOBS") == "rq" and row.id % 4 == 0:
         queue.enqueue("shop.jobs.finish", row.id)
     return HttpResponse(f"{row.id} {os.environ['RELEASE']}")
 
