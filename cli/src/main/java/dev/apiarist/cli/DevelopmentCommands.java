@@ -65,7 +65,8 @@ final class DevelopmentCommands {
             "package [DIRECTORY]",
             "Build a release for this machine's architecture.",
             "Writes the release into DIRECTORY (default: `dist`). The release includes this"
-                + " machine's Java and Node.js. The JDK must be Temurin, and Node.js must have its"
+                + " machine's Java and Node.js. A second, portable archive has neither."
+                + " The JDK must be Temurin, and Node.js must have its"
                 + " `LICENSE` file."));
   }
 
