@@ -20,15 +20,6 @@ import java.util.UUID;
 record OperatorShell(Path folder, Map<String, String> variables) {
   private static final Duration LIMIT = Duration.ofMinutes(6);
 
-  /** Unlike the real launcher, it builds nothing. */
-  private static final String LAUNCHER =
-      """
-      #!/bin/sh
-      export APIARIST_HOME='%s' APIARIST_LOCAL='%s' AWS_EC2_METADATA_DISABLED=true
-      exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \
-        -cp '%s' dev.apiarist.cli.Main "$@"
-      """;
-
   /** Writes the files by which commands find a local cloud. Its manager must be in service. */
   static OperatorShell open(SmallCloud small, Path folder) throws IOException {
     LocalCloud cloud = small.cloud();
@@ -53,10 +44,19 @@ record OperatorShell(Path folder, Map<String, String> variables) {
     return new OperatorShell(folder, endpoints.refresh(checkout, registry).environment());
   }
 
+  /** Unlike the real launcher, this one builds nothing. */
   private static void writeLauncher(Checkout checkout, Path file) throws IOException {
     String java = System.getProperty("java.home");
     String classes = System.getProperty("java.class.path");
-    Files.writeString(file, LAUNCHER.formatted(checkout.root(), checkout.state(), java, classes));
+    Files.writeString(
+        file,
+        """
+      #!/bin/sh
+      export APIARIST_HOME='%s' APIARIST_LOCAL='%s' AWS_EC2_METADATA_DISABLED=true
+      exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \
+        -cp '%s' dev.apiarist.cli.Main "$@"
+      """
+            .formatted(checkout.root(), checkout.state(), java, classes));
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
