@@ -2,9 +2,9 @@ package dev.apiarist.service;
 
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Service.SpecHistory;
+import dev.apiarist.cluster.Service.SpecHistory.Spec;
 import dev.apiarist.cluster.Service.UpdateStatus;
-import dev.apiarist.cluster.SpecHistory;
-import dev.apiarist.cluster.SpecHistory.Spec;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.json.Json;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.apiarist.fake;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Service.SpecHistory;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.SpecHistory;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
