@@ -138,32 +138,19 @@ record ServiceView(
             count(status.number("desired"), "replica"),
             reports.shorten(status.text("scaling"))),
         Note.of(
-            "image",
-            service.map(Service::image).orElse("").replaceFirst("@sha256:.*", ""),
-            "requests",
-            status.text("requests", "text"),
-            "schedule",
-            service.filter(Service::isScheduled).flatMap(it -> it.label("cron")).orElse(""),
-            "last run",
-            reports.plain(RunTexts.describe(status.at("lastRun"))),
-            "run before",
-            reports.plain(RunTexts.describe(status.at("previousRun"))),
-            "next run",
-            reports.plain(status.text("nextRun")),
-            "constraints",
-            list(service.stream().flatMap(it -> it.constraints().stream())),
-            "each task",
-            when(service.isPresent(), "reserves " + reservation(reserved)),
-            "CPU target",
-            service.flatMap(ServiceView::cpuTarget).orElse(""),
-            "mean use",
-            when(reports.use.has() && running > 0, meanUse(use, running)),
-            "ports",
-            list(status.each("ports").map(ServiceView::port)),
-            "volumes",
-            list(volumes.map(ServiceView::volume)),
-            "local volumes",
-            list(local.stream().sorted())));
+            "image", service.map(Service::image).orElse("").replaceFirst("@sha256:.*", ""),
+            "requests", status.text("requests", "text"),
+            "schedule", service.flatMap(ServiceView::schedule).orElse(""),
+            "last run", reports.plain(RunTexts.describe(status.at("lastRun"))),
+            "run before", reports.plain(RunTexts.describe(status.at("previousRun"))),
+            "next run", reports.plain(status.text("nextRun")),
+            "constraints", list(service.stream().flatMap(it -> it.constraints().stream())),
+            "each task", when(service.isPresent(), "reserves " + reservation(reserved)),
+            "CPU target", service.flatMap(ServiceView::cpuTarget).orElse(""),
+            "mean use", when(reports.use.has() && running > 0, meanUse(use, running)),
+            "ports", list(status.each("ports").map(ServiceView::port)),
+            "volumes", list(volumes.map(ServiceView::volume)),
+            "local volumes", list(local.stream().sorted())));
   }
 
   private static String runs(long running, long desired, long nodes) {
@@ -179,6 +166,10 @@ record ServiceView(
 
   private static String tasksAre(long tasks) {
     return count(tasks, "task") + (tasks == 1 ? " is" : " are");
+  }
+
+  private static Optional<String> schedule(Service service) {
+    return service.label("cron").filter(_ -> service.isScheduled());
   }
 
   private static String errors(JsonValue requests) {
