@@ -1,11 +1,13 @@
 package dev.apiarist.cli.access;
 
 import dev.apiarist.aws.AwsClients;
+import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Prints progress. Every line starts with the seconds since the start. */
 public final class Terminal {
@@ -52,5 +54,10 @@ public final class Terminal {
 
   private String stamp() {
     return String.format(Locale.ROOT, "%4d s ", elapsed().toSeconds());
+  }
+
+  /** Whether both standard input and standard output are a terminal. */
+  public static boolean isAttached() {
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
   }
 }

@@ -3,8 +3,8 @@ package dev.apiarist.cli.deploy;
 import dev.apiarist.cli.access.AccountLimits;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.local.checkout.Checkout;
-import java.io.Console;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -27,10 +27,8 @@ record Cdk(AwsAccess aws, Programs programs) {
     int run(Map<String, String> environment, List<String> command, Redirect output);
 
     /** Whether the programs can ask the user. */
-    @SuppressWarnings("SystemConsoleNull") // Java 25 returns null again without a terminal
     default boolean hasTerminal() {
-      Console console = System.console();
-      return console != null && console.isTerminal();
+      return Terminal.isAttached();
     }
   }
 

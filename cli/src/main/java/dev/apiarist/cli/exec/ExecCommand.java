@@ -1,11 +1,10 @@
 package dev.apiarist.cli.exec;
 
-import dev.apiarist.cli.access.CommandException;
+import static dev.apiarist.cli.exec.TaskCommands.say;
+
+import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.ShutdownHook;
 import dev.apiarist.cli.stack.engine.DockerContext;
-import dev.apiarist.cli.stack.engine.Swarm;
-import dev.apiarist.cluster.Excerpt;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -62,34 +61,17 @@ public final class ExecCommand implements Callable<Integer> {
     TaskContainer container = open();
     try (var _ =
         new ShutdownHook(() -> say("interrupted. The command may still run in the task"))) {
-      return container.exec(words, !refusesTerminal && TaskContainer.isInTerminal());
+      return container.exec(words, !refusesTerminal && Terminal.isAttached());
     }
   }
 
   private TaskContainer open() {
     try (DockerContext manager = new DockerContext(context)) {
-      RunningTask task = RunningTask.find(connect(manager), target);
+      RunningTask task = RunningTask.find(TaskCommands.connect(manager), target);
       say(
           "using %s on %s, in the Docker context %s"
               .formatted(task.name(), task.node().name(), manager.name()));
       return nodes.open(manager, task.node(), task.container());
     }
-  }
-
-  /** With a shared connection, ssh hides why AWS has refused it. */
-  private static Swarm connect(DockerContext manager) {
-    try {
-      return Swarm.connect(manager, "", InstantSource.system());
-    } catch (CommandException failed) {
-      String cluster = SessionManager.of(manager).orElseThrow(() -> failed).cluster();
-      throw new CommandException(
-          "%1$s\n  -> you need AWS credentials with the IAM policy apiarist-%2$s-deploy. To see what fails: ./apiarist connect %2$s"
-              .formatted(failed.getMessage(), cluster),
-          failed);
-    }
-  }
-
-  private static void say(String text) {
-    System.err.println("apiarist: " + Excerpt.printable(text));
   }
 }

@@ -9,8 +9,6 @@ import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.json.Json;
-import dev.apiarist.snapshot.SwarmReader;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +24,7 @@ record RunningTask(String name, Node node, String container) {
    * @throws CommandException with the user's next step, if there is none
    */
   static RunningTask find(Swarm swarm, String name) {
-    LiveService service = service(swarm, name.split("\\.", 2)[0]);
+    LiveService service = TaskCommands.service(swarm, name.split("\\.", 2)[0]);
     List<RunningTask> running = of(service, swarm);
     if (running.isEmpty()) {
       throw new CommandException(
@@ -43,26 +41,9 @@ record RunningTask(String name, Node node, String container) {
         .orElseThrow(() -> notAmong(running, name));
   }
 
-  /** Docker also takes a name such as {@code db} for the beginning of another service's ID. */
-  private static LiveService service(Swarm swarm, String name) {
-    return Optional.of(name)
-        .filter(it -> it.matches("[\\w-]+"))
-        .flatMap(swarm::findWithTasks)
-        .filter(it -> it.name().equals(name))
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "no service is called %s\n  -> docker service ls lists the names, such as STACK_SERVICE"
-                        .formatted(name)));
-  }
-
   /** During an update, a slot can have two tasks. The newer one will stay. */
   private static List<RunningTask> of(LiveService service, Swarm swarm) {
-    List<Node> nodes =
-        Json.listAt(swarm.send("GET", "/nodes", "", new byte[0]).json()).stream()
-            .map(SwarmReader::readNode)
-            .filter(it -> it.state() != Node.State.DOWN)
-            .toList();
+    List<Node> nodes = swarm.nodes().stream().filter(it -> it.state() != Node.State.DOWN).toList();
     return service.tasks().stream()
         .filter(it -> it.state() == Task.State.RUNNING && it.isActive())
         .sorted(comparing(Task::slot).thenComparing(Task::created, reverseOrder()))

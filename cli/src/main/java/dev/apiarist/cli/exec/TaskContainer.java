@@ -3,7 +3,6 @@ package dev.apiarist.cli.exec;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.ShutdownHook;
 import dev.apiarist.cli.stack.files.CallerEnvironment;
-import java.io.Console;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +15,6 @@ public final class TaskContainer {
   TaskContainer(NodeEngine engine, String id) {
     this.engine = engine;
     this.id = id;
-  }
-
-  /** Whether both standard input and standard output are a terminal. */
-  public static boolean isInTerminal() {
-    Console console = System.console();
-    return console != null && console.isTerminal();
   }
 
   /** Runs {@code docker} for the container's node, and returns its output. It must succeed. */

@@ -2,16 +2,15 @@ package dev.apiarist.cli.report;
 
 import dev.apiarist.cli.access.ClusterReports;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.view.Overview;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.json.Json;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Scanner;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -38,8 +37,7 @@ public final class StatusWatch {
    * @param name of a service, node or group; empty for the whole cluster
    */
   static void run(ClusterReports reports, String name) {
-    boolean terminal =
-        Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    boolean terminal = Terminal.isAttached();
     Supplier<String> screen =
         name.isEmpty()
             ? () -> screen(reports.read())

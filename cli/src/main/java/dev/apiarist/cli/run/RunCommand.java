@@ -1,8 +1,12 @@
 package dev.apiarist.cli.run;
 
+import static dev.apiarist.cli.exec.TaskCommands.say;
+
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.exec.CommandWords;
 import dev.apiarist.cli.exec.NodeAccess;
+import dev.apiarist.cli.exec.TaskCommands;
 import dev.apiarist.cli.exec.TaskContainer;
 import dev.apiarist.cli.stack.ShutdownHook;
 import dev.apiarist.cli.stack.StackCommands;
@@ -13,7 +17,6 @@ import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.files.RegistryLogins;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.json.Json;
-import dev.apiarist.snapshot.SwarmReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -85,7 +88,7 @@ public final class RunCommand implements Callable<Integer> {
     }
     try (DockerContext docker = new DockerContext(context)) {
       say("using the Docker context %s (%s)".formatted(docker.name(), docker.host()));
-      return run(docker, Swarm.connect(docker, "", Time.REAL), words);
+      return run(docker, TaskCommands.connect(docker), words);
     }
   }
 
@@ -94,8 +97,8 @@ public final class RunCommand implements Callable<Integer> {
     String login = sendsLogin ? new RegistryLogins(Map.of()).of(copy.original().image()) : "";
     Spec spec = spec(copy, words, swarm.now().plus(timeout).truncatedTo(ChronoUnit.SECONDS));
     announce(spec);
-    TemporaryService temporary = new TemporaryService(swarm, Time.REAL, spec, RunCommand::say);
-    Run run = new Run(temporary, login, Time.REAL, RunCommand::say);
+    TemporaryService temporary = new TemporaryService(swarm, Time.REAL, spec, TaskCommands::say);
+    Run run = new Run(temporary, login, Time.REAL, TaskCommands::say);
     List<String> client = List.of("docker", "--context", docker.name());
     try (DockerLog log = new DockerLog(client, Time.REAL, LOG_TIMEOUT, System.out, System.err);
         var _ = new ShutdownHook(() -> interrupt(temporary, log))) {
@@ -120,16 +123,15 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private TaskContainer open(DockerContext docker, Swarm swarm, Task task) {
-    Object node =
-        swarm.send("GET", "/nodes/" + task.node().orElseThrow().value(), "", new byte[0]).json();
-    return nodes.open(docker, SwarmReader.readNode(node), task.container().orElseThrow());
+    return nodes.open(
+        docker, swarm.node(task.node().orElseThrow()), task.container().orElseThrow());
   }
 
   private int enter(TaskContainer container, ServiceCopy copy, List<String> words) {
     List<String> program =
         new ArrayList<>(skipsEntrypoint ? List.of() : entrypoint(container, copy));
     program.addAll(words);
-    return container.exec(program, TaskContainer.isInTerminal());
+    return container.exec(program, Terminal.isAttached());
   }
 
   /** An entrypoint often turns secrets into variables. */
@@ -155,9 +157,5 @@ public final class RunCommand implements Callable<Integer> {
     log.close();
     service.remove();
     say("interrupted. The command may have done a part of its work");
-  }
-
-  private static void say(String message) {
-    System.err.println("apiarist: " + message);
   }
 }

@@ -1,7 +1,7 @@
 package dev.apiarist.cli.run;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.exec.TaskCommands;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.EvacuationConstraints;
@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,18 +41,8 @@ record ServiceCopy(Spec original) {
     }
   }
 
-  /** Takes only a whole name or ID. The engine would also accept the beginning of an ID. */
   static ServiceCopy of(Swarm swarm, String service) {
-    return Optional.of(service)
-        .filter(it -> it.matches("[a-zA-Z0-9][\\w-]*"))
-        .flatMap(swarm::find)
-        .filter(it -> it.name().equals(service) || it.service().id().value().equals(service))
-        .map(LiveService::spec)
-        .map(ServiceCopy::new)
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    "no service is called " + service + ". To list them: docker service ls"));
+    return new ServiceCopy(TaskCommands.service(swarm, service).spec());
   }
 
   /** Empty if the service uses that of its image. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.Hash;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.json.Json;
@@ -77,10 +78,18 @@ public final class Swarm {
     return node.id().value().equals(manager);
   }
 
+  public List<Node> nodes() {
+    return Json.listAt(get("/nodes")).stream().map(SwarmReader::readNode).toList();
+  }
+
+  public Node node(NodeId id) {
+    return SwarmReader.readNode(get("/nodes/" + id.value()));
+  }
+
   /** Takes three requests, however large the stack is. */
   public StackState state() {
     Instant now = now();
-    List<Node> nodes = Json.listAt(get("/nodes")).stream().map(SwarmReader::readNode).toList();
+    List<Node> nodes = nodes();
     List<@Nullable Object> found = ofStack("services");
     Map<String, List<@Nullable Object>> tasks = new HashMap<>();
     for (Object task : ofStack("tasks")) {

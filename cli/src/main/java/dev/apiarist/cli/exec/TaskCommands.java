@@ -1,0 +1,48 @@
+package dev.apiarist.cli.exec;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.stack.engine.DockerContext;
+import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.Excerpt;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** The steps that {@code exec} and {@code run} share. */
+public final class TaskCommands {
+  private TaskCommands() {}
+
+  /** With a shared connection, ssh hides why AWS has refused it. */
+  public static Swarm connect(DockerContext manager) {
+    try {
+      return Swarm.connect(manager, "", InstantSource.system());
+    } catch (CommandException failed) {
+      String cluster = SessionManager.of(manager).orElseThrow(() -> failed).cluster();
+      throw new CommandException(
+          "%1$s\n  -> you need AWS credentials with the IAM policy apiarist-%2$s-deploy. To see what fails: ./apiarist connect %2$s"
+              .formatted(failed.getMessage(), cluster),
+          failed);
+    }
+  }
+
+  /** Docker also takes a name such as {@code db} for the beginning of another service's ID. */
+  public static LiveService service(Swarm swarm, String name) {
+    return Optional.of(name)
+        .filter(it -> it.matches("[\\w-]+"))
+        .flatMap(swarm::findWithTasks)
+        .filter(it -> it.name().equals(name))
+        .orElseThrow(
+            () ->
+                new CommandException(
+                    "no service is called %s\n  -> docker service ls lists the names, such as STACK_SERVICE"
+                        .formatted(name)));
+  }
+
+  /** Prints to standard error. A node's name or a task's error must not control the terminal. */
+  public static void say(String message) {
+    System.err.println(
+        "apiarist: " + message.lines().map(Excerpt::printable).collect(joining("\n")));
+  }
+}
