@@ -1,6 +1,6 @@
 #!/bin/bash
 # Installs the node's programs and their units. A part of the node script.
-: "${root?}" "${enroll?}" "${region?}" "${imds?}" "${log_group?}" "${roles?}" "${socket?}" "${volume_driver?}"
+: "${root?}" "${role?}" "${enroll?}" "${region?}" "${imds?}" "${log_group?}" "${roles?}" "${socket?}" "${volume_driver?}"
 
 # install_loader_service: runs this loader at every later boot.
 install_loader_service() {
@@ -154,6 +154,9 @@ allow_docker_over_ssh() {
   id swarm >/dev/null 2>&1 || useradd --create-home --groups docker swarm || return
   # The package adds this user. Amazon Linux 2023 and Ubuntu include it; minimal images may not.
   id ec2-instance-connect >/dev/null 2>&1 && return
+  # The package can override the image's own SSH logins, and a worker already runs tasks:
+  # https://github.com/aws/aws-ec2-instance-connect-config/issues/19
+  [[ $role == manager ]] || return 1
   if command -v dnf >/dev/null; then
     install_with_dnf ec2-instance-connect
   else

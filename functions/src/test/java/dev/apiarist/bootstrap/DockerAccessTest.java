@@ -96,14 +96,18 @@ class DockerAccessTest {
   }
 
   @Test
-  void addsTheUserOnWorkersToo() throws IOException {
+  void addsTheUserButNoPackageOnWorkers() throws IOException {
     boot(manager);
     Machine worker = launch("web", Node.Role.WORKER);
     worker.program("amazon-ssm-agent", "exit 0");
+    worker.program("id", "exit 1");
+    worker.program("dnf", Machine.call("dnf"));
 
     boot(worker);
 
-    assertThat(worker.lines("calls.log")).contains(ADD_USER);
+    assertThat(worker.lines("calls.log"))
+        .contains(ADD_USER)
+        .noneMatch(it -> it.contains("ec2-instance-connect"));
   }
 
   private static Commands.Result boot(Machine machine) throws IOException {

@@ -51,7 +51,7 @@ record SessionManager(String host, String cluster) {
           .formatted(cluster, node.role() == Node.Role.MANAGER ? "deploy" : "exec");
     }
     if (error.contains("Permission denied (")) {
-      return "the node refuses the user swarm. If an earlier version of Apiarist has set it up: ./apiarist deploy, then ./apiarist upgrade "
+      return "the node refuses the user swarm. Its image needs the package ec2-instance-connect. If an earlier version of Apiarist has set it up: ./apiarist deploy, then ./apiarist upgrade "
           + cluster;
     }
     if (error.contains("TargetNotConnected")) {
