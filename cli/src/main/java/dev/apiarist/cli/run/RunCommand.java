@@ -88,7 +88,11 @@ public final class RunCommand implements Callable<Integer> {
     }
     try (DockerContext docker = new DockerContext(context)) {
       say("using the Docker context %s (%s)".formatted(docker.name(), docker.host()));
-      return run(docker, TaskCommands.connect(docker), words);
+      int status = run(docker, TaskCommands.connect(docker), words);
+      if (System.out.checkError()) {
+        say("warning: the output is incomplete, because its disk is full or its pipe is closed");
+      }
+      return status;
     }
   }
 

@@ -72,6 +72,15 @@ class RunCommandTest {
   }
 
   @Test
+  void warnsIfItCannotWriteTheOutput() throws IOException {
+    Process cli =
+        apiarist(List.of("crashes=0")).redirectOutput(Path.of("/dev/full").toFile()).start();
+
+    assertThat(new String(cli.getErrorStream().readAllBytes(), UTF_8))
+        .contains("the output is incomplete");
+  }
+
+  @Test
   void removesItsServiceAtCtrlC() throws IOException, InterruptedException {
     Process cli = apiarist(List.of("serves")).start();
     try {
