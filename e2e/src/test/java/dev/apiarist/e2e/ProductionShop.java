@@ -133,8 +133,10 @@ final class ProductionShop {
 
   /** Asks the database without a command of Apiarist. */
   String query(String database, String sql) {
-    String psql = "docker exec $(docker ps --quiet --filter name=shop_db) psql -Atc \"%s\" %s";
-    return cloud.engine().exec(instancesOf(DATABASE).getFirst(), psql.formatted(sql, database));
+    String psql =
+        "docker exec $(docker ps --quiet --filter name=shop_db) psql -Atc \"%s\" %s"
+            .formatted(sql, database);
+    return cloud.engine().exec(instancesOf(DATABASE).getFirst(), psql);
   }
 
   /** What a worker has noted in each row, by its number. */

@@ -1,6 +1,6 @@
 package dev.apiarist.cli.exec;
 
-import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingLong;
 import static java.util.Comparator.reverseOrder;
 import static java.util.stream.Collectors.joining;
 
@@ -46,7 +46,7 @@ record RunningTask(String name, Node node, String container) {
     List<Node> nodes = swarm.nodes().stream().filter(it -> it.state() != Node.State.DOWN).toList();
     return service.tasks().stream()
         .filter(it -> it.state() == Task.State.RUNNING && it.isActive())
-        .sorted(comparing(Task::slot).thenComparing(Task::created, reverseOrder()))
+        .sorted(comparingLong(Task::slot).thenComparing(Task::created, reverseOrder()))
         .flatMap(it -> of(service.name(), it, nodes).stream())
         .toList();
   }
