@@ -27,6 +27,14 @@ abstract class ExecTest {
       script -qec "apiarist exec entered -- sh -c '[ -t 0 ] && [ -t 1 ] && exit 4'" /dev/null <>keys
       """;
 
+  /** The command fills every buffer, notes how many blocks it has written, and ends. */
+  private static final String SLOW_READER =
+      """
+      apiarist exec entered -- sh -c 'while printf %4096s ""; do echo >&3; done 3>/dev/shm/blocks & sleep 3; kill $!' |
+        { dd bs=1 count=1; sleep 7; cat; } >out
+      apiarist exec entered -- sh -c 'wc -l </dev/shm/blocks'
+      """;
+
   private static SmallCloud cloud;
 
   @TempDir private Path home;
@@ -61,6 +69,10 @@ abstract class ExecTest {
       laptop.connect(cloud.manager());
 
       assertRunsCommands(laptop, "");
+      long blocks = Long.parseLong(laptop.output(SLOW_READER));
+      assertThat(Files.size(home.resolve("out")) / 4096)
+          .isGreaterThan(250)
+          .isBetween(blocks, blocks + 1);
     }
   }
 

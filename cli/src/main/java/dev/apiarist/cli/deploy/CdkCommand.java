@@ -15,6 +15,7 @@ import dev.apiarist.infra.stack.ResourceNames;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.cloudformation.CloudAssembly;
+import dev.apiarist.program.ShellWord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -249,7 +250,7 @@ public final class CdkCommand implements Callable<Integer> {
   }
 
   private static String quote(String word) {
-    return word.matches("[\\w@:=./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return word.matches("[\\w@:=./-]+") ? word : ShellWord.quote(word);
   }
 
   private void suggestWithoutTerminal(String option) {

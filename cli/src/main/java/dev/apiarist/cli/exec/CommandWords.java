@@ -21,7 +21,7 @@ public final class CommandWords {
       index = "0..*",
       arity = "1..*",
       paramLabel = "COMMAND",
-      description = "The program and its arguments, after `--`. No shell reads them.")
+      description = "The program and its arguments, after `--`. They arrive unchanged.")
   private List<String> parsed = new ArrayList<>();
 
   /**

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     },
     description = {
       "Like `docker exec`, for any node in the swarm of your Docker context."
-          + " The exit status is the command's, or 125 if the task cannot be reached.",
+          + " The exit status is the command's, or 125 if Apiarist has not seen its end.",
       "See docs/exec.md."
     },
     exitCodeOnExecutionException = 125)

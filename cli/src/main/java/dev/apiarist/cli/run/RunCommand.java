@@ -17,6 +17,7 @@ import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.files.RegistryLogins;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.json.Json;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -86,6 +87,9 @@ public final class RunCommand implements Callable<Integer> {
     if (timeout.toSeconds() == 0) {
       throw new CommandException("--timeout must be at least 1s: every task has a time limit");
     }
+    if (!hasSession() && hasInput()) {
+      say("warning: without -i, the command does not get your input");
+    }
     try (DockerContext docker = new DockerContext(context)) {
       say("using the Docker context %s (%s)".formatted(docker.name(), docker.host()));
       int status = run(docker, TaskCommands.connect(docker), words);
@@ -109,6 +113,14 @@ public final class RunCommand implements Callable<Integer> {
       return hasSession()
           ? run.withSession(task -> enter(open(docker, swarm, task), copy, words))
           : run.withLog(log);
+    }
+  }
+
+  private static boolean hasInput() {
+    try {
+      return System.in.available() > 0;
+    } catch (IOException closed) {
+      return false;
     }
   }
 

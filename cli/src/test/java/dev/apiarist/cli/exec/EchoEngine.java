@@ -51,7 +51,7 @@ final class EchoEngine implements Engine, AutoCloseable {
   }
 
   void start(String container) {
-    on("/containers/" + container + "/json", "{'State':{'Running':true}}");
+    on("/containers/" + container + "/json", "{'State':{'Running':true},'Config':{}}");
     on("/containers/" + container + "/exec", "{'Id':'e'}");
   }
 

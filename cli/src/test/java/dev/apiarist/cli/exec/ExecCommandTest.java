@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.ShellWord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -191,13 +192,12 @@ class ExecCommandTest {
               "status",
               "--context=x",
               "%h");
-      String quoted =
-          words.stream().map(it -> "'" + it.replace("'", "'\\''") + "'").collect(joining(" "));
+      String quoted = words.stream().map(ShellWord::quote).collect(joining(" "));
       Files.writeString(home.resolve("line"), "apiarist exec -it web -- " + quoted);
 
       assertRuns("head -c 1000000 /dev/urandom >in; sh line <in >out");
 
-      assertThat(Json.textsAt(worker.commands.getFirst(), "Cmd")).isEqualTo(words);
+      assertThat(Json.textsAt(worker.commands.getLast(), "Cmd")).isEqualTo(words);
       assertThat(home.resolve("out")).hasSameBinaryContentAs(home.resolve("in"));
       assertThat(home.resolve(WORKER + "/sessions")).hasContent("session");
     }
@@ -229,8 +229,8 @@ class ExecCommandTest {
               "mkfifo in out; { echo part; head -n 1 <&3 >&2; %s; cat <&3; } >in 3<out & %s <in >out"
                   .formatted(cut, EXEC));
 
-      assertThat(result.error()).contains("part");
-      assertThat(result.status()).as(result.error()).isOne();
+      assertThat(result.error()).contains("part\n", "has not arrived");
+      assertThat(result.status()).as(result.error()).isEqualTo(125);
     }
 
     @ParameterizedTest
@@ -279,6 +279,18 @@ class ExecCommandTest {
         "DOCKER_HOST=%s script -qec 'apiarist exec %s' /dev/null".formatted(manager.host(), line));
 
     assertThat(manager.hasTerminal()).isEqualTo(expected);
+  }
+
+  @Test
+  void usesNoShellThatWouldHideAVariable() {
+    tasks(task(2, 1, "m", "running"));
+    manager.start("c2");
+    manager.on("/containers/c2/json", "{'State':{'Running':true},'Config':{'Env':['a.b=c']}}");
+    manager.on("/exec/e/json", "{'ExitCode':0}");
+
+    laptop.output("DOCKER_HOST=" + manager.host() + " apiarist exec web -- env");
+
+    assertThat(Json.textsAt(manager.commands.getLast(), "Cmd")).containsExactly("env");
   }
 
   @Test

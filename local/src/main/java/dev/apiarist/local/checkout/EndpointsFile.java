@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.ShellWord;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,9 +135,9 @@ public record EndpointsFile(
             (name, value) ->
                 text.append("export ")
                     .append(name)
-                    .append("='")
-                    .append(value.replace("'", "'\\''"))
-                    .append("'\n"));
+                    .append('=')
+                    .append(ShellWord.quote(value))
+                    .append('\n'));
     Checkout.writePrivately(checkout.environmentFile(), text.toString());
   }
 
