@@ -46,7 +46,7 @@ final class Releases {
         it -> new Change(it.text("service"), it.text("what"), it.text("detail"), it.is("paused")));
   }
 
-  /** Swarm has no update status for a new service, or for a job. */
+  /** Swarm has no update status for a new service, a job or a one-off command. */
   static Stream<Change> starts(Reports reports) {
     Map<ServiceId, List<Task>> tasks =
         reports
@@ -60,7 +60,7 @@ final class Releases {
   }
 
   private static Optional<Change> start(Service service, List<Task> tasks, Instant now) {
-    boolean isJob = service.isJob() || Workload.isMigration(service);
+    boolean isJob = service.isJob() || service.isOneOff() || Workload.isMigration(service);
     boolean isNew = service.createdAt().plus(AFTER_DEPLOYMENT).isAfter(now);
     long count = tasks.stream().filter(it -> isJob || (isNew && !it.isRunning())).count();
     String why =

@@ -85,6 +85,20 @@ class OverviewTest {
   }
 
   @Test
+  void showsAOneOffCommandWhileItRuns() {
+    Overview cluster =
+        read(
+            """
+            {"plan": {"snapshot": {"nodes": [{"ID": "n1"}], "services": [
+               {"ID": "s1", "Spec": {"Name": "web-run-1", "Labels": {"apiarist.runUntil": "2026-12-24T22:00:00Z"},
+                "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"RestartPolicy": {"Condition": "none"}}}}],
+              "tasks": [{"NodeID": "n1", "ServiceID": "s1", "Status": {"State": "running"}}]}}}
+            """);
+
+    assertThat(lines(cluster.doing)).containsExactly("web-run-1 is running | 1 task");
+  }
+
+  @Test
   void tellsOfEachHotNodeItsCureOrWhyItHasNone() {
     Overview hot =
         Clusters.read(
