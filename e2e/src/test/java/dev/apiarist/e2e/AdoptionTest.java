@@ -8,7 +8,7 @@ import static dev.apiarist.cli.local.UntidySwarm.Machine.TOOL;
 import static dev.apiarist.cli.local.UntidySwarm.Machine.UPLOADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cli.Main;
+import dev.apiarist.cli.CliProcess;
 import dev.apiarist.cli.local.UntidySwarm;
 import dev.apiarist.cli.local.UntidySwarm.Machine;
 import dev.apiarist.cluster.LabelKeys;
@@ -306,14 +306,7 @@ class AdoptionTest {
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("APIARIST_HOME", home.resolve("bin").toString());
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
+    List<String> command = CliProcess.command();
     command.addAll(arguments);
     return Command.run(COMMAND, environment, command);
   }

@@ -3,6 +3,7 @@ package dev.apiarist.e2e;
 import static dev.apiarist.e2e.GuestCloud.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.CliProcess;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.local.engine.Guest;
@@ -193,11 +194,7 @@ class DefaultNetworkingIT {
     shell.putAll(Map.of("DOCKER_TLS_VERIFY", "1", "DOCKER_CERT_PATH", cloud.folder().toString()));
     shell.putAll(Map.of("IMAGE", cloud.standIn().image(), "VERSION", version));
     List<String> command =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "--class-path=" + System.getProperty("java.class.path"),
-            "dev.apiarist.cli.Main",
+        CliProcess.command(
             "stack",
             "deploy",
             "--watch=5s",

@@ -2,6 +2,7 @@ package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.CliProcess;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Endpoints;
 import dev.apiarist.local.checkout.Checkout;
@@ -44,19 +45,15 @@ record OperatorShell(Path folder, Map<String, String> variables) {
     return new OperatorShell(folder, endpoints.refresh(checkout, registry).environment());
   }
 
-  /** Unlike the real launcher, this one builds nothing. */
   private static void writeLauncher(Checkout checkout, Path file) throws IOException {
-    String java = System.getProperty("java.home");
-    String classes = System.getProperty("java.class.path");
     Files.writeString(
         file,
         """
       #!/bin/sh
       export APIARIST_HOME='%s' APIARIST_LOCAL='%s' AWS_EC2_METADATA_DISABLED=true
-      exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \
-        -cp '%s' dev.apiarist.cli.Main "$@"
+      %s
       """
-            .formatted(checkout.root(), checkout.state(), java, classes));
+            .formatted(checkout.root(), checkout.state(), CliProcess.scriptLine()));
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 

@@ -2,6 +2,7 @@ package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.CliProcess;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.program.Command;
 import dev.apiarist.store.Decision.Outcome;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,10 +147,7 @@ class ScheduledJobTest {
   }
 
   private static String apiarist(Map<String, String> shell, String... arguments) {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    List<String> command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-cp"));
-    command.addAll(List.of(System.getProperty("java.class.path"), "dev.apiarist.cli.Main"));
-    command.addAll(List.of(arguments));
+    List<String> command = CliProcess.command(arguments);
     Command.Result result = Command.run(Duration.ofMinutes(2), shell, command);
     System.out.println(result.output());
     assertThat(result.status()).as(result.toString()).isZero();

@@ -2,6 +2,7 @@ package dev.apiarist.cli.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.CliProcess;
 import dev.apiarist.cli.deploy.ConnectScript;
 import dev.apiarist.program.Command;
 import java.io.IOException;
@@ -61,10 +62,7 @@ public final class Laptop implements AutoCloseable {
     program("bin/aws", AWS);
     program("bin/session-manager-plugin", "exit 1");
     program("bin/ssh", "cd && exec /usr/bin/ssh -F ssh-config -l \"$(id -un)\" \"$@\"");
-    program(
-        "bin/apiarist",
-        "exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' dev.apiarist.cli.Main \"$@\""
-            .formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
+    program("bin/apiarist", CliProcess.scriptLine());
   }
 
   /**

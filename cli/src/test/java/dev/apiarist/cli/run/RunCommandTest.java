@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.apiarist.cli.Main;
+import dev.apiarist.cli.CliProcess;
 import dev.apiarist.cli.stack.TestStack;
 import dev.apiarist.cli.stack.engine.Engine;
 import dev.apiarist.json.Json;
@@ -16,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -100,11 +99,7 @@ class RunCommandTest {
   }
 
   private ProcessBuilder apiarist(List<String> words) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(Main.class.getName(), "run", "--timeout=3m", "shop_web", "--"));
+    List<String> command = CliProcess.command("run", "--timeout=3m", "shop_web", "--");
     command.addAll(words);
     ProcessBuilder cli = new ProcessBuilder(command);
     cli.environment().keySet().removeIf(it -> it.startsWith("DOCKER_"));

@@ -2,6 +2,7 @@ package dev.apiarist.e2e.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.CliProcess;
 import dev.apiarist.cli.access.FakeAws;
 import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.local.engine.TestSwarm;
@@ -80,10 +81,7 @@ abstract class StackShell {
   Command.Result inShell(String subcommand, String script) {
     List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && " + script));
     command.add(folder.toString());
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of("dev.apiarist.cli.Main", subcommand));
+    command.addAll(CliProcess.command(subcommand));
     Command.Result result = Command.run(Duration.ofMinutes(6), shell, command);
     System.out.println(script + "\n" + result.output() + "\n" + result.error());
     assertThat(result.output() + result.error()).doesNotContain("-password");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.apiarist.cli.Main;
+import dev.apiarist.cli.CliProcess;
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
 import java.io.IOException;
@@ -108,20 +108,10 @@ class SavedReleasesTest {
     engine.start();
     try {
       String host = "tcp://127.0.0.1:" + engine.getAddress().getPort();
-      String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
       return Command.run(
               Duration.ofMinutes(2),
-              Map.of(
-                  "DOCKER_HOST",
-                  host,
-                  "DOCKER_CONFIG",
-                  folder.toString(),
-                  "CLASSPATH",
-                  System.getProperty("java.class.path")),
-              Stream.of(
-                      List.of(java, "-XX:TieredStopAtLevel=1", Main.class.getName(), "stack"),
-                      List.of(arguments),
-                      List.of("shop"))
+              Map.of("DOCKER_HOST", host, "DOCKER_CONFIG", folder.toString()),
+              Stream.of(CliProcess.command("stack"), List.of(arguments), List.of("shop"))
                   .flatMap(List::stream)
                   .toList())
           .required("stack");
