@@ -12,6 +12,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ class RunCommandTest {
   @BeforeEach
   void start() throws IOException {
     stack.deployByHand("web:1 replicas=0");
-    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::serve);
     server.start();
   }
