@@ -33,5 +33,7 @@ jobs:
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: ${{ matrix.test }}-logs
-          path: target/${{ matrix.test }}/**/*.log
+          path: |
+            target/${{ matrix.test }}/**/*.log
+            target/${{ matrix.test }}/table.md
           overwrite: true

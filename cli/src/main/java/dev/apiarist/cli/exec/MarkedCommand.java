@@ -23,6 +23,10 @@ record MarkedCommand(List<String> words, EndMarker marker) implements PipedComma
   /** Holds the script, because {@code pgrep -f} would find its pattern in the shell's arguments. */
   private static final String VARIABLE = "APIARIST_EXEC";
 
+  /** The command may have left the pipe non-blocking, so that {@code printf} would not wait. */
+  private static final String REOPEN_OUTPUT =
+      "[ -p /dev/stdout ] && [ -w /dev/stdout ] && exec >/dev/stdout";
+
   @Override
   public List<String> arguments(String container) {
     String evaluate = "eval \"$" + VARIABLE + "\"";
@@ -32,8 +36,8 @@ record MarkedCommand(List<String> words, EndMarker marker) implements PipedComma
   /** {@code exec} takes the program, even if the shell has a built-in of that name. */
   String script() {
     String command = words.stream().map(ShellWord::quote).collect(joining(" "));
-    return "unset %s; (exec %s); printf '%s%%03d%%%ds' $? ''"
-        .formatted(VARIABLE, command, marker.forPrintf(), PADDING_BYTES);
+    return "unset %s; (exec %s); status=$?; %s; printf '%s%%03d%%%ds' $status ''"
+        .formatted(VARIABLE, command, REOPEN_OUTPUT, marker.forPrintf(), PADDING_BYTES);
   }
 
   @Override

@@ -57,7 +57,8 @@ public final class TaskContainer {
   }
 
   private PipedCommand piped(List<String> words) {
-    return hasShell() && hasOnlyShellVariables()
+    boolean looksLikeAnOption = words.getFirst().startsWith("-");
+    return !looksLikeAnOption && hasShell() && hasOnlyShellVariables()
         ? new MarkedCommand(words, new EndMarker())
         : new DirectCommand(words);
   }

@@ -94,7 +94,9 @@ public final class RunCommand implements Callable<Integer> {
       say("using the Docker context %s (%s)".formatted(docker.name(), docker.host()));
       int status = run(docker, TaskCommands.connect(docker), words);
       if (System.out.checkError()) {
-        say("warning: the output is incomplete, because its disk is full or its pipe is closed");
+        throw new CommandException(
+            "the command has ended with status %d, but the output is incomplete, because its disk is full or its pipe is closed"
+                .formatted(status));
       }
       return status;
     }

@@ -47,6 +47,14 @@ class PipedCommandTest {
   }
 
   @Test
+  void waitsForAFullPipeThatTheCommandHasLeftNonBlocking() throws IOException {
+    MarkedCommand command = marked("dd", "if=/dev/zero", "bs=4096", "count=999", "oflag=nonblock");
+    Process client = start("sh", "{ " + command.script() + "; } | { sleep 1; cat; }");
+
+    assertThat(command.finish(client, output)).isOne();
+  }
+
+  @Test
   void takesNoCutOutputForASuccess() throws IOException {
     MarkedCommand command = marked("echo", "first and last");
     Process client = start("sh", "{ " + command.script() + "; } | head -c 5");

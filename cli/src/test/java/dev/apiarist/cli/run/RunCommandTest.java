@@ -72,12 +72,13 @@ class RunCommandTest {
   }
 
   @Test
-  void warnsIfItCannotWriteTheOutput() throws IOException {
+  void failsIfItCannotWriteTheOutput() throws IOException {
     Process cli =
         apiarist(List.of("crashes=0")).redirectOutput(Path.of("/dev/full").toFile()).start();
 
     assertThat(new String(cli.getErrorStream().readAllBytes(), UTF_8))
-        .contains("the output is incomplete");
+        .contains("status 1, but the output is incomplete");
+    assertThat(cli.onExit().join().exitValue()).isEqualTo(125);
   }
 
   @Test
