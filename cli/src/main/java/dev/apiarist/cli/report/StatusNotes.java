@@ -89,7 +89,8 @@ final class StatusNotes {
   static String failingRequests(Map<String, @Nullable Object> status) {
     return note(
         "for several minutes, at least 5% of the requests have got a status 5xx from ",
-        Json.textsAt(status, "failingRequests"), "See docs/applications.md#failed-requests");
+        Json.textsAt(status, "failingRequests"),
+        "./apiarist status NAME has the share. See docs/applications.md#failed-requests");
   }
 
   private static boolean hasProblem(

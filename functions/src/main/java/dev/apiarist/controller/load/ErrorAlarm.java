@@ -70,10 +70,11 @@ public record ErrorAlarm(JournalWriter.Factory journals, InstantSource clock) {
       return Optional.empty();
     }
     String limit = service.labelKey(LABEL) + "=" + LoadTarget.number(percent) + "%";
+    Optional<String> raised = raisedCause(service, state);
     return responses
-        .filter(it -> it.staysHigh(percent))
+        .filter(it -> raised.isPresent() ? it.isHigh(percent) : it.staysHigh(percent))
         .map(it -> "too many of its requests fail for %s: %s".formatted(limit, it.describe()))
-        .or(() -> raisedCause(service, state));
+        .or(() -> raised);
   }
 
   private static Optional<String> raisedCause(Service service, ClusterState state) {

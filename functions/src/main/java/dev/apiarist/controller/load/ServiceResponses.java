@@ -103,8 +103,19 @@ public record ServiceResponses(List<List<Responses>> reports, int routers) {
                     total.count(),
                     time);
     return missingRouters() == 0
-        ? figures
+        ? figures + describeRecovery()
         : "%s, but reports of %d of %d routers are missing"
             .formatted(figures, missingRouters(), routers);
+  }
+
+  /** The share falls slowly after a rollback, which could tempt somebody to roll back again. */
+  private String describeRecovery() {
+    List<Responses> clean =
+        IntStream.range(0, RouterResponses.MINUTES)
+            .mapToObj(this::minute)
+            .takeWhile(it -> it.errors() == 0)
+            .toList();
+    long requests = sum(clean).count();
+    return requests > 0 && total().errors() > 0 ? ", but none of the last " + requests : "";
   }
 }

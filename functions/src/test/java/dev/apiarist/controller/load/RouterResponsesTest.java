@@ -58,6 +58,14 @@ class RouterResponsesTest {
   }
 
   @Test
+  void sayThatTheErrorsHaveStopped() {
+    serve(2, 15, 30);
+    serve(3, 0, 30);
+
+    assertThat(text()).containsPattern("minutes\\), but none of the last 3\\d0$");
+  }
+
+  @Test
   void haveNoShareWithoutRequests() {
     serve(2, 0, 0);
 
