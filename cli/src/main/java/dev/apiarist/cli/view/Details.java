@@ -47,7 +47,8 @@ public record Details(
         .filter(it -> problems.stream().noneMatch(problem -> problem.text().contains(it.text())))
         .forEach(says::add);
     Predicate<JournalEntry> isOwn =
-        it -> it.about().contains(subject.address()) || it.concerns().contains(subject.address());
+        it ->
+            Stream.concat(it.about().stream(), it.concerns().stream()).anyMatch(subject::includes);
     // The journal is asked by name, so it also returns decisions about others of that name.
     Stream<JournalEntry> older =
         journal.apply(subject.journalName()).stream()

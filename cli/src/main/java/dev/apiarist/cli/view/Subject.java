@@ -36,6 +36,11 @@ public record Subject(
    */
   public record Member(String address, String name, long tasks, String why) {}
 
+  /** Whether the decisions about an address belong to its history. */
+  boolean includes(String other) {
+    return other.equals(address) || (kind.equals("stack") && other.startsWith(name + "_"));
+  }
+
   static Subject find(Overview cluster, String name) {
     List<NodeView> nodes = cluster.nodes();
     return Stream.of(
