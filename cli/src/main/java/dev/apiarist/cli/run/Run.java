@@ -66,7 +66,7 @@ final class Run {
     try {
       service.create(login);
       Task task = await(it -> it.isRunning() || it.hasEnded(), _ -> {});
-      int status = task.hasEnded() ? exitStatus(task) : session.applyAsInt(task);
+      int status = task.hasEnded() ? exitStatus(task) : enter(task, session);
       if (task.hasEnded() || status != 0) {
         checkTime();
       }
@@ -78,6 +78,16 @@ final class Run {
       return status;
     } finally {
       service.remove();
+    }
+  }
+
+  /** The time limit also breaks a session, and is the better explanation. */
+  private int enter(Task task, ToIntFunction<Task> session) {
+    try {
+      return session.applyAsInt(task);
+    } catch (CommandException broken) {
+      checkTime();
+      throw broken;
     }
   }
 

@@ -46,6 +46,9 @@ import picocli.CommandLine.Parameters;
 public final class RunCommand implements Callable<Integer> {
   private static final Duration LOG_TIMEOUT = Duration.ofSeconds(30);
 
+  /** The exit status after {@code SIGKILL}. */
+  private static final int KILLED = 137;
+
   @Parameters(index = "0", paramLabel = "SERVICE", description = "The service's name.")
   String service = "";
 
@@ -93,6 +96,9 @@ public final class RunCommand implements Callable<Integer> {
     try (DockerContext docker = new DockerContext(context)) {
       say("using the Docker context %s (%s)".formatted(docker.name(), docker.host()));
       int status = run(docker, TaskCommands.connect(docker), words);
+      if (status == KILLED) {
+        say("the command was killed. The usual cause is the service's memory limit");
+      }
       if (System.out.checkError()) {
         throw new CommandException(
             "the command has ended with status %d, but the output is incomplete, because its disk is full or its pipe is closed"
@@ -109,13 +115,17 @@ public final class RunCommand implements Callable<Integer> {
     announce(spec);
     TemporaryService temporary = new TemporaryService(swarm, Time.REAL, spec, TaskCommands::say);
     Run run = new Run(temporary, login, Time.REAL, TaskCommands::say);
-    List<String> client = List.of("docker", "--context", docker.name());
-    try (DockerLog log = new DockerLog(client, Time.REAL, LOG_TIMEOUT, System.out, System.err);
+    try (DockerLog log = printedLog(docker);
         var _ = new ShutdownHook(() -> interrupt(temporary, log))) {
       return hasSession()
           ? run.withSession(task -> enter(open(docker, swarm, task), copy, words))
           : run.withLog(log);
     }
+  }
+
+  private static DockerLog printedLog(DockerContext docker) {
+    List<String> client = List.of("docker", "--context", docker.name());
+    return new DockerLog(client, Time.REAL, LOG_TIMEOUT, System.out, System.err);
   }
 
   private static boolean hasInput() {

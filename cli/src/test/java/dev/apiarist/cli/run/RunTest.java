@@ -11,12 +11,14 @@ import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.fake.FakeEngine;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +189,18 @@ class RunTest {
   void opensNoSessionInAnEndedTask(String program) {
     assertThatThrownBy(() -> prepare(program).withSession(_ -> 0)).hasMessageContaining("sleep");
     assertRanOnce();
+  }
+
+  @Test
+  void namesTheTimeLimitThatBreaksASession() {
+    ToIntFunction<Task> session =
+        _ -> {
+          engine.time.pause(Duration.ofMinutes(16));
+          throw new CommandException("the output is cut");
+        };
+
+    assertThatThrownBy(() -> prepare("sleeps").withSession(session))
+        .hasMessageContaining("--timeout");
   }
 
   private int run(String program) {
