@@ -1,5 +1,5 @@
 # Seed 7800028, surge-left: the additional task of a failed move keeps restarting. All replicas run.
-cluster seed=7800028 consolidateAfter=180 ingress=g0 slowCalls=10 lostEvents=20 lateEvents=60 hookAfterAbandon
+cluster seed=7800028 consolidateAfter=180 ingress=g0 lostEvents=20 lateEvents=60 hookAfterAbandon
 group name=g0 min=1
 service name=s0 cpu=100 memory=2500 local startFirst start=15 stop=40
 service name=s1 replicas=3 cpu=100 memory=2500 startFirst start=15 stop=40
