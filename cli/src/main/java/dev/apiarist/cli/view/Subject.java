@@ -38,7 +38,7 @@ public record Subject(
 
   /** Whether the decisions about an address belong to its history. */
   boolean includes(String other) {
-    return other.equals(address) || (kind.equals("stack") && other.startsWith(name + "_"));
+    return other.equals(address) || (kind.equals("stack") && isInStack(other, name));
   }
 
   static Subject find(Overview cluster, String name) {
@@ -160,11 +160,15 @@ public record Subject(
   }
 
   /** {@code docker stack deploy} begins the names of services with that of their stack. */
+  private static boolean isInStack(String service, String stack) {
+    return service.startsWith(stack + "_");
+  }
+
   private static Optional<Subject> stack(Overview cluster, String name) {
     List<Note> says = new ArrayList<>(cluster.releases(name).map(Change::note).toList());
     List<Member> services = new ArrayList<>();
     for (ServiceView it : cluster.services) {
-      if (it.name().startsWith(name + "_")) {
+      if (isInStack(it.name(), name)) {
         services.add(new Member(it.name(), it.name(), 0, ""));
         JsonValue status = cluster.reports.status.find("services", "service", it.name());
         String why = status.text("scaling");

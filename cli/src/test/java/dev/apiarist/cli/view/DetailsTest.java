@@ -283,10 +283,14 @@ class DetailsTest {
             """
             {"status": {"problems": [{"subject": "shop_db", "problem": "its tasks fail", "action": "look"}], "services": [
               {"service": "shop_db", "running": 0, "desired": 1}, {"service": "shop_web", "running": 2, "desired": 2, "scaling": "it is Monday"},
-              {"service": "shopping", "running": 1, "desired": 1}]}}
+              {"service": "shopping", "running": 1, "desired": 1}]},
+             "decisions": {"decisions": [
+               {"at": "2026-12-24T04:00:00Z", "kind": "alarm", "subject": "shop_db", "outcome": "failed", "reason": "own"},
+               {"at": "2026-12-24T03:00:00Z", "kind": "alarm", "subject": "shopping", "outcome": "failed", "reason": "other"}]}}
             """);
 
     assertThat(Subject.find(cluster, "shop").kind()).isEqualTo("stack");
+    assertThat(details(cluster, "shop").happened()).map(JournalEntry::why).containsExactly("own");
     assertThat(says(cluster, "shop"))
         .containsExactly(
             "shop_db | 0 of 1 task is running.",
