@@ -5,9 +5,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * AWS responses for a cluster with three managers and a worker. Two more workers may be joining.
@@ -40,12 +42,12 @@ final class FakeAwsResponses {
   /** The controller's notes about a cluster at rest. One pass in 15 renews LAST_SEEN. */
   private static final String NOTES =
       """
-      {"Count": 4, "Items": [
+      [
         {"sk": {"S": "LAST_SEEN#cluster"}, "note": {"S": "{\\"since\\":\\"NOW\\"}"}},
         {"sk": {"S": "INCOMPLETE#cluster"}, "note": {"S": "{}"}},
         {"sk": {"S": "WORKER_TOKEN#join-token"}, "note": {"S": "{}"}},
         {"sk": {"S": "MANAGER_TOKEN#join-token"},
-         "note": {"S": "{\\"managers\\":\\"manager1,manager2,manager3\\"}"}}]}
+         "note": {"S": "{\\"managers\\":\\"manager1,manager2,manager3\\"}"}}]
       """;
 
   /** The change for which the setup function runs. */
@@ -58,6 +60,11 @@ final class FakeAwsResponses {
 
   private final Map<String, String> parameters;
   private volatile boolean joining = true;
+
+  /**
+   * This note is a hash of the services, so it comes from the first round, which is not measured.
+   */
+  private volatile Optional<Object> updatesRecorded = Optional.empty();
 
   FakeAwsResponses(Certificates certificates) {
     parameters =
@@ -88,14 +95,28 @@ final class FakeAwsResponses {
   private String json(String operation, String body) {
     return switch (operation) {
       case "GetParameters" -> parameters(body);
-      case "Scan" -> "{\"Items\":[],\"Count\":0}";
-      case "Query" ->
-          body.contains("notes#nodes")
-              ? NOTES.replace("NOW", Instant.now().toString())
-              : "{\"Items\":[],\"Count\":0}";
+      case "Scan" -> items(List.of());
+      case "Query" -> items(body.contains("notes#nodes") ? notes() : List.of());
+      case "PutItem" -> put(Json.objectAt(Json.parse(body), "Item"));
       case "SendMessage" -> "{\"MessageId\":\"m\"}";
       default -> "{}";
     };
+  }
+
+  private static String items(List<?> items) {
+    return Json.write(Map.of("Items", items, "Count", items.size()));
+  }
+
+  private List<?> notes() {
+    Object fixed = Json.parse(NOTES.replace("NOW", Instant.now().toString()));
+    return Stream.concat(Json.listAt(fixed).stream(), updatesRecorded.stream()).toList();
+  }
+
+  private String put(Object item) {
+    if (Json.textAt(item, "", "sk", "S").startsWith("UPDATES_RECORDED#")) {
+      updatesRecorded = Optional.of(item);
+    }
+    return "{}";
   }
 
   private String parameters(String body) {
