@@ -28,14 +28,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Sends far more requests than usual at once to the Function URL of the deployed artifact. */
 @Tag("integration")
-@Order(8)
+@Isolated("It takes all processors, so that a swarm beside it misses its heartbeats")
 class WebhookLoadTest {
   private static final int MAX = 4;
   private static final int NOTIFICATIONS = 1000;
