@@ -29,8 +29,8 @@ public record ExpiredCommands(JournalWriter journal, InstantSource clock) {
         Subject.of(service),
         isStopped ? Outcome.FAILED : Outcome.DONE,
         isStopped
-            ? "its one-off command is stopped at its time limit"
-            : "it is removed: its one-off command has ended, and its time is over",
+            ? "it is being removed, so that its one-off command is stopped at its time limit"
+            : "it is being removed: its one-off command has ended, and its time is over",
         Map.of());
     state.swarm().removeService(service.id());
   }
