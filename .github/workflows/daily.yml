@@ -35,7 +35,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
           node-version: 24
       # Root installs the Debian packages that the tests need.

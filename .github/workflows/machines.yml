@@ -22,7 +22,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
           node-version: 24
       # Root installs packages, builds the disks and connects the guests.
@@ -30,7 +30,7 @@ jobs:
       - if: failure()
         run: sudo chown -R "$USER" target
       - if: failure()
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: ${{ matrix.test }}-logs
           path: |
