@@ -68,6 +68,8 @@ class DefaultNetworkingIT {
 
   private static final String WEB = "shop_web";
 
+  @RegisterExtension static final GuestFailure failure = new GuestFailure();
+
   @AutoClose private static GuestCloud cloud;
   private static Guest entry;
   private static String home;
@@ -81,7 +83,7 @@ class DefaultNetworkingIT {
   static void start() throws IOException {
     GuestImage image = GuestImage.PREPARED.unlessOverridden();
     int guests = Integer.getInteger("machines.guests", 2);
-    cloud = GuestCloud.start(DefaultNetworkingIT.class, CONFIGURATION, image, guests);
+    cloud = GuestCloud.start(DefaultNetworkingIT.class, CONFIGURATION, image, guests, failure);
     entry = cloud.guests().getFirst();
     home =
         cloud.small().workers().stream()

@@ -53,7 +53,8 @@ final class GuestCloud implements AutoCloseable {
   }
 
   /** Starts the cloud, and waits until its workers have joined. */
-  static GuestCloud start(Class<?> test, String configuration, GuestImage image, int guests)
+  static GuestCloud start(
+      Class<?> test, String configuration, GuestImage image, int guests, GuestFailure failure)
       throws IOException {
     Path folder = RESULTS.resolve(test.getSimpleName());
     Command.run(TIMEOUT, Map.of(), List.of("rm", "-rf", folder.toString())).required("rm");
@@ -62,10 +63,12 @@ final class GuestCloud implements AutoCloseable {
         SmallCloud.start(
             Files.createDirectories(folder.resolve("cloud")),
             _ -> configuration + "timeouts: {join: 40m, downGrace: 30m}\n",
-            (containers, network) -> new GuestMachines(containers, network, image, guests, folder));
+            (containers, network) ->
+                new GuestMachines(containers, network, image, guests, folder, failure::report));
     try {
       return new GuestCloud(small, guests, folder);
     } catch (RuntimeException | AssertionError failed) {
+      boolean _ = Thread.interrupted(); // GuestFailure's interrupt would also end the cleanup.
       small.close();
       throw failed;
     }

@@ -78,6 +78,8 @@ class NodeSurvivalIT {
           "fs.aio-max-nr", 1_048_576,
           "net.netfilter.nf_conntrack_max", 262_144);
 
+  @RegisterExtension static final GuestFailure failure = new GuestFailure();
+
   @AutoClose private static GuestCloud cloud;
   private static Guest guest;
 
@@ -88,7 +90,7 @@ class NodeSurvivalIT {
   static void start() throws IOException {
     cloud =
         GuestCloud.start(
-            NodeSurvivalIT.class, CONFIGURATION, GuestImage.PLAIN.unlessOverridden(), 1);
+            NodeSurvivalIT.class, CONFIGURATION, GuestImage.PLAIN.unlessOverridden(), 1, failure);
     guest = cloud.guests().getFirst();
   }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * A machine in QEMU, with its own kernel. {@code guest.sh} has its commands. Its folder keeps
@@ -32,6 +33,7 @@ public final class Guest {
   private final Link link;
   private final Path disk;
   private final Path folder;
+  private final Consumer<String> onFailure;
   private final Map<String, Path> volumes = new ConcurrentHashMap<>();
   private final AtomicLong countedPackets = new AtomicLong();
   private volatile Qemu qemu;
@@ -45,11 +47,12 @@ public final class Guest {
   record Link(Path namespace, String address, String gateway, String registry) {}
 
   /** Creates a guest, and boots it from a copy of the disk. */
-  Guest(MachineSpec spec, Link link, Path disk, Path folder) {
+  Guest(MachineSpec spec, Link link, Path disk, Path folder, Consumer<String> onFailure) {
     this.spec = spec;
     this.link = link;
     this.disk = disk;
     this.folder = folder;
+    this.onFailure = onFailure;
     // systemd has this variable too. With both, the loader never uses EC2's address.
     String export = "\nexport APIARIST_IMDS=" + spec.metadataService() + "\n";
     try {
@@ -124,7 +127,7 @@ public final class Guest {
 
   /** Presses the power button, and waits as long as EC2 does. */
   public void powerOff() {
-    qemu.monitor("system_powerdown");
+    qemu.pressPowerButton();
     if (!Polling.until(SHUTDOWN_TIMEOUT, () -> !isRunning())) {
       System.out.println(instance() + " has not shut down in time, and loses its power");
     }
@@ -164,7 +167,7 @@ public final class Guest {
   }
 
   private Qemu boot() {
-    Qemu paused = new Qemu(command("run"), folder.resolve("qemu.log"));
+    Qemu paused = new Qemu(command("run"), folder.resolve("qemu.log"), onFailure);
     volumes.forEach((volume, file) -> plugIn(paused, volume, file));
     paused.monitor("cont");
     return paused;
@@ -202,6 +205,7 @@ public final class Guest {
     variables.put("gateway", gateway());
     variables.put("link", link.namespace().toString());
     variables.put("registry", link.registry());
+    variables.put("accelerator", Qemu.accelerator(System.getProperties()));
     variables.put("disk", disk.toString());
     variables.put("memory", String.valueOf(spec.size().orElseThrow().memoryBytes() >> 20));
     variables.put("imds", spec.metadataService().toString());

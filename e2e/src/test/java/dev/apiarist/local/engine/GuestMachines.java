@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** Runs the first instances that have the tag {@code local-guest} in QEMU, and others as usual. */
 public final class GuestMachines implements Machines, AutoCloseable {
@@ -21,6 +22,7 @@ public final class GuestMachines implements Machines, AutoCloseable {
   private final MachineNetwork network;
   private final Path disk;
   private final Path folder;
+  private final Consumer<String> onFailure;
   private final AtomicInteger guestsLeft;
   private final Process cleanup;
 
@@ -29,12 +31,19 @@ public final class GuestMachines implements Machines, AutoCloseable {
    *
    * @param count the number of guests. Each needs a CPU, so their replacements are containers
    * @param folder gets a folder for each guest
+   * @param onFailure gets the reason and QEMU's log when a guest stops unexpectedly
    */
   public GuestMachines(
-      Machines containers, MachineNetwork network, GuestImage image, int count, Path folder) {
+      Machines containers,
+      MachineNetwork network,
+      GuestImage image,
+      int count,
+      Path folder,
+      Consumer<String> onFailure) {
     this.containers = containers;
     this.network = network;
     this.folder = folder;
+    this.onFailure = onFailure;
     this.guestsLeft = new AtomicInteger(count);
     this.cleanup = prepareCleanup(network.installation(), folder);
     this.disk = image.ensure();
@@ -64,7 +73,7 @@ public final class GuestMachines implements Machines, AutoCloseable {
       return containers.start(spec);
     }
     String id = spec.instanceId();
-    Guest guest = new Guest(spec, createLink(id), disk, folder.resolve(id));
+    Guest guest = new Guest(spec, createLink(id), disk, folder.resolve(id), onFailure);
     guests.put(id, guest);
     return guest.address();
   }

@@ -37,7 +37,7 @@ create_disks() {
 }
 
 # Starts QEMU with a paused CPU. It speaks QMP on standard input and output, and ends with its input, so also if the test is killed.
-# It uses KVM if it can. The root disk is as fast as gp3. The priority keeps the local cloud's functions from starving the guest.
+# The root disk is as fast as gp3. The priority keeps the local cloud's functions from starving the guest.
 run() {
   local options=(rootwait rw console=ttyS0 loglevel=5 net.ifnames=0 ds=nocloud systemd.ssh_auto=no systemd.getty_auto=no)
   options+=("root=UUID=$(blkid --probe -s UUID -o value "$disk")") # a volume may become the first NVMe disk
@@ -46,7 +46,7 @@ run() {
   options+=(systemd.default_{timeout_start,device_timeout}_sec=900 systemd.service_watchdogs=0 systemd.show_status=error)
   options+=("systemd.setenv="{APIARIST_IMDS,AWS_EC2_METADATA_SERVICE_ENDPOINT}"=$imds" "systemd.setenv=AWS_ENDPOINT_URL_ECR=$ecr")
   options+=("systemd.setenv=\"DOCKER_OPTS=--dns=127.0.0.1 --insecure-registry=$registry\"")
-  exec nice -n -5 nsenter --net="$link" qemu-system-x86_64 -accel kvm -accel tcg -machine pc -cpu qemu64 -smp 1 -m "$memory" \
+  exec nice -n -5 nsenter --net="$link" qemu-system-x86_64 -accel "${accelerator:?}" -machine pc -cpu qemu64 -smp 1 -m "$memory" \
     -nodefaults -display none -S -qmp stdio -kernel "${disk%/*}/kernel" -initrd "${disk%/*}/initrd" -append "${options[*]}" -device virtio-rng-pci \
     -drive file=root.disk,format=qcow2,if=none,id=root,cache=unsafe,throttling.iops-total=3000,throttling.bps-total=131072000 \
     -device nvme,drive=root,serial=root -drive file=seed.disk,format=raw,if=virtio,readonly=on \
