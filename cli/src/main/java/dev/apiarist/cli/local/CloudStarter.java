@@ -16,6 +16,7 @@ import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.DemoImages;
 import dev.apiarist.local.engine.Docker;
 import dev.apiarist.local.engine.ExistingNodes;
+import dev.apiarist.local.engine.GatewayCheck;
 import dev.apiarist.local.engine.HostCheck;
 import dev.apiarist.local.engine.ImageRegistry;
 import dev.apiarist.local.engine.MachineNetwork;
@@ -72,6 +73,7 @@ public final class CloudStarter {
     NodeImage.TRIXIE.ensure(docker, terminal::line);
     terminal.line("starting the machines' network and an image registry");
     MachineNetwork network = MachineNetwork.open(docker, checkout.installation());
+    requireNone(new GatewayCheck(docker).check(network).stream().toList());
     ImageRegistry registry = ImageRegistry.start(docker, network, ImageRegistry.DEFAULT_PORT);
     if (chosen.isPresent()) {
       DemoImages images = new DemoImages(docker, registry.address());
@@ -119,7 +121,10 @@ public final class CloudStarter {
           "the local cloud is already running: ./apiarist status shows it, ./apiarist down removes"
               + " it");
     }
-    List<Problem> problems = new HostCheck(docker).check(checkout.installation(), ports);
+    requireNone(new HostCheck(docker).check(checkout.installation(), ports));
+  }
+
+  private static void requireNone(List<Problem> problems) {
     if (!problems.isEmpty()) {
       StringBuilder text = new StringBuilder("cannot start the local cloud:");
       problems.forEach(problem -> text.append("\n  ").append(problem));

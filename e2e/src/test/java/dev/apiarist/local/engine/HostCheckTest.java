@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,8 @@ class HostCheckTest {
 
     @Test
     void reportsAStoppedEngineWithTheMessageOfDocker() throws IOException {
-      Docker down = client("exec docker --host unix://" + folder.resolve("no.sock") + " \"$@\"");
+      Docker down =
+          client(folder, "exec docker --host unix://" + folder.resolve("no.sock") + " \"$@\"");
 
       assertThat(new HostCheck(down).check(UNUSED, List.of()))
           .singleElement()
@@ -46,6 +48,7 @@ class HostCheckTest {
     void reportsMissingPermissionAndTheGroupToJoin() throws IOException {
       Docker refusing =
           client(
+              folder,
               "echo 'permission denied while trying to connect to the Docker daemon socket' >&2;"
                   + " exit 1");
 
@@ -53,12 +56,12 @@ class HostCheckTest {
           .singleElement()
           .satisfies(problem -> assertThat(problem.remedy()).contains("usermod -aG docker"));
     }
+  }
 
-    private Docker client(String script) throws IOException {
-      Path client = Files.writeString(folder.resolve("docker"), "#!/bin/sh\n" + script + "\n");
-      Files.setPosixFilePermissions(client, PosixFilePermissions.fromString("rwx------"));
-      return new Docker(client.toString());
-    }
+  private static Docker client(Path folder, String script) throws IOException {
+    Path client = Files.writeString(folder.resolve("docker"), "#!/bin/sh\n" + script + "\n");
+    Files.setPosixFilePermissions(client, PosixFilePermissions.fromString("rwx------"));
+    return new Docker(client.toString());
   }
 
   @Nested
@@ -69,6 +72,28 @@ class HostCheckTest {
     void findsNoProblem() {
       assertThat(new HostCheck(docker, 1).check(UNUSED, List.of(EngineFixture.freePort())))
           .isEmpty();
+    }
+
+    @Test
+    void aContainerReachesTheGateway(@TempDir Path folder) throws IOException {
+      // The check also accepts a probe that cannot run, so the client records what curl printed.
+      Docker recording = client(folder, "exec docker \"$@\" >\"$0.output\"");
+      try (EngineFixture engine = EngineFixture.open()) {
+        MachineNetwork network = MachineNetwork.open(docker, engine.installation());
+
+        assertThat(new GatewayCheck(recording).check(network)).isEmpty();
+        assertThat(folder.resolve("docker.output")).hasContent("ok");
+      }
+    }
+
+    @Test
+    void theBridgeHasTheNameThatFirewallRulesMatch() throws IOException {
+      try (EngineFixture engine = EngineFixture.open()) {
+        String gateway = MachineNetwork.open(docker, engine.installation()).gateway();
+
+        assertThat(NetworkInterface.getByInetAddress(InetAddress.ofLiteral(gateway)).getName())
+            .startsWith("br-api");
+      }
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ public final class HttpEndpoint implements AutoCloseable {
    *
    * @param port 0 for any free port
    * @throws PortTakenException when another process listens there
+   * @throws UncheckedIOException when this machine does not have the address
    */
   public static HttpEndpoint open(
       String name, String host, int port, Function<HttpCall, HttpAnswer> handler) {
@@ -58,6 +60,12 @@ public final class HttpEndpoint implements AutoCloseable {
       return new HttpEndpoint(server, threads, host);
     } catch (BindException taken) {
       threads.close();
+      if (!canListenOn(host)) {
+        throw new UncheckedIOException(
+            "The local cloud cannot listen on %s for %s, because this machine does not have that address. Rootless Docker and Docker Desktop cause this. See docs/local.md#docker-and-firewalls."
+                .formatted(host, name),
+            taken);
+      }
       throw new PortTakenException(name, host, port, taken);
     } catch (IOException failed) {
       threads.close();
@@ -88,6 +96,16 @@ public final class HttpEndpoint implements AutoCloseable {
           throw taken;
         }
       }
+    }
+  }
+
+  /** Whether this machine has the address. A BindException says so only in the user's language. */
+  public static boolean canListenOn(String host) {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress(host, 0));
+      return true;
+    } catch (IOException missing) {
+      return false;
     }
   }
 

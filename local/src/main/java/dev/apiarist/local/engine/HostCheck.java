@@ -46,6 +46,9 @@ public final class HostCheck {
     Optional<Problem> leftovers = leftovers(installation);
     leftovers.ifPresentOrElse(
         problems::add, () -> loopbackPorts.forEach(port -> port(port).ifPresent(problems::add)));
+    if (leftovers.isEmpty()) {
+      new GatewayCheck(docker).checkEngine(installation).ifPresent(problems::add);
+    }
     disk().ifPresent(problems::add);
     return List.copyOf(problems);
   }

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * address.
  */
 public final class MachineNetwork {
+  /** Firewall rules can match this name, while the subnet changes from start to start. */
+  static final String BRIDGE_PREFIX = "br-api";
+
   private static final String GATEWAY = "{{range .IPAM.Config}}{{.Gateway}}{{end}}";
   private static final String SUBNET = "{{range .IPAM.Config}}{{.Subnet}}{{end}}";
 
@@ -63,8 +66,14 @@ public final class MachineNetwork {
     String subnet = docker.inspect("network", name, SUBNET).orElseThrow();
     String gateway = docker.inspect("network", name, GATEWAY).orElseThrow();
     docker.run("network", "rm", name);
+    // Linux allows 15 characters.
+    String bridge = BRIDGE_PREFIX + "%08x".formatted(ThreadLocalRandom.current().nextInt());
     List<String> options =
-        List.of("--label", installation.label(), "--subnet", subnet, "--gateway", gateway);
+        List.of(
+            "--label=" + installation.label(),
+            "--subnet=" + subnet,
+            "--gateway=" + gateway,
+            "--opt=com.docker.network.bridge.name=" + bridge);
     Command.Result result =
         docker.attempt(
             Stream.of(List.of("network", "create"), options, List.of(name))

@@ -2,10 +2,12 @@ package dev.apiarist.local.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.apiarist.local.iam.Credentials;
 import dev.apiarist.local.sqs.Sqs;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -160,6 +162,16 @@ class AwsEndpointTest {
         .isThrownBy(() -> new AwsEndpoint("127.0.0.1", port, endpoint.identities()))
         .withMessageContaining("Port " + port)
         .withMessageContaining("./apiarist down");
+  }
+
+  @Test
+  void doesNotCallAMissingAddressInUse() {
+    String missing = "203.0.113.77";
+    assumeFalse(HttpEndpoint.canListenOn(missing), "net.ipv4.ip_nonlocal_bind is set");
+
+    assertThatExceptionOfType(UncheckedIOException.class)
+        .isThrownBy(() -> new AwsEndpoint(missing, 0, endpoint.identities()))
+        .withMessageContainingAll("does not have that address", "Rootless Docker");
   }
 
   private HttpResponse<String> get(String path) throws IOException, InterruptedException {
