@@ -20,6 +20,19 @@ jobs:
   package:
     uses: ./.github/workflows/package.yml
 
+  # Without root, the node image comes from node.Dockerfile. No other job builds that file.
+  demo:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: ./apiarist demo
+        env:
+          AWS_EC2_METADATA_DISABLED: "true"
+
   check:
     strategy:
       fail-fast: false
@@ -31,12 +44,6 @@ jobs:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
-        with:
-          node-version: 24
+      - uses: ./.github/actions/tools
       # Root installs the Debian packages that the tests need.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" AWS_EC2_METADATA_DISABLED=true ./apiarist ${{ matrix.command }}

@@ -18,14 +18,9 @@ jobs:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
-        with:
-          node-version: 24
+      - uses: ./.github/actions/tools
       # Root installs packages, builds the disks and connects the guests.
+      # The guests use no KVM, because GitHub does not support nested virtual machines.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./apiarist test --${{ matrix.test }}
       - if: failure()
         run: sudo chown -R "$USER" target
