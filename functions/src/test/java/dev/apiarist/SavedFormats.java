@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.snapshot.SnapshotReader;
+import dev.apiarist.store.DecisionKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,8 @@ public enum SavedFormats {
   V1("0.1"),
   V2("0.2"),
   V3("0.3"),
-  V4("0.4");
+  V4("0.4"),
+  V5("0.5");
 
   private final String version;
 
@@ -54,6 +57,25 @@ public enum SavedFormats {
     try (InputStream file = Files.newInputStream(path(name))) {
       return SnapshotReader.read(file);
     }
+  }
+
+  /** Returns the notes of a list in the saved table, by their keys. */
+  public Map<String, String> notes(String list) {
+    return Json.listAt(json("table.json")).stream()
+        .filter(it -> Json.textAt(it, "", "pk", "S").equals("notes#" + list))
+        .collect(
+            Collectors.toMap(
+                it -> Json.textAt(it, "", "sk", "S"), it -> Json.textAt(it, "", "note", "S")));
+  }
+
+  /** Returns the different values of an input in the saved journal. */
+  public List<String> inputs(DecisionKind kind, String name) {
+    return Json.listAt(json("table.json")).stream()
+        .filter(it -> Json.textAt(it, "", "kind", "S").equals(kind.word()))
+        .map(it -> Json.textAt(it, "", "inputs", "M", name, "S"))
+        .filter(it -> !it.isEmpty())
+        .distinct()
+        .toList();
   }
 
   /**

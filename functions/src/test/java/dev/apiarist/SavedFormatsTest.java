@@ -15,29 +15,41 @@ import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.UpdateConfig;
+import dev.apiarist.cluster.Version;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.change.Rollback;
 import dev.apiarist.cluster.group.CostCeiling;
+import dev.apiarist.cluster.group.DeployedMax;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.port.IdentityProof;
 import dev.apiarist.cluster.use.Usage;
+import dev.apiarist.controller.volume.VolumeRequests;
 import dev.apiarist.fake.EnrollTestCluster;
 import dev.apiarist.fake.FakeParameters;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.fake.TestCluster;
 import dev.apiarist.json.Json;
+import dev.apiarist.request.BoundKeys;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.Section;
 import dev.apiarist.snapshot.ClusterSnapshot;
+import dev.apiarist.snapshot.SnapshotReader;
 import dev.apiarist.snapshot.UsageJson;
+import dev.apiarist.store.Alarms;
+import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.PauseParameter;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -88,9 +100,10 @@ class SavedFormatsTest {
     assertThat(cluster.restrictions().upgrading()).containsExactly("web");
   }
 
-  /** The program on a node of version 0.4 replaces its saved roles with this answer. */
-  @Test
-  void tellsANodeItsRoles() {
+  /** The program on a node replaces its saved roles with this answer. */
+  @ParameterizedTest
+  @EnumSource(from = "V4")
+  void tellsANodeItsRoles(SavedFormats version) {
     EnrollTestCluster cluster = EnrollTestCluster.withSecrets();
     Section file =
         Section.of("", Json.parseObject("{\"roles\": {\"tools\": {\"groups\": [\"managers\"]}}}"));
@@ -108,7 +121,40 @@ class SavedFormatsTest {
                 EnrollTestCluster.arn(manager, Node.Role.MANAGER), "{\"phase\":\"roles\"}"))
         .isInstanceOfSatisfying(
             EnrollResponse.Text.class,
-            it -> assertThat(Json.parse(it.body())).isEqualTo(SavedFormats.V4.json("roles.json")));
+            it -> assertThat(Json.parse(it.body())).isEqualTo(version.json("roles.json")));
+  }
+
+  /** The saved proof has expired, so this STS confirms any proof. */
+  @Test
+  void notesThatANodeIsStopping() {
+    EnrollTestCluster cluster = EnrollTestCluster.withSecrets();
+    cluster.launch("managers", Node.Role.MANAGER, 1);
+    Instance worker = cluster.launch("web", Node.Role.WORKER, 1).getFirst();
+    String arn = EnrollTestCluster.arn(worker, Node.Role.WORKER);
+    IdentityProof.TokenService sts =
+        new IdentityProof.TokenService() {
+          @Override
+          public String host() {
+            return cluster.sts.host();
+          }
+
+          @Override
+          public String signer(IdentityProof proof, String name) {
+            return arn;
+          }
+        };
+    EnrollHandler enroll =
+        new EnrollHandler(
+            cluster.clients(),
+            cluster.firstManager,
+            cluster.trigger(),
+            sts,
+            EnrollSettings.read("demo", Section.of("", Json.parseObject("{}"))));
+
+    assertThat(enroll.handle(arn, SavedFormats.V5.text("stopping-request.json")))
+        .isInstanceOf(EnrollResponse.Accepted.class);
+    assertThat(cluster.clients().memory().has(VolumeRequests.NODE_STOPPING, worker.id().value()))
+        .isTrue();
   }
 
   /** The label has a hash of the task template, so the hash function is part of the format. */
@@ -138,6 +184,48 @@ class SavedFormatsTest {
         "web", Node.Role.WORKER, 0, 1, Json.texts(Json.objectAt(version.json("group-tags.json"))));
 
     assertThat(CostCeiling.dollars(cluster.asg.view())).contains(900);
+  }
+
+  @Test
+  void readsTheDeployedMaximumFromTheTagsOfAGroup() {
+    Map<String, String> tags = Json.texts(Json.objectAt(SavedFormats.V5.json("group-tags.json")));
+
+    assertThat(DeployedMax.isOnlyMaxSizeRaised(tags, 11)).isFalse();
+    assertThat(DeployedMax.isOnlyMaxSizeRaised(tags, 12)).isTrue();
+  }
+
+  @Test
+  void readsTheKeysOfBoundsFromTheTagsOfTheManagers() {
+    Map<String, String> tags = Json.texts(Json.objectAt(SavedFormats.V5.json("manager-tags.json")));
+
+    assertThat(BoundKeys.tags(BoundKeys.read(tags)).values())
+        .containsExactlyInAnyOrder("scale.min", "scale.max");
+  }
+
+  /** Users' rules in SNS and EventBridge match these words. */
+  @Test
+  void keepsTheProblemsOfAlarms() throws IOException {
+    assertThat(SavedFormats.V5.inputs(DecisionKind.ALARM, Alarms.TOPIC))
+        .hasSize(10)
+        .isSubsetOf(RecordedInterface.constants(Version.class, Pattern.compile("[a-z-]+")));
+  }
+
+  @Test
+  void readsTheCautionsOfSnapshots() {
+    List<Map<String, @Nullable Object>> snapshots =
+        Json.objectAt(SavedFormats.V5.json("reports.json")).values().stream()
+            .map(it -> Json.objectAt(it, "snapshot"))
+            .filter(it -> Json.at(it, "policy", "cautions") != null)
+            .toList();
+
+    assertThat(snapshots).isNotEmpty();
+    for (Object saved : snapshots) {
+      byte[] text = Json.write(saved).getBytes(StandardCharsets.UTF_8);
+      Map<String, @Nullable Object> policy = new HashMap<>();
+      SnapshotReader.read(new ByteArrayInputStream(text)).restrictions().writeTo(policy);
+      SavedFormats.assertKept(
+          Json.at(saved, "policy", "cautions"), Json.parse(Json.write(policy.get("cautions"))));
+    }
   }
 
   @ParameterizedTest

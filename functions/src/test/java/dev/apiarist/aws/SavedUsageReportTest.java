@@ -41,6 +41,13 @@ class SavedUsageReportTest {
   }
 
   @Test
+  void ofVersionFiveHasTheDisk() {
+    assertThat(read(SavedFormats.V5).values())
+        .extracting(Report::disk)
+        .containsExactly(Optional.of(new Disk(9, 50, 96)));
+  }
+
+  @Test
   void mayAlsoHaveTheDisk() {
     assertThat(disk("5 9;disk 100 0 7")).contains(new Disk(100, 0, 7));
     assertThat(disk("5 9;disk 3 900 7;later 1")).contains(new Disk(3, 900, 7));

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Finds a block volume by the tags that a released version gave it. */
 class SavedVolumeTest {
   @ParameterizedTest
-  @CsvSource({"V2, shop_data, false", "V3, shop_data, true", "V4, a, true"})
+  @CsvSource({"V2, shop_data, false", "V3, shop_data, true", "V4, a, true", "V5, a, true"})
   void belongsToItsClusterAndKeepsItsName(SavedFormats version, String name, boolean isBlank) {
     Map<String, String> tags = Json.texts(Json.objectAt(version.json("volume-tags.json")));
     String items =

@@ -56,44 +56,7 @@ class SavedFactsTest {
   }
 
   /** The JSON of facts that no saved table has yet, as first written, by the name of their kind. */
-  private static final Map<String, @Nullable Object> ADDED =
-      Json.parseObject(
-          """
-          {
-          "ALARM": {"topic":"node-down","type":"NODE","name":"i-1","size":"","cause":"it is Down",
-            "since":"2026-12-31T12:00:00Z","state":"RAISED","announced":"2026-12-31T12:10:00Z",
-            "gone":"2026-12-31T12:00:00Z","count":"1"},
-          "NEW_TASKS": {"web":"2026-12-31T12:00:00Z/2026-12-31T12:03:00Z"},
-          "ON_ONE_NODE": {"since":"2026-12-31T12:00:00Z"},
-          "READY_AGAIN": {"since":"2026-12-31T12:00:00Z"},
-          "RETURNED": {"since":"2026-12-31T12:00:00Z"},
-          "UPDATE_SEEN": {"since":"2026-12-31T12:00:00Z"},
-          "RUN_LOG": {"at":"2026-12-31T12:00:00Z","lines":["no such database"],"missing":""},
-          "ROUTER_RESPONSES": {"at":"2026-12-31T12:00:00Z","minutes":{"web":"30/7/1 60/9/0"}},
-          "SPREADING": {},
-          "UPDATES_RECORDED": {"hash":"1a2b3c4d5e6f7a8b"},
-          "LAST_UPDATE": {"action":"UPDATE","status":"IN_PROGRESS","image":"web:2","hash":"1a2b3c4d",
-            "previousImage":"web:1","startedAt":"2026-12-31T12:00:00Z","earlier":["5e6f7a8b"]},
-          "NODE_STOPPING": {},
-          "SPOT_TERMINATED": {},
-          "DOUBT": {"pool":"web","cause":"TASKS","first":"2026-12-31T12:00:00Z",
-            "last":"2026-12-31T12:05:00Z","service":"s1","why":"a new node has failed"},
-          "LAST_SEEN": {"since":"2026-12-31T12:00:00Z"},
-          "HANDED_OVER": {"desired":"3"},
-          "DIED_YOUNG": {"pool":"web"},
-          "IDLE_PURCHASES": {"count":2,"last":"2026-12-31T12:00:00Z"},
-          "RETURNS": {"count":2,"last":"2026-12-31T12:00:00Z"},
-          "RETURN_FROM": {"node":"n1"},
-          "FAILS_TASKS": {"since":"2026-12-31T12:00:00Z"},
-          "FAILS_ANYWHERE": {"template":"1a2b"},
-          "REPAIR": {},
-          "DISK_FULL": {"since":"2026-12-31T12:00:00Z"},
-          "DISK_REPAIR": {"since":"2026-12-31T12:00:00Z"},
-          "WAS_DOWN": {},
-          "STOPPED": {"version":12,"at":"2026-12-31T12:00:00Z","byApiarist":true},
-          "WORK_WAITS": {"since":"2026-12-31T12:00:00Z"}
-          }
-          """);
+  private static final Map<String, @Nullable Object> ADDED = Json.parseObject("{}");
 
   /** Facts that only a deleted rule needed. They expire unread within a day. */
   private static final Set<String> RETIRED = Set.of("FOR_RELIEF");
@@ -107,10 +70,13 @@ class SavedFactsTest {
     if (ADDED.containsKey(kind.name())) {
       return List.of(Json.objectAt(ADDED, kind.name()));
     }
+    // Each service has its own list for the log of a run.
+    String list = kind.name().equals("RUN_LOG") ? "run-log#.+" : kind.list();
     return items()
-        .filter(item -> Json.textAt(item, "", "pk", "S").equals("notes#" + kind.list()))
+        .filter(item -> Json.textAt(item, "", "pk", "S").matches("notes#" + list))
         .filter(item -> Json.textAt(item, "", "sk", "S").startsWith(kind.name() + "#"))
         .map(item -> Json.parseObject(Json.textAt(item, "", "note", "S")))
+        .filter(fact -> !kind.equals(ServiceEvacuator.EVACUATION) || !fact.containsKey("givenUp"))
         .toList();
   }
 
@@ -177,7 +143,9 @@ class SavedFactsTest {
         .nodes()
         .forEach(
             (node, use) ->
-                reports.put(node, new Report(then.takenAt(), use.current(), Map.of(), Set.of())));
+                reports.put(
+                    node,
+                    new Report(then.takenAt(), use.current(), Map.of(), Set.of(), use.disk())));
 
     UsageHistory history = store.history();
 

@@ -14,6 +14,7 @@ import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the labels that released versions wrote into the swarm. */
@@ -55,7 +56,7 @@ class SavedLabelsTest {
     /** Reads each saved value of a label, and checks that it is written again without loss. */
     private <T> List<T> read(
         String key, Function<Node, Optional<T>> reader, Function<T, String> writer) {
-      return Stream.of(SavedFormats.V3, SavedFormats.V4)
+      return Stream.of(SavedFormats.V3, SavedFormats.V4, SavedFormats.V5)
           .flatMap(version -> Json.textsAt(version.json("labels.json"), key).stream())
           .map(
               value -> {
@@ -134,8 +135,13 @@ class SavedLabelsTest {
 
     @Test
     void ofASurge() {
-      assertThat(read(Surge.LABEL, node -> Surge.of(node.nodeLabels(), 3), Surge::labelValue))
-          .startsWith(new Surge(2, 1, time("08:12:10")));
+      // A label counts only for a service with its number of tasks.
+      Function<Node, Optional<Surge>> reader =
+          node -> Surge.of(node.nodeLabels(), 3).or(() -> Surge.of(node.nodeLabels(), 10));
+
+      assertThat(read(Surge.LABEL, reader, Surge::labelValue))
+          .startsWith(new Surge(2, 1, time("08:12:10")))
+          .contains(new Surge(8, 2, time("09:30:13")));
     }
 
     @Test
@@ -149,14 +155,34 @@ class SavedLabelsTest {
     }
 
     @Test
+    void ofAFailingNode() {
+      NodeChange pause =
+          new NodeChange(Optional.of(Availability.PAUSE), Optional.empty(), Map.of(), Set.of());
+
+      assertThat(
+              read(
+                  LabelKeys.FAILING,
+                  node -> FailingNode.of(cluster.swarm.changeNode(node.id(), pause)),
+                  it -> it.pause().setLabels().getOrDefault(LabelKeys.FAILING, "")))
+          .extracting(FailingNode::hasFullDisk, FailingNode::isReplaced, FailingNode::alsoFailing)
+          .contains(tuple(true, true, Set.of()), tuple(false, false, Set.of(new NodeId("135-m4"))));
+    }
+
+    @Test
+    void ofANodeThatHasFailed() {
+      assertThat(read(LabelKeys.FAILED, node -> node.time(LabelKeys.FAILED), Instant::toString))
+          .contains(time("08:28:30"));
+    }
+
+    @Test
     void ofAHeldNode() {
       assertThat(read(LabelKeys.HELD, node -> node.time(LabelKeys.HELD), Instant::toString))
           .hasSize(1);
     }
 
     @ParameterizedTest
-    @EnumSource(from = "V3")
-    void ofAnEngineThatReportsItsUse(SavedFormats version) {
+    @CsvSource({"V3, 2", "V4, 2", "V5, 3"})
+    void ofAnEngineThatReportsItsUse(SavedFormats version, String script) {
       Map<String, String> saved =
           Json.textsAt(version.json("engine-labels.json")).stream()
               .map(label -> label.split("=", 2))
@@ -171,7 +197,7 @@ class SavedLabelsTest {
 
       assertThat(node.instance()).contains(new InstanceId("i-000000000000001a1"));
       assertThat(OutOfDateNodes.of(List.of(node), true).unmeasured()).isEmpty();
-      assertThat(saved).containsEntry(LabelKeys.NODE_SCRIPT, "2");
+      assertThat(saved).containsEntry(LabelKeys.NODE_SCRIPT, script);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.apiarist.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.SavedFormats;
 import dev.apiarist.fake.InMemoryLeaseStore;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.handler.FunctionSettings;
@@ -46,6 +47,21 @@ class MessagesForPeopleTest {
     clock.advance(Duration.ofHours(1));
     send(about(1, DecisionKind.LEAVE, Outcome.DONE));
     assertThat(chat.received).hasSize(15);
+  }
+
+  @Test
+  void continueTheSeriesOfVersionFive() {
+    String list = "notified#series#chat";
+    Map<String, String> saved = SavedFormats.V5.notes(list);
+    saved.forEach(
+        (key, note) -> leases.putNote(list, key, note, clock.instant(), Duration.ofHours(1)));
+
+    send(about(1, DecisionKind.JOIN, Outcome.FAILED), about(1, DecisionKind.LEAVE, Outcome.DONE));
+
+    assertThat(leases.notes(list, clock.instant()))
+        .containsOnlyKeys(saved.keySet())
+        .containsEntry("steps", "2 " + clock.instant())
+        .containsEntry("join#FAILED#0", "2 " + clock.instant());
   }
 
   @Test

@@ -68,12 +68,14 @@ class InterfaceTest {
       throws IOException {
     Object template = Json.parse(StandardTemplate.write(Stacks.artifact(), assemblies));
 
-    Json.objectAt(SavedFormats.V4.json("template-custom-resources.json"))
-        .forEach(
-            (id, saved) ->
-                assertThat(Json.objectAt(template, "Resources", id, "Properties").keySet())
-                    .as(id)
-                    .containsAll(Json.objectAt(saved).keySet()));
+    for (SavedFormats version : List.of(SavedFormats.V4, SavedFormats.V5)) {
+      Json.objectAt(version.json("template-custom-resources.json"))
+          .forEach(
+              (id, saved) ->
+                  assertThat(Json.objectAt(template, "Resources", id, "Properties").keySet())
+                      .as(id)
+                      .containsAll(Json.objectAt(saved).keySet()));
+    }
   }
 
   private static Set<String> ownClasses() throws IOException {

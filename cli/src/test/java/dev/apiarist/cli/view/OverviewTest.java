@@ -7,6 +7,7 @@ import static dev.apiarist.cli.view.Clusters.says;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.apiarist.SavedFormats;
 import dev.apiarist.cli.report.StatusText;
 import dev.apiarist.cli.view.Problems.Problem;
 import dev.apiarist.json.Json;
@@ -483,6 +484,24 @@ class OverviewTest {
       assertThat(cluster.waiting).map(PendingTasks::service).containsExactly("api");
       assertThat(cluster.reports.failure).contains("cannot read the snapshot", "novelty");
     }
+  }
+
+  @Test
+  void showsTheReportsOfVersionFive() {
+    Map<String, @Nullable Object> reports = Json.objectAt(SavedFormats.V5.json("reports.json"));
+    StringBuilder pages = new StringBuilder();
+
+    reports.forEach(
+        (name, saved) -> {
+          Overview cluster =
+              read(Json.write(Json.object("status", Json.at(saved, "status"), "plan", saved)));
+          assertThat(cluster.reports.snapshot.isPresent())
+              .as("%s: %s", name, cluster.reports.failure)
+              .isEqualTo(Json.at(saved, "snapshot") != null);
+          pages.append(PageJson.write(cluster, false));
+        });
+
+    assertThat(pages).contains("has a release in progress", "with status 5xx");
   }
 
   @ParameterizedTest

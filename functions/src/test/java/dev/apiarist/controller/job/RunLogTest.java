@@ -2,6 +2,7 @@ package dev.apiarist.controller.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.SavedFormats;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.json.Json;
 import java.time.Instant;
@@ -30,6 +31,18 @@ class RunLogTest {
 
     assertThat(lines("\033[1;31mred\033[0m\r\n\033]0;title\007\2332J\b" + reversal + "é🐝\rnext"))
         .containsExactly("red", " ]0;title  2J é🐝", "next");
+  }
+
+  @Test
+  void isAnsweredAsInVersionFive() {
+    TestWebhook webhook = TestWebhook.standard();
+    webhook.service("report", Map.of());
+    RunLog.of(webhook.clock.instant(), "connecting\nno such database\n")
+        .store(webhook.clients.memory(), webhook.swarm.service("report").id());
+
+    SavedFormats.assertKept(
+        SavedFormats.V5.json("run-log.json"),
+        Json.parse(webhook.send("GET", "/v1/run-log?service=report", "").body()));
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.apiarist.controller.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.SavedFormats;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.fake.TestWebhook;
@@ -12,6 +13,7 @@ import dev.apiarist.routing.RouterConfiguration;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,6 +81,26 @@ class RouterResponsesTest {
     report(FIRST, 1, 100_000);
 
     assertThat(text()).contains(" 0.001% ");
+  }
+
+  /** Its script finds the backends and the address of the counters in the routes. */
+  @Test
+  void comeFromARouterOfVersionFive() {
+    bench.service(
+        "shop", it -> it.labels(Map.of("apiarist.port", "80", "apiarist.servicePath", "/")));
+    String routes = RouterConfiguration.haproxy(bench.swarm.services(), (_, _) -> {});
+    bench.storeRoutes(routes, "{}");
+    String[] header = SavedFormats.V5.text("router-report.txt").strip().split(": ", 2);
+
+    send(header[0].toLowerCase(Locale.ROOT), header[1]);
+
+    assertThat(text()).contains("(3 of 3 in 30 seconds)");
+    assertThat(List.of(SavedFormats.V5.text("routes.cfg"), routes))
+        .allSatisfy(
+            it ->
+                assertThat(it)
+                    .contains("\nbackend shop\n")
+                    .containsPattern("\nfrontend request\\.counters\n +bind \\S+\n"));
   }
 
   @Test

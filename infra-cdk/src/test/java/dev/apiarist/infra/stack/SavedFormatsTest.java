@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Updates the stacks of released versions. */
 class SavedFormatsTest {
@@ -31,7 +32,10 @@ class SavedFormatsTest {
     "V3, apiarist.yaml, resources.json",
     "V3, existing-vpc.yaml, existing-vpc-resources.json",
     "V4, apiarist.yaml, resources.json",
-    "V4, existing-vpc.yaml, existing-vpc-resources.json"
+    "V4, existing-vpc.yaml, existing-vpc-resources.json",
+    "V5, apiarist.yaml, resources.json",
+    "V5, existing-vpc.yaml, existing-vpc-resources.json",
+    "V5, only-email.yaml, only-email-resources.json"
   })
   void replacesNoResource(SavedFormats version, String config, String resources) {
     Map<String, @Nullable Object> saved = Json.parseObject(version.text(resources));
@@ -60,12 +64,13 @@ class SavedFormatsTest {
   }
 
   /** Users have copied it into roles of their own. */
-  @Test
-  void keepsTheTrustPolicyOfRoles() {
-    StackView stack = Stacks.of(SavedFormats.V4.text("apiarist.yaml"));
+  @ParameterizedTest
+  @EnumSource(from = "V4")
+  void keepsTheTrustPolicyOfRoles(SavedFormats version) {
+    StackView stack = Stacks.of(version.text("apiarist.yaml"));
 
     assertThat(Json.at(stack.section("Outputs"), "RoleTrustPolicy", "Value"))
-        .isEqualTo(SavedFormats.V4.json("role-trust-policy.json"));
+        .isEqualTo(version.json("role-trust-policy.json"));
   }
 
   @Test

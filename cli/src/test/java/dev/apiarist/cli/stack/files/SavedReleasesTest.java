@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.apiarist.SavedFormats;
 import dev.apiarist.cli.CliProcess;
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
@@ -33,8 +34,9 @@ class SavedReleasesTest {
     return Json.parseObject(Files.readString(Path.of("..", "compat", "0.4", name)));
   }
 
-  static List<@Nullable Object> versions() throws IOException {
-    return Json.listAt(saved("versions.json"), "versions");
+  static Stream<@Nullable Object> versions() {
+    return Stream.of(SavedFormats.V4, SavedFormats.V5)
+        .flatMap(it -> Json.listAt(it.json("versions.json"), "versions").stream());
   }
 
   /** Another name would restart every service that has a config or secret. */

@@ -1,0 +1,72 @@
+package dev.apiarist.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.SavedFormats;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A worker of version 0.5 outlives an update, and gets the present node script. */
+class SavedNodeTest {
+  private static final String SETTINGS = "etc/docker/daemon.json";
+  private static final String SWAPPINESS = "proc/sys/vm/swappiness";
+
+  @TempDir Path directory;
+  @AutoClose private BootTestCluster cluster;
+  private Machine worker;
+
+  @BeforeEach
+  void launch() throws IOException {
+    cluster = new BootTestCluster(directory);
+    Machine manager = cluster.launch("managers", Node.Role.MANAGER, 1, Map.of()).getFirst();
+    manager.systemd("amazon-linux-2023");
+    assertThat(manager.boot().status()).isZero();
+    worker = cluster.launch("web", Node.Role.WORKER, 1, Map.of()).getFirst();
+    worker.systemd("amazon-linux-2023");
+    worker.write(SWAPPINESS, "60\n");
+  }
+
+  @Test
+  void itsUserDataStillSetsTheKernelAndSwitchesTheReserveOff() throws IOException {
+    worker.write(
+        "user-data",
+        SavedFormats.V5
+            .text("user-data.txt")
+            .replace("@ENROLL_URL@", cluster.enrollUrl())
+            .replace("@REGION@", "eu-west-1")
+            .replace("@LOG_GROUP@", "/apiarist/demo/nodes")
+            .replace("@CONTAINER_LOG_GROUP@", ""));
+
+    Commands.Result result = worker.run("user-data");
+
+    assertThat(result.status()).as(result.output()).isZero();
+    assertThat(worker.file(SWAPPINESS)).isEqualTo("7\n");
+    assertThat(worker.file(SETTINGS)).doesNotContain("apps.slice", "memory-reserve");
+  }
+
+  @Test
+  void itsRunningEngineCountsAsPrepared() throws IOException {
+    Object saved = SavedFormats.V5.json("node-files.json");
+    for (String name : Json.objectAt(saved).keySet()) {
+      if (Json.at(saved, name) instanceof String content) {
+        worker.write(name, content);
+      } else {
+        Files.createDirectories(worker.root.resolve(name));
+      }
+    }
+    worker.write("run/started", worker.file(SETTINGS));
+
+    Commands.Result result = worker.boot();
+
+    assertThat(result.status()).as(result.output()).isZero();
+    assertThat(worker.file(SETTINGS)).contains("apps.slice", "node-script=3", "memory-reserve");
+  }
+}
