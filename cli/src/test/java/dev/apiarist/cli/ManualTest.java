@@ -104,18 +104,20 @@ class ManualTest {
           Matcher link = PAGE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
           while (link.find()) {
             named.add(link.group());
-            Path page = ROOT.resolve(link.group(1));
-            assertThat(page).as("%s names this page", file).exists();
-            if (link.group(2) != null) {
-              assertThat(Anchors.in(page))
-                  .as("%s names %s", file, link.group())
-                  .contains(link.group(2));
-            }
+            assertResolves(link.group(), file.toString());
           }
         }
       }
     }
     assertThat(named).contains("docs/runbook.md#what-the-doctor-finds");
+  }
+
+  /** Earlier CLIs and functions keep printing these links, and journals keep them. */
+  @Test
+  void keepsThePagesAndHeadingsThatReleasedMessagesName() throws IOException {
+    assertThat(Files.readAllLines(ROOT.resolve("compat/manual-links.txt")))
+        .isNotEmpty()
+        .allSatisfy(link -> assertResolves(link, "a released version"));
   }
 
   @Test
@@ -169,6 +171,15 @@ class ManualTest {
           .filteredOn(name -> !name.equals("README.md") && !index.contains("(" + name + ")"))
           .as("missing from docs/adr/README.md")
           .isEmpty();
+    }
+  }
+
+  private static void assertResolves(String link, String source) throws IOException {
+    String[] parts = link.split("#", 2);
+    Path page = ROOT.resolve(parts[0]);
+    assertThat(page).as("%s names this page", source).exists();
+    if (parts.length == 2) {
+      assertThat(Anchors.in(page)).as("%s names %s", source, link).contains(parts[1]);
     }
   }
 
