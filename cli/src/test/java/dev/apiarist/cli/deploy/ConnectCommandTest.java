@@ -1,11 +1,14 @@
 package dev.apiarist.cli.deploy;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.SavedFormats;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script behind {@code ./apiarist connect}, with stand-ins for AWS and Docker on the path. */
+@Tag("slow")
 class ConnectCommandTest {
   private static final Path SCRIPT =
       Path.of("src/main/resources/dev/apiarist/cli/deploy/connect.sh");
@@ -245,6 +249,21 @@ class ConnectCommandTest {
               --document-name AWS-StartSSHSession --parameters portNumber=22
               """
                   .replace("FILES", files.toString()));
+    }
+
+    @Test
+    void reachesANodeWithTheEntryOfVersionFive() throws Exception {
+      String saved = SavedFormats.V5.text("ssh-config.txt").replace("@HOME@", home.toString());
+      Files.copy(
+          SCRIPT,
+          Files.createDirectories(files).resolve("connect"),
+          StandardCopyOption.REPLACE_EXISTING);
+      String proxy =
+          saved.lines().toList().getLast().replace("ProxyCommand", "").replace("%p", "22");
+
+      assertThat(run(List.of("env", "APIARIST_INSTANCE=i-0a", "sh", "-c", proxy)).status())
+          .isZero();
+      assertThat(home.resolve("calls")).content().contains("ssm start-session --target i-0a");
     }
 
     @ParameterizedTest
