@@ -89,6 +89,7 @@ final class SmallCloud implements AutoCloseable {
   private final Machines machines;
   private final ImageRegistry registry;
   private final LocalCloud cloud;
+  private final AwsClients aws;
 
   private SmallCloud(
       EngineFixture engine,
@@ -109,6 +110,7 @@ final class SmallCloud implements AutoCloseable {
                 checkout.state(),
                 machines,
                 Clock.systemUTC()));
+    this.aws = administratorClients(cloud);
   }
 
   /**
@@ -196,7 +198,7 @@ final class SmallCloud implements AutoCloseable {
 
   /** The AWS clients of an administrator of this cloud. */
   AwsClients aws() {
-    return administratorClients(cloud);
+    return aws;
   }
 
   /** The AWS clients of an administrator of a cloud. */

@@ -53,7 +53,7 @@ class WebhookLoadTest {
         requestsPerMinute: 60000
       """
           .formatted(MAX);
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration PAUSE = Duration.ofMillis(500);
   private static final AtomicInteger THROTTLED = new AtomicInteger();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
