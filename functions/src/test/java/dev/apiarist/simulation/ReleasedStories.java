@@ -1,10 +1,12 @@
 package dev.apiarist.simulation;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Plays the saved stories of an earlier commit with this controller. Only their lines {@code
- * expect} count, because the simulation's other checks may have become stricter.
+ * expect} count, because the simulation's other checks may have become stricter. {@link
+ * SimulationTest} plays the stories that this checkout has unchanged.
  */
 public final class ReleasedStories {
   private static final String SAVED = "functions/src/test/resources/dev/apiarist/simulation";
@@ -26,16 +29,26 @@ public final class ReleasedStories {
         Files.readAllLines(Path.of(arguments[1])).stream()
             .filter(it -> !it.isBlank() && !it.startsWith("#"))
             .toList();
+    List<String> edited = new ArrayList<>();
+    for (String name : stories.keySet()) {
+      Path current = Path.of(SAVED, name);
+      if (!Files.exists(current)
+          || Files.mismatch(current, Path.of(arguments[0], SAVED, name)) >= 0) {
+        edited.add(name);
+      }
+    }
     List<String> changed =
-        List.copyOf(stories.entrySet()).parallelStream()
-            .flatMap(it -> unmet(it.getValue()).map(result -> it.getKey() + ": " + result))
+        edited.parallelStream()
+            .flatMap(it -> unmet(requireNonNull(stories.get(it))).map(result -> it + ": " + result))
             .toList();
 
     assertThat(stories).isNotEmpty();
     assertThat(changed)
         .as("the changed results, of which %s lists the corrections", arguments[1])
         .containsExactlyInAnyOrderElementsOf(corrected);
-    System.out.printf("%d stories, %d corrected results%n", stories.size(), corrected.size());
+    System.out.printf(
+        "%d stories, %d edited or removed since, %d corrected results%n",
+        stories.size(), edited.size(), corrected.size());
   }
 
   private static Map<String, Story> withExpectations(Path folder) throws IOException {
