@@ -99,7 +99,7 @@ sed '/^## Develop/,/^Licence/{/^Licence/!d}' "$CHECKOUT/README.md" >"$FOLDER/REA
 cp "$CHECKOUT/local/docker.sh" "$FOLDER/local"
 
 # One jar names the others, so that the folder can be moved.
-tr ':' '\n' <"$CHECKOUT/cli/target/classpath" | xargs cp -t "$FOLDER/lib"
+tr ':' '\n' <"$CHECKOUT/cli/target/classpath" | xargs -d '\n' cp -t "$FOLDER/lib"
 cp "$CHECKOUT/cli/target/apiarist-cli-$MAVEN_VERSION.jar" "$FOLDER/lib"
 for jar in "$FOLDER"/lib/apiarist-*.jar; do mv "$jar" "${jar%"-$MAVEN_VERSION.jar"}.jar"; done
 trim_cdk "$FOLDER"/lib/aws-cdk-lib-*.jar

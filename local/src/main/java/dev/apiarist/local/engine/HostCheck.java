@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Checks the requirements of a local cloud before it starts. */
@@ -122,8 +123,12 @@ public final class HostCheck {
       }
       return Optional.of(
           new Problem(
-              "Docker has only %.1f GiB of free disk at %s; %.1f GiB are needed."
-                  .formatted((double) free / GIBIBYTE, root, (double) minimumFreeBytes / GIBIBYTE),
+              String.format(
+                  Locale.ROOT,
+                  "Docker has only %.1f GiB of free disk at %s; %.1f GiB are needed.",
+                  (double) free / GIBIBYTE,
+                  root,
+                  (double) minimumFreeBytes / GIBIBYTE),
               "Free some space, for example with docker system prune"));
     } catch (IOException remoteEngine) {
       return Optional.empty();
