@@ -57,9 +57,10 @@
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.35.0</google-java-format.version>
 
-    <!-- Tests tagged "integration" need Docker or the packaged functions. Modules that have some set the phase. -->
+    <!-- Tests tagged "integration" start engines or functions. Modules that have some set the phase. -->
     <integration.phase>none</integration.phase>
-    <excludedGroups>emulator,integration</excludedGroups>
+    <!-- The phase "test" runs only the quick tests. CONTRIBUTING.md explains the tags. -->
+    <excludedGroups>slow,simulation,integration,emulator</excludedGroups>
     <skipITs>false</skipITs>
   </properties>
 
@@ -421,6 +422,12 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For ./apiarist test. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-console</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
@@ -451,6 +458,18 @@
           <version>3.5.4</version>
           <executions>
             <execution>
+              <id>slow</id>
+              <phase>integration-test</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <configuration>
+                <groups>slow,simulation</groups>
+                <excludedGroups>integration,emulator</excludedGroups>
+                <skip>${skipITs}</skip>
+              </configuration>
+            </execution>
+            <execution>
               <id>integration</id>
               <phase>${integration.phase}</phase>
               <goals>
@@ -470,14 +489,9 @@
           <configuration>
             <argLine>--enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.jvm.options}</argLine>
             <trimStackTrace>true</trimStackTrace>
-            <systemPropertyVariables>
-              <!-- Two test classes at a time, if they permit it by @Execution. The slowest start first, see @Order. -->
-              <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
-              <junit.jupiter.execution.parallel.config.executor-service>worker_thread_pool</junit.jupiter.execution.parallel.config.executor-service>
-              <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
-              <junit.jupiter.execution.parallel.config.fixed.parallelism>2</junit.jupiter.execution.parallel.config.fixed.parallelism>
-              <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</junit.jupiter.testclass.order.default>
-            </systemPropertyVariables>
+            <environmentVariables>
+              <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            </environmentVariables>
             <!-- What `. .apiarist/env` leaves in a shell is nothing to tests. -->
             <excludedEnvironmentVariables>
               <excludedEnvironmentVariable>AWS_ENDPOINT_URL</excludedEnvironmentVariable>
@@ -512,6 +526,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -660,14 +679,6 @@
         <spotless.check.skip>true</spotless.check.skip>
         <maven.test.skip>true</maven.test.skip>
       </properties>
-      <dependencies>
-        <!-- For ./apiarist test CLASS. -->
-        <dependency>
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-console</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
     </profile>
     <profile>
       <!-- Maven itself runs on an older Java: the compiler and the tests run on an installed JDK 25. -->
@@ -720,23 +731,6 @@
                       <level>WARN</level>
                       <version>[25,)</version>
                       <message>Maven runs on Java ${java.specification.version}: it compiles and tests with a JDK 25 that is installed beside it, and does not check the format. If it says &quot;Cannot find matching toolchain&quot;, install a JDK 25 from https://adoptium.net/.</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
-              </execution>
-              <execution>
-                <id>packaging</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <!-- Else the warning counts as this rule's result. -->
-                  <ignoreCache>true</ignoreCache>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>[25,)</version>
-                      <message>To package, Maven itself must run on JDK 25: set JAVA_HOME to one, or use ./apiarist, which finds it.</message>
                     </requireJavaVersion>
                   </rules>
                 </configuration>

@@ -125,7 +125,6 @@
           <environmentVariables>
             <!-- The tests of infra-cdk let the CDK check the templates. Here it would take longer than all the rest. -->
             <CDK_VALIDATION>false</CDK_VALIDATION>
-            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -13,6 +13,8 @@
   <properties>
     <!-- The JIT compiler takes half of the simulation's time. With less inlining it needs half as long, and the code is as fast. -->
     <test.jvm.options>-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9</test.jvm.options>
+    <!-- The zip is built before the phase "test", in which other modules run it. -->
+    <lambda.phase>process-test-classes</lambda.phase>
   </properties>
 
   <dependencies>
@@ -90,6 +92,10 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
+            <id>default-jar</id>
+            <phase>${lambda.phase}</phase>
+          </execution>
+          <execution>
             <id>fakes</id>
             <goals>
               <goal>test-jar</goal>
@@ -103,7 +109,7 @@
         <executions>
           <execution>
             <id>lambda</id>
-            <phase>package</phase>
+            <phase>${lambda.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -178,17 +184,22 @@
             <goals>
               <goal>run</goal>
             </goals>
-            <phase>package</phase>
+            <phase>${lambda.phase}</phase>
             <configuration>
               <target>
+                <property file="${project.build.directory}/toolchain.properties" prefix="toolchain" />
+                <condition property="jdk.home" value="${java.home}" else="${toolchain.java.home}">
+                  <javaversion atleast="${maven.compiler.release}" />
+                </condition>
                 <!-- The JDK's own classes, as files, which ProGuard reads to know what overrides what. -->
-                <exec executable="${java.home}/bin/jimage" failonerror="true">
+                <exec executable="${jdk.home}/bin/jimage" failonerror="true">
                   <arg line="extract --include regex:/java.(base|logging|xml)/.*\.class" />
                   <arg value="--dir" />
                   <arg file="${project.build.directory}/jdk" />
-                  <arg file="${java.home}/lib/modules" />
+                  <arg file="${jdk.home}/lib/modules" />
                 </exec>
                 <java classname="proguard.ProGuard" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
+                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" />
                   <arg value="@${project.basedir}/src/main/proguard/lambda.pro" />
                   <arg line="-injars '${project.build.directory}/shaded.jar'" />
                   <arg line="-outjars '${project.build.directory}/shrunk.jar'" />
@@ -215,4 +226,36 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>older-java</id>
+      <activation>
+        <jdk>[17,25)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Asks the compiler's JDK for its folder. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>jdk</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>test-compile</phase>
+                <configuration>
+                  <executable>java</executable>
+                  <commandlineArgs>-XshowSettings:properties -version</commandlineArgs>
+                  <outputFile>${project.build.directory}/toolchain.properties</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -33,6 +33,17 @@ jobs:
         env:
           AWS_EC2_METADATA_DISABLED: "true"
 
+  # The other jobs run the quick tests as root, and without Surefire.
+  maven:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: ./mvnw --batch-mode test
+
   check:
     strategy:
       fail-fast: false

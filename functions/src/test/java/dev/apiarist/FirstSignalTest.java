@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the manual's wrapper for workers. */
+@Tag("slow")
 class FirstSignalTest {
   /** Sends bursts of signals to its own wrapper, and prints each signal that comes back. */
   private static final String WORKER =

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.benchmarks.Fleets.Row;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("simulation")
 class FleetsTest {
   @Test
   void costLittleMoreThanTheLowerBound() {

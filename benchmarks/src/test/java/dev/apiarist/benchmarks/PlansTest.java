@@ -6,12 +6,14 @@ import dev.apiarist.benchmarks.PlanTimings.Row;
 import dev.apiarist.benchmarks.PlanTimings.Step;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /** Runs every plan benchmark once, without checking the times. */
+@Tag("slow")
 class PlansTest {
   @Test
   void runsEveryBenchmark() throws RunnerException {

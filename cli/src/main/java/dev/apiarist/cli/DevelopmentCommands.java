@@ -16,19 +16,31 @@ final class DevelopmentCommands {
             "Install the tools that the other commands need, and build.",
             "Installs Debian packages and a Docker engine, and builds the project."),
         command(
-                "test [[--machines | --week] [CLASS...] | --all | [--lint] [--share N] [arguments for Maven]]",
+                "test [[--machines | --week] [CLASS...] | --only SUITE... | --all | [--lint] [--share N] [arguments for Maven]]",
                 "Run the tests.",
-                "Runs `mvn verify`, but only one of the tests with Docker engines. With"
-                    + " `-pl functions`, only one module is tested. With `-Plocalstack`, the tests run"
-                    + " against an AWS emulator.",
+                "Runs the quick tests, which need neither Docker nor root. See CONTRIBUTING.md#tests.",
+                "With arguments for Maven, it runs `mvn verify`, which includes the slower tests and needs"
+                    + " Docker. With `-pl functions`, only one module is tested. With `-Plocalstack`, the"
+                    + " tests run against an AWS emulator.",
                 "With the names of test classes, or `CLASS#METHOD`, it compiles only what has changed,"
                     + " and runs these tests. `-DNAME=VALUE` may follow.")
             .addOption(flag("--all", "Run every share and check, the demos and the trial."))
+            .addOption(
+                OptionSpec.builder("--only")
+                    .paramLabel("SUITE")
+                    .arity("1..*")
+                    .type(String[].class)
+                    .description(
+                        "Run only these suites: `lint`, `quick`, `slow`, `simulation`, `integration` or `share-N`.")
+                    .build())
             .addOption(flag("--lint", "Also run shellcheck, Error Prone and the format check."))
             .addOption(flag("--machines", "Run only the tests with real machines in QEMU."))
             .addOption(
                 flag("--week", "Run only a week of releases and failures with a real application."))
-            .addOption(number("--share", "Add this share of the tests with engines, or `all`.")),
+            .addOption(
+                number(
+                    "--share",
+                    "Add the slower suites, and this share of the tests with engines, or `all`.")),
         command(
                 "simulate [--first-seed N] [--seeds N] [--hours N] [--shrink N] [--trace] [STORY...]",
                 "Run the controller in simulated clusters with faults.",

@@ -11,9 +11,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Dependencies between the folders point downwards, and a command is nobody's library. */
+@Tag("slow")
 class ArchitectureTest {
   private static final String ACCESS = "dev.apiarist.cli.access";
 

@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs every command that works on a cluster, and looks at whom it calls. */
+@Tag("slow")
 class ClusterChoiceTest {
   private static final List<String> ALL = commands(ClusterOptions.class);
   private static final List<String> EXPLICIT =

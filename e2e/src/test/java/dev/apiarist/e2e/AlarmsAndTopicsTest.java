@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * a topic, as a direct alarm action, and as signed messages of an allowed topic at the Function
  * URL.
  */
-@Tag("integration")
 class AlarmsAndTopicsTest {
   private static final String ALLOWED_TOPIC = "arn:aws:sns:us-east-1:000000000000:fleet";
   private static final String CONFIGURATION =

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Boots machines with the real loader and node script, and with signed requests to enroll. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class BootTest {
   @TempDir Path directory;
   @AutoClose private BootTestCluster cluster;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What the node script prepares for {@code ./apiarist connect} and {@code exec}. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class DockerAccessTest {
   private static final String ADD_USER = "useradd --create-home --groups docker swarm";
 

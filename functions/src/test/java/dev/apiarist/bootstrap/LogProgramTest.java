@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each run of the program sends once, is stopped, and sends its last lines. */
+@Tag("slow")
 class LogProgramTest {
   private static final String PROGRAM = "usr/local/sbin/apiarist-logs";
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what a worker with systemd does about its memory, its kernel and the engine's stop. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class NodeProtectionTest {
   private static final String SLICE = "etc/systemd/system/apps.slice";
   private static final String SETTINGS = "etc/docker/daemon.json";

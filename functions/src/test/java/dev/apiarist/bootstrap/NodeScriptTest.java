@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the node script on machines with different distributions and init systems. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class NodeScriptTest {
   @TempDir Path directory;
   private static final EnrollSettings SETTINGS =
@@ -693,7 +695,8 @@ class NodeScriptTest {
     @Test
     void changeTheConfigurationOfARunningEngine() throws IOException, InterruptedException {
       assertBoots(machine);
-      Process engine = new ProcessBuilder("sleep", "60").start();
+      // Under nohup, the process would inherit that SIGHUP is ignored.
+      Process engine = new ProcessBuilder("env", "--default-signal=HUP", "sleep", "60").start();
       Files.writeString(machine.root.resolve("run/docker.pid"), engine.pid() + "\n");
       machine.logContainersToCloudWatch();
 

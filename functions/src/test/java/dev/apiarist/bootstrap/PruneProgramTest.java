@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code apiarist-prune} on a made-up disk. Each removal begins with its minute. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class PruneProgramTest {
   private static final String PROGRAM = "usr/local/sbin/apiarist-prune";
   private static final String IMAGES = " image prune --all --force";

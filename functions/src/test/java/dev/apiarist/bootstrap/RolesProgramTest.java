@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tests of the credentials endpoint, which are written in Python. */
+@Tag("slow")
 class RolesProgramTest {
   @Test
   void passesItsUnitTests(@TempDir Path folder) throws IOException {

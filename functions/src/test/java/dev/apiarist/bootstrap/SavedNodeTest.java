@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker of version 0.5 outlives an update, and gets the present node script. */
+@Tag("slow")
 class SavedNodeTest {
   private static final String SETTINGS = "etc/docker/daemon.json";
   private static final String SWAPPINESS = "proc/sys/vm/swappiness";

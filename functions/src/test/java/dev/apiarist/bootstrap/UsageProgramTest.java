@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code apiarist-usage} on made-up files of the kernel. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class UsageProgramTest {
   private static final String PROGRAM = "usr/local/sbin/apiarist-usage";
   private static final String WEB = "0123456789ab";

@@ -26,12 +26,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends a node's volume driver the calls of the engine. Programs that mount disks are fakes. */
+@Tag("slow")
 class VolumeDriverTest {
   private static final String VOLUME = "vol-00000000000000abc";
   private static final long SECOND_SUPERBLOCK = 32768L * 4096;

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * message again, and the final state must be the same as without the interruption.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("simulation")
 class ReconcilerInterruptionTest {
   @Test
   void aPassWithoutChangesReadsEachListOnce() {

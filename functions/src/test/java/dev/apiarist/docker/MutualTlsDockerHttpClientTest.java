@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -131,6 +132,7 @@ class MutualTlsDockerHttpClientTest {
   @Nested
   class WithAFaultyEngine {
     @Test
+    @Tag("slow")
     void aRequestWithoutAResponseTimesOut() throws IOException {
       ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
       open.add(silent);
@@ -154,6 +156,7 @@ class MutualTlsDockerHttpClientTest {
     }
 
     @Test
+    @Tag("slow")
     void aTooSlowResponseTimesOut() {
       TlsServer server =
           server(

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Deletes the groups of a cluster, as CloudFormation does. The deletion fails when a group is not
  * empty in time. AWS does not document the time limit; an hour has been observed.
  */
+@Tag("simulation")
 class TerminationHandlerDeletionTest {
   private static final Duration TIME_LIMIT = Duration.ofMinutes(30);
 

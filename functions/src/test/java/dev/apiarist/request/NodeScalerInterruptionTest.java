@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -73,6 +74,7 @@ class NodeScalerInterruptionTest {
   }
 
   @TestFactory
+  @Tag("simulation")
   List<DynamicTest> scalingDownKilledAtAnyCallAndAgainOnRetry() {
     return atEveryTwoCalls(DOWN);
   }

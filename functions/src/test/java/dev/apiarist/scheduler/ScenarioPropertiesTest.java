@@ -15,9 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests properties of the simulation on random swarms. */
+@Tag("simulation")
 class ScenarioPropertiesTest {
   private static final int SWARM_COUNT = 3000;
   private static final SimulationRuns RUNS = new SimulationRuns(5, 11);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The seeds that every build plays, and what they must show together. */
+/** The seeds that CI plays, and what they must show together. */
 final class FixedSeeds {
   static final int FIRST = 1;
   static final int COUNT = 100;

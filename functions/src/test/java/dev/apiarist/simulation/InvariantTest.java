@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,6 +25,7 @@ class InvariantTest {
 
   @ParameterizedTest
   @MethodSource("dev.apiarist.simulation.PlantedBug#all")
+  @Tag("simulation")
   void catchesItsPlantedBug(PlantedBug planted) {
     Predicate<Violation> wanted = violation -> violation.invariant() == planted.invariant();
 
@@ -36,6 +38,7 @@ class InvariantTest {
 
   @ParameterizedTest
   @MethodSource("stories")
+  @Tag("simulation")
   void findsNothingWithoutTheBug(Story story) {
     assertThat(new World(story).play()).as("%s", story).isEmpty();
   }

@@ -11,9 +11,11 @@ import dev.apiarist.fake.FunctionKilledError;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A relief keeps all its state in Swarm, so only its writes to Swarm divide it into steps. */
+@Tag("simulation")
 class ReliefInterruptionTest {
   private static final Story STORY =
       Story.parse(

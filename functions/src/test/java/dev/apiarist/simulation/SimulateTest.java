@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class SimulateTest {
 
   /** Each JVM iterates over {@code Set.of} and {@code Map.of} in another order. */
   @Test
+  @Tag("slow")
   void playsASeedInTheSameWayInAnotherJvm() throws Exception {
     List<String> arguments = List.of("--seeds", "4", "--shrink", "0", "--trace");
     List<String> command = new ArrayList<>();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,11 +25,34 @@ class SimulationTest {
   /** Faults of the controller that are not fixed yet. A first line names the violation. */
   private static final Path KNOWN = SAVED.resolve("known");
 
-  /** Several tests look at each seed, which is played only once. */
+  /** Several tests look at each seed, which a JVM plays only once. */
   private static final Map<Long, StoryResult> RESULTS = new ConcurrentHashMap<>(FixedSeeds.COUNT);
 
-  static List<Path> saved() throws IOException {
-    return stories(SAVED);
+  /** The quick tests play one saved story in so many. */
+  private static final int SAMPLING = 40;
+
+  /** Fixed seeds with short stories, for the quick tests. */
+  private static final List<Long> SAMPLED_SEEDS = List.of(4L, 12L, 25L, 40L);
+
+  static Stream<Path> sampledStories() throws IOException {
+    return stories(SAVED).stream().filter(SimulationTest::isSampled);
+  }
+
+  static Stream<Path> otherStories() throws IOException {
+    return stories(SAVED).stream().filter(it -> !isSampled(it));
+  }
+
+  static Stream<Long> otherSeeds() {
+    return FixedSeeds.all().boxed().filter(it -> !SAMPLED_SEEDS.contains(it));
+  }
+
+  static List<Long> sampledSeeds() {
+    return SAMPLED_SEEDS;
+  }
+
+  /** By name, so that a new story does not change which others are sampled. */
+  private static boolean isSampled(Path name) {
+    return name.toString().hashCode() % SAMPLING == 0;
   }
 
   static List<Path> known() throws IOException {
@@ -36,7 +60,20 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @MethodSource("saved")
+  @MethodSource("sampledStories")
+  void keepsItsPromisesInASampleOfTheStories(Path name) throws IOException {
+    keepsItsPromisesInASavedStory(name);
+  }
+
+  @ParameterizedTest
+  @MethodSource("sampledSeeds")
+  void keepsItsPromisesInASampleOfTheSeeds(long seed) {
+    keepsItsPromisesInTheStoryOfASeed(seed);
+  }
+
+  @ParameterizedTest
+  @MethodSource("otherStories")
+  @Tag("simulation")
   void keepsItsPromisesInASavedStory(Path name) throws IOException {
     Path file = SAVED.resolve(name);
 
@@ -45,6 +82,7 @@ class SimulationTest {
 
   @ParameterizedTest
   @MethodSource("known")
+  @Tag("simulation")
   void stillFailsInAKnownStory(Path name) throws IOException {
     Path file = KNOWN.resolve(name);
     String summary = Files.readAllLines(file).getFirst();
@@ -56,7 +94,8 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.apiarist.simulation.FixedSeeds#all")
+  @MethodSource("otherSeeds")
+  @Tag("simulation")
   void keepsItsPromisesInTheStoryOfASeed(long seed) {
     List<Violation> broken =
         play(seed).violations().stream().filter(it -> it.invariant().isPromise()).toList();
@@ -65,6 +104,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("simulation")
   void fixedSeedsKeepTheBudgetsAndBoundsAndArmEveryCheck() {
     Budgets budgets = Budgets.forSeeds(FixedSeeds.COUNT);
     Census census = new Census();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class ApiaristAppTest {
     }
 
     @Test
+    @Tag("slow")
     void warnsOfTrustPoliciesAboveTheDefaultQuota() throws IOException {
       List<String> groups = IntStream.range(0, 24).mapToObj("team-group-%02d"::formatted).toList();
       String yaml =
@@ -150,6 +152,7 @@ class ApiaristAppTest {
     }
 
     @Test
+    @Tag("slow")
     void reportsAClusterThatIsTooLargeForOneStack() throws IOException {
       String tags =
           IntStream.range(0, 40)

@@ -26,10 +26,12 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lists what CDK apps compile against: this module's public classes, and the types they name. */
+@Tag("slow")
 class InterfaceTest {
   private static final Path CLASSES = RecordedInterface.classesBeside(ApiaristApp.class);
   private static final Pattern OUR_TYPE = Pattern.compile("dev\\.apiarist\\.[\\w.$]+");

@@ -18,11 +18,13 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class AwsLoginTest {
   private static final String KEYS = "aws_access_key_id = %s\naws_secret_access_key = secret\n";
   private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));

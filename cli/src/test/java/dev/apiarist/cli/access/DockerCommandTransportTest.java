@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -293,6 +294,7 @@ class DockerCommandTransportTest {
   }
 
   @Test
+  @Tag("slow")
   void replacesASilentConnection() {
     List<String> answersOnce =
         List.of("sh", "-c", "printf 'HTTP/1.1 204\\r\\n\\r\\n'; exec sleep 600");

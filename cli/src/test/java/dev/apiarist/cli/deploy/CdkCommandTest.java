@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -213,6 +214,7 @@ class CdkCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void recognisesTheWebhookAndTheSizesOfARealTemplate() throws Exception {
     // The functions are not packaged before the unit tests, and the template needs only a file.
     Checkout.writePrivately(new Checkout(release).functionArtifact(), "");

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * follows a cluster through several commands.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class RealCdkTest {
   private static final String DEPLOY = "deploy --require-approval=never ";
   private static final String PLACE = "Account " + LocalCloud.ACCOUNT + " in " + LocalCloud.REGION;

@@ -105,8 +105,8 @@ class LauncherBuildTest extends LauncherCheckout {
 
   @ParameterizedTest
   @CsvSource({"test, OneTest TwoTest", "test --share 2, OneTest", "test --share all, ''"})
-  void testLeavesOutTheOtherShares(String command, String leftOut) throws IOException {
-    Command.Result tests = launch(command.split(" ", -1));
+  void mavenLeavesOutTheOtherShares(String command, String leftOut) throws IOException {
+    Command.Result tests = launch((command + " -pl e2e").split(" ", -1));
 
     assertThat(tests.succeeded()).as(tests.error()).isTrue();
     Path list = checkout.resolve("target/left-out");
@@ -184,7 +184,7 @@ class LauncherBuildTest extends LauncherCheckout {
     fakeProgram("bin/apt-get", "exit 1");
     fakeProgram("bin/shellcheck", "exit 0");
 
-    Command.Result tests = launch("test");
+    Command.Result tests = launch("test", "--only", "slow");
 
     if (Files.isReadable(Path.of("/etc/debian_version"))) {
       assertThat(tests.error()).contains("sudo apt-get install --no-install-recommends shellcheck");

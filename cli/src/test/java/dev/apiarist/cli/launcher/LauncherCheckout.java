@@ -24,8 +24,8 @@ abstract class LauncherCheckout {
     temporary = Files.createDirectories(checkout.resolve("tmp"));
     Files.createDirectories(checkout.resolve("local/src"));
     copy("apiarist", "local/docker.sh", "dev/commands.sh", "dev/compile.sh", "dev/version.sh");
+    copy("dev/test.sh", "dev/suites.sh", "dev/shares.sh");
     Files.writeString(checkout.resolve("dev/shares.txt"), "# Shares\n1 a/OneTest\n2 a/TwoTest\n");
-    Files.createDirectories(checkout.resolve("benchmarks/target"));
     Files.createDirectories(checkout.resolve("cli/target"));
     Files.writeString(checkout.resolve("cli/target/classpath"), "some.jar");
     Files.writeString(checkout.resolve("pom.xml"), "");
@@ -38,6 +38,7 @@ abstract class LauncherCheckout {
     fakeProgram("bin/node", "echo v22.1.0");
     fakeProgram("bin/docker", "exit 0");
     fakeProgram("bin/dpkg-query", "echo installed");
+    fakeProgram("bin/apt-cache", "exit 0");
     setUserId(1000);
   }
 

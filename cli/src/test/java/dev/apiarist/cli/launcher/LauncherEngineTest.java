@@ -12,9 +12,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which Docker engine the launcher uses, and when it starts and stops one. */
+@Tag("slow")
 class LauncherEngineTest extends LauncherCheckout {
   @Test
   void benchAndStatusNeedNoDockerEngine() throws IOException {
@@ -150,7 +152,7 @@ class LauncherEngineTest extends LauncherCheckout {
           "echo 'Apache Maven 3.9.9'; [ \"$4\" != verify ] || \"$CHECKOUT/apiarist\" down --purge"
               + " >\"$CHECKOUT/down.log\" 2>&1");
 
-      Command.Result test = launch("test");
+      Command.Result test = launch("test", "-pl", "e2e");
 
       assertThat(test.succeeded()).as(test.error()).isTrue();
       assertThat(checkout.resolve("down.log"))
@@ -170,7 +172,7 @@ class LauncherEngineTest extends LauncherCheckout {
     void downStopsTheEngineAfterAnotherCommandWasKilled() throws IOException {
       fakeProgram(
           "bin/mvn", "echo 'Apache Maven 3.9.9'; [ \"$4\" != verify ] || kill -KILL \"$PPID\"");
-      assertThat(launch("test").succeeded()).isFalse();
+      assertThat(launch("test", "-pl", "e2e").succeeded()).isFalse();
       long engine = enginePid();
 
       launch("down");

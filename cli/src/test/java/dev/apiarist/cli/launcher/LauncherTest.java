@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -172,6 +173,7 @@ class LauncherTest extends LauncherCheckout {
 
   @ParameterizedTest
   @MethodSource("commands")
+  @Tag("slow")
   void printsTheUsageAndDoesNothingElse(String command) throws IOException {
     assertThat(launch(command, "--help").output()).startsWith("Usage: ./apiarist ");
 

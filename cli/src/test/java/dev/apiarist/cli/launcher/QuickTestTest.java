@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs {@code ./apiarist test CLASS} with the real compiler, in a project of two modules. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class QuickTestTest extends LauncherCheckout {
   private static final String MAIN = "functions/src/main";
 

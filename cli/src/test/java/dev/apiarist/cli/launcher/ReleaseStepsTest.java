@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the version of a checkout, and the steps of the release workflow. */
+@Tag("slow")
 class ReleaseStepsTest extends LauncherCheckout {
   private static final String COMMIT =
       "git init -q; git add pom.xml; git -c user.name=a -c user.email=a@example.com commit -qm a;";

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the CLI and Docker's client against the fake Swarm. */
+@Tag("slow")
 class RunCommandTest {
   private final TestStack stack = new TestStack();
   private volatile String created = "{}";

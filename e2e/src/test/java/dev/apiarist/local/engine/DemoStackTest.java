@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the program of {@code stacks/demo} with this machine's Python. */
 @Timeout(120)
+@Tag("slow")
 class DemoStackTest {
   private static final Path STACK = Path.of("..", "stacks", "demo").toAbsolutePath().normalize();
   private static final Duration LIMIT = Duration.ofSeconds(40);

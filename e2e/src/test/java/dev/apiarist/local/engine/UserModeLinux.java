@@ -15,8 +15,11 @@ final class UserModeLinux {
   private static final String KERNEL = "/usr/bin/linux.uml";
   private static final Path RESOURCES = Path.of("src/test/resources/dev/apiarist/local/engine");
 
-  /** Its source says why the kernel needs it. */
-  private static final Path LIBRARY = Path.of("target/whole-xstate.so");
+  /**
+   * Its source says why the kernel needs it. Shares that run side by side each compile their own.
+   */
+  private static final Path LIBRARY =
+      Path.of("target/whole-xstate-" + ProcessHandle.current().pid() + ".so");
 
   private static boolean isCompiled;
 

@@ -25,9 +25,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class CertificateAuthorityTest {
   private static final Instant NOW = Instant.parse("2026-11-21T08:00:00.123Z");
 

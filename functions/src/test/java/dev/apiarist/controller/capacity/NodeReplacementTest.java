@@ -21,11 +21,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group has a node for 73 dollars a month, and another size would do for 15 dollars. */
+@Tag("simulation")
 class NodeReplacementTest {
   private static final GroupName SMALL = CapacityTestCluster.name("web.2x4");
 

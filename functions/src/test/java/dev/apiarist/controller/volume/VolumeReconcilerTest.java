@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -607,6 +608,7 @@ class VolumeReconcilerTest {
 
   /** Creates a volume, and moves it after a power cut. */
   @TestFactory
+  @Tag("simulation")
   List<DynamicTest> survivesAKilledFunctionBeforeEachCall() {
     LifecycleTestCluster undisturbed = play(Interruptions.NEVER);
     return Interruptions.testEach(

@@ -44,6 +44,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.ListAssert;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -559,6 +560,7 @@ class NodeRemovalTest {
   }
 
   @Test
+  @Tag("simulation")
   void aNodeThatRunsOutOfTimeAgainWaitsForADay() {
     Surplus group = new Surplus(2);
     group.cluster.swarm.simulate(
@@ -700,11 +702,13 @@ class NodeRemovalTest {
   }
 
   @TestFactory
+  @Tag("simulation")
   List<DynamicTest> aKilledControllerStillRemovesTheNode() {
     return killed(2, _ -> {}, Surplus::assertGone);
   }
 
   @TestFactory
+  @Tag("simulation")
   List<DynamicTest> aKilledControllerStillRollsBack() {
     return killed(
         1,

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,6 +82,7 @@ class ControllerTriggersTest {
     /** https://docs.aws.amazon.com/eventbridge/latest/APIReference/API_PutRule.html */
     @ParameterizedTest
     @CsvSource({"30, ''", "10, 'sizes: any'"})
+    @Tag("slow")
     void fitAPatternWithTheLongestNames(int groups, String key) {
       String names =
           IntStream.range(10, 10 + groups)

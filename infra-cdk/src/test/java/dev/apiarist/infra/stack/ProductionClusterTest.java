@@ -15,11 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Applies the changes of docs/production.md to the cluster of the tutorial. */
+@Tag("slow")
 class ProductionClusterTest {
   private static final Pattern YAML = Pattern.compile("(?s)```yaml\n(.*?)```");
 

@@ -8,6 +8,7 @@ import dev.apiarist.infra.config.ConfigReader;
 import dev.apiarist.json.Json;
 import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ResourceNamesTest {
@@ -55,6 +56,7 @@ class ResourceNamesTest {
           entry("AWS::SQS::Queue QueueName", 80));
 
   @Test
+  @Tag("slow")
   void awsAcceptsAllNamesOfTheLongestClusterAndGroup() {
     String cluster = "c".repeat(24);
     StackView stack =

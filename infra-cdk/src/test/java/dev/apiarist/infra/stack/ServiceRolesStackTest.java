@@ -2,8 +2,10 @@ package dev.apiarist.infra.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ServiceRolesStackTest {
   private static final String CLUSTER = "cluster: hive\ngroups: {web: {max: 2}, batch: {max: 2}}\n";
   private static final String ORDERS =

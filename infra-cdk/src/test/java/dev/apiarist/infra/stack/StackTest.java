@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ class StackTest {
   private final StackView stack = Stacks.example();
 
   @Test
+  @Tag("slow")
   void synthesisIsReproducible() {
     assertThat(Stacks.synthesise(ConfigReader.read(Stacks.EXAMPLE)).text())
         .isEqualTo(Stacks.synthesise(ConfigReader.read(Stacks.EXAMPLE)).text());

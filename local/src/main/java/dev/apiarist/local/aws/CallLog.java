@@ -56,7 +56,9 @@ public final class CallLog {
       String type, String ref, Map<String, @Nullable Object> properties) {
     if (file == null && folder.isPresent()) {
       try {
-        file = Files.createTempFile(Files.createDirectories(folder.get()), "", ".jsonl");
+        // By this name, a suite of tests removes the files of its last run.
+        String prefix = System.getProperty("apiarist.suite", "test") + ".";
+        file = Files.createTempFile(Files.createDirectories(folder.get()), prefix, ".jsonl");
       } catch (IOException unwritable) {
         throw new UncheckedIOException(unwritable);
       }

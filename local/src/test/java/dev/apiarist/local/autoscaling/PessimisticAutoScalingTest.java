@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -38,6 +39,7 @@ class PessimisticAutoScalingTest {
   }
 
   @Test
+  @Tag("slow")
   void throttlesAndCutsPagesInTheSameWayForASeed() {
     List<String> first = answers(1);
 

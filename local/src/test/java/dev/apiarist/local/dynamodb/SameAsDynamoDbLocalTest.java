@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Sends each request to the local cloud's table and to DynamoDB Local. Both must give the same
  * answer or the same error code.
  */
+@Tag("slow")
 class SameAsDynamoDbLocalTest {
   private static final String OK = "OK";
   private static final String INVALID = "ValidationException";

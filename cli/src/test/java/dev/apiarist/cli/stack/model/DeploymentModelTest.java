@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Plays generated histories of deployments and rollbacks, and checks each {@link Property}. {@code
  * -Dmodel.seed=N} sets the first seed, and {@code -Dmodel.seeds=N} how many follow.
  */
+@Tag("simulation")
 class DeploymentModelTest {
   private static final long FIRST = Long.getLong("model.seed", 1);
   private static final int USUAL_SEEDS = 40;

@@ -1,0 +1,85 @@
+package dev.apiarist.cli.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.program.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@code .ci/run} with steps that only note their arguments. */
+@Tag("slow")
+class CiRunTest extends LauncherCheckout {
+  @BeforeEach
+  void fakeTheSteps() throws IOException {
+    copy(".ci/run");
+    fakeProgram("apiarist", "exit 0");
+    fakeProgram(".ci/step", "echo \"$*\" >>steps; [ ! -e \"broken/$1\" ]");
+  }
+
+  private Command.Result ci(String... arguments) throws IOException {
+    write("steps", "");
+    return run(".ci/run", Map.of(), arguments);
+  }
+
+  private List<String> steps() throws IOException {
+    return Files.readAllLines(checkout.resolve("steps"));
+  }
+
+  @Test
+  void runsEachListedStepOnceWithTheShareThatTheCommitChooses() throws IOException {
+    fakeProgram("bin/git", "echo 0000003abc");
+    List<String> listed = ci("--list").output().lines().toList();
+
+    assertThat(ci().succeeded()).isTrue();
+    assertThat(steps())
+        .containsExactlyInAnyOrderElementsOf(listed)
+        .contains("test", "share-2")
+        .doesNotContain("share-1", "compat")
+        .endsWith("judges");
+  }
+
+  @Test
+  void goesOnAfterFailuresAndPrintsTheCommandThatRepeatsThem() throws IOException {
+    write("broken/simulation", "");
+    write("broken/share-1", "");
+
+    Command.Result result = ci("--all");
+
+    assertThat(result.succeeded()).isFalse();
+    assertThat(result.output())
+        .containsPattern("share-1 +FAILED +\\d+\nshare-2 +passed")
+        .containsPattern("judges +passed")
+        .endsWith(": .ci/run --all simulation share-1 judges");
+
+    ci("--all", "simulation", "share-1");
+
+    assertThat(steps()).containsExactlyInAnyOrder("simulation --all", "share-1 --all");
+  }
+
+  @Test
+  void aKilledStepFailsWhateverItsEarlierResultAndTheNextOneRuns() throws IOException {
+    assertThat(ci("lint", "test").succeeded()).isTrue();
+    fakeProgram(".ci/step", "[ \"$1\" = test ] || kill -KILL \"$PPID\"");
+
+    assertThat(ci("lint", "test").output()).endsWith("failed steps: .ci/run lint");
+  }
+
+  @Test
+  void hasAStepForEverySuite() throws IOException {
+    fakeProgram("suites", "cd \"$CHECKOUT\"; bash -c '. dev/suites.sh; all_suites'");
+    String suites = run("suites", Map.of()).output().replace("quick", "test");
+
+    assertThat(ci("--all", "--list").output().lines()).contains(suites.split("\n", -1));
+  }
+
+  @Test
+  void refusesAnUnknownStep() throws IOException {
+    assertThat(ci("test", "share-3").error()).contains("Usage", "share-2");
+    assertThat(steps()).isEmpty();
+  }
+}

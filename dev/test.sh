@@ -1,0 +1,122 @@
+#!/usr/bin/env bash
+# ./apiarist test: reads the arguments, and runs suites, single classes or Maven.
+
+# shellcheck source=suites.sh
+source "$ROOT/dev/suites.sh"
+
+choose_tests() {
+  cd "$ROOT" || exit
+  case "${1:-}" in
+    --all) exec .ci/run "$@" ;;
+    --only) test_suites "${@:2}" ;;
+    --machines) test_machines "${@:2}" ;;
+    --week) test_week "${@:2}" ;;
+    '' | -* | *:*) test_with_options "$@" ;; # A goal of Maven has a colon.
+    *) test_classes "$@" ;;
+  esac
+}
+
+# test_machines [CLASS[#METHOD]]... [-DNAME=VALUE]...: the tests with guests in QEMU. Their names end with IT, so Maven does not run them.
+test_machines() {
+  local void="$ROOT/target/machines/void" reasons status=0
+  { [[ "$(id -u)" -eq 0 && "$(uname -m)" == x86_64 ]] && on_debian; } || fail "Real machines need root on Debian or Ubuntu, on x86_64."
+  need_packages qemu-system-x86 qemu-utils genisoimage dpkg-dev e2fsprogs iproute2 iptables gcc libc6-dev
+  [[ " $*" == *' '[!-]* ]] || set -- NodeSurvivalIT DefaultNetworkingIT "$@"
+  rm -f "$void"
+  test_classes "$@" || status=$?
+  [[ -e "$void" ]] || return "$status"
+  mapfile -t reasons <"$void"
+  fail "This run is void, because a guest starved. Repeat it with a free CPU for each guest." "${reasons[@]}"
+}
+
+# test_week [WeekIT#METHOD] [-DNAME=VALUE]...
+test_week() {
+  [[ " $*" == *' '[!-]* ]] || set -- WeekIT "$@"
+  test_classes "$@"
+}
+
+# test_with_options [--lint] [--share N] [ARGUMENTS FOR MAVEN]
+test_with_options() {
+  local share=none lint=false arguments=() suites=(quick)
+  while [[ $# -gt 0 ]]; do
+    case "$1" in
+      --lint) lint=true ;;
+      --share) share="${2:-}" && shift ;;
+      --share=*) share="${1#*=}" ;;
+      --all | --only | --machines | --week) fail "$1 must be the first argument." "See ./apiarist test --help" ;;
+      *) arguments+=("$1") ;;
+    esac
+    shift || true
+  done
+  [[ "$share" == none || "$share" == all ]] || is_suite "share-$share" ||
+    fail "There is no share '$share'." "Name a number from dev/shares.txt, or all."
+  if [[ ${#arguments[@]} -gt 0 ]]; then
+    test_with_maven "$lint" "$share" "${arguments[@]}"
+    return
+  fi
+  case "$share" in
+    none) ;;
+    all) mapfile -t suites < <(all_suites) ;;
+    *) suites=("${TAGGED_SUITES[@]}" "share-$share") ;;
+  esac
+  if "$lint"; then suites+=(lint); fi
+  test_suites "${suites[@]}"
+}
+
+# test_with_maven LINT SHARE ARGUMENTS: runs `mvn verify` without the other shares.
+test_with_maven() {
+  local verify=(verify -Dsurefire.excludesFile="$ROOT/target/left-out" "${@:3}")
+  find_test_tools
+  find_maven
+  mkdir -p target
+  # The first pattern is Surefire's default, which this file replaces.
+  echo '**/*$*' >target/left-out
+  [[ "$2" == all ]] || { dev/shares.sh all && dev/shares.sh "share-$2"; } | sort | uniq -u | sed 's#\.#/#g; s#$#.java#' >>target/left-out
+  if "$1"; then
+    lint_scripts
+    maven_with_linters "${verify[@]}"
+  else
+    maven_without_linters -Dmaven.test.skip=false "${verify[@]}"
+  fi
+}
+
+# test_classes CLASS[$NESTED][#METHOD]... [-DNAME=VALUE]...: a class is a simple name, a qualified name or a file.
+test_classes() {
+  local argument name matches file tests=() properties=() status=0
+  for argument in "$@"; do
+    case "$argument" in
+      -D*) properties+=("$argument") && continue ;;
+      -*) fail "$argument does not go with the name of a class." "For Maven: ./apiarist test -pl MODULE -am -Dtest=CLASS …" ;;
+    esac
+    name="${argument%%[#$]*}" && file="${name%.java}" && file="${file##*src/test/java/}"
+    mapfile -t matches < <(find -- */src/test/java -ipath "*/${file//.//}.java")
+    [[ ${#matches[@]} -gt 0 ]] || fail "There is no test class $file." "Name a class, such as ConsolidationTest, or its file."
+    for file in "${matches[@]}"; do tests+=("${file%.java}${argument#"$name"}"); done
+  done
+  for name in "${tests[@]}"; do test_class "$name" "${properties[@]}" || status=1; done
+  return "$status"
+}
+
+# test_class FILE[$NESTED][#METHOD] [PROPERTIES]: the file has no ending. A JVM for each, so that no name passes without a test.
+test_class() {
+  local module="${1%%/*}" file="${1%%[#$]*}.java" name="${1#*/java/}" status=0
+  local options=("${TEST_JVM[@]}") selected
+  name="${name//\//.}"
+  selected=(--select-class "${name%%#*}")
+  [[ "$name" != *'#'* ]] || selected+=(--include-methodname ".*#${name#*#}")
+  [[ "$file" != */simulation/* ]] || options=("${SIMULATION_JVM[@]}")
+  compile "$module"
+  if [[ "$module" == e2e ]] || needs_docker "$file"; then
+    # The quick tests of e2e need no Docker.
+    if needs_docker "$file"; then find_test_tools; else find_node; fi
+    build
+    class_path+=":$ROOT/functions/target" # the CDK app looks for apiarist-lambda.zip on the class path
+  fi
+  say "$name"
+  (cd "$module" && start_junit "${options[@]}" "${@:2}" "${JUNIT[@]}" --details=summary "${selected[@]}") || status=$?
+  [[ "$status" -ne 2 ]] || say "$name has no test that can run here."
+  return "$status"
+}
+
+# needs_docker FILE: a class may inherit its tag from a contract.
+needs_docker() { [[ "$1" == *IT.java ]] || grep -qE '@Tag\("integration"\)|extends Real\w+Contract' "$1"; }
