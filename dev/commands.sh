@@ -7,6 +7,7 @@ readonly SIMULATION_JVM=(-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmall
 
 # The programs that the tests with the tag "slow" need.
 find_test_programs() {
+  command -v docker >/dev/null || find_docker # for its client
   if on_debian; then
     need_packages shellcheck jq python3 curl wget openssl openssh-client procps haproxy zip unzip
     # In a container, the package starts no server.

@@ -33,6 +33,12 @@ modules_of() {
   done
 }
 
+# classes_of SUITE MODULE: the classes among whose tests the tags choose.
+classes_of() {
+  [[ "$1" != share-* ]] || { dev/shares.sh "$1" && return; }
+  find "$2/src/test/java" -name '*Test.java' | sed 's#.*/src/test/java/##; s#\.java$##; s#/#.#g' | grep -vxF "$(dev/shares.sh all)" | LC_ALL=C sort
+}
+
 needs_engines() { [[ "$1" == integration || "$1" == share-* ]]; }
 
 # test_suites SUITE...: "lint" may be among them.
@@ -48,12 +54,8 @@ test_suites() {
   for suite in "$@"; do
     if needs_engines "$suite"; then find_test_tools; elif [[ "$suite" == slow ]]; then find_test_programs; fi
   done
-  if [[ " $* " == *' lint '* ]]; then
-    lint_scripts
-    build_tests_with maven_with_linters
-  else
-    build_tests
-  fi
+  for suite in "$@"; do lock_suite "$suite"; done
+  build_for "$@"
   [[ ${#suites[@]} -gt 0 ]] || return 0
 
   trap stop_modules EXIT
@@ -62,6 +64,25 @@ test_suites() {
   counts "$passed" "$failed" "$skipped"
   [[ "$failed" -eq 0 ]]
 }
+
+# lock_suite SUITE: until this command ends, because a second run would mix its reports with these.
+lock_suite() {
+  local lock
+  mkdir -p target/locks
+  exec {lock}>"target/locks/$1"
+  flock --nonblock "$lock" || fail "The suite $1 is already running in this checkout, or is named twice."
+}
+
+# build_for SUITE...: waits for the build of another suite.
+build_for() {
+  flock 5
+  if [[ " $* " == *' lint '* ]]; then
+    lint_scripts
+    build_tests_with maven_with_linters
+  else
+    build_tests
+  fi
+} 5>target/locks/build
 
 lint_scripts() {
   if ! command -v shellcheck >/dev/null && on_debian; then need_packages shellcheck; fi
@@ -90,7 +111,9 @@ run_suite() {
   say "running the suite $1 (logs: ${REPORTS#"$ROOT/"}/$1)"
   for module in $(modules_of "$1"); do
     await_modules "$1" $((limit - 1))
+    set -m # for a process group, with the programs that the tests start
     start_module "$1" "$module" </dev/null >"$REPORTS/$1/$module.log" 2>&1 &
+    set +m
     running[$!]="$module" started[$!]=$SECONDS
   done
   await_modules "$1" 0
@@ -110,26 +133,23 @@ await_modules() {
   done
 }
 
-# Ctrl-C does not reach jobs in the background.
 stop_modules() {
   local process
-  for process in $(jobs -p); do kill "$process" 2>/dev/null || true; done
+  for process in $(jobs -p); do kill -- "-$process" 2>/dev/null || true; done
   wait
 }
 
 # start_module SUITE MODULE
 start_module() {
-  local options=("${TEST_JVM[@]}") classes=(--include-classname '[^$]*Test')
-  case "$1" in
-    simulation) options=("${SIMULATION_JVM[@]}") ;;
-    integration) classes+=(--exclude-classname "$(dev/shares.sh all | paste -s -d '|' -)") ;;
-    share-*) classes=(--include-classname "$(dev/shares.sh "$1" | paste -s -d '|' -)") ;;
-  esac
+  local options=("${TEST_JVM[@]}") classes
+  # A scan of the class path would silently skip a class that cannot be loaded.
+  mapfile -t classes < <(classes_of "$1" "$2")
+  [[ "$1" != simulation ]] || options=("${SIMULATION_JVM[@]}")
   if needs_engines "$1"; then options+=(-Djunit.jupiter.execution.parallel.mode.classes.default=concurrent); fi
-  cd "$2" || exit
+  cd "$ROOT/$2" || exit
   class_path="$PWD/target/test-classes:$PWD/target/classes:$(<target/suite-classpath)"
   start_junit "${options[@]}" -Dapiarist.suite="$1" -Dapiarist.report="$REPORTS/$1/$2" "${JUNIT[@]}" --details=none \
-    --scan-classpath "$PWD/target/test-classes" --include-tag "$(tags_of "$1")" "${classes[@]}"
+    --include-tag "$(tags_of "$1")" "${classes[@]/#/--select-class=}"
 }
 
 # Starts Java with `class_path`, and with the variables that the POMs give to Surefire.
@@ -140,15 +160,19 @@ start_junit() {
   exec "$JAVA_HOME/bin/java" -ea --enable-native-access=ALL-UNNAMED -cp "$class_path" "$@"
 }
 
+# is_cut_off REPORT: a test may have ended its JVM, even with status 0.
+is_cut_off() { [[ -e "$1.tsv" ]] && ! grep -q '^end' "$1.tsv"; }
+
 # report_module REPORT STATUS SECONDS: prints the module's failures and counts, and adds these to the totals of test_suites.
 report_module() {
-  local passes failures skips ends
+  local passes failures skips
   touch "$1.tsv" "$1.failures"
-  read -r passes failures skips ends < <(awk '{ n[$1]++ } END { print +n["passed"], +n["failed"], +n["skipped"], +n["end"] }' "$1.tsv")
+  read -r passes failures skips < <(awk '{ n[$1]++ } END { print +n["passed"], +n["failed"], +n["skipped"] }' "$1.tsv")
   cat "$1.failures"
-  if [[ "$ends" -eq 0 || ("$2" -ne 0 && "$failures" -eq 0) ]]; then
-    echo "FAILED: the tests of ${1##*/} stopped with status $2. The end of ${1#"$ROOT/"}.log:"
-    tail -n 30 "$1.log"
+  if is_cut_off "$1" || [[ "$2" -ne 0 && "$failures" -eq 0 ]]; then
+    echo "FAILED: the tests of ${1##*/} stopped with status $2. The start and end of ${1#"$ROOT/"}.log:"
+    head -n 10 "$1.log"
+    tail -n +11 "$1.log" | tail -n 30
     failures=$((failures + 1))
   fi
   printf '  %-10s %4d s  %s\n' "${1##*/}" "$3" "$(counts "$passes" "$failures" "$skips")"

@@ -6,6 +6,7 @@ source "$ROOT/dev/suites.sh"
 
 choose_tests() {
   cd "$ROOT" || exit
+  if LC_ALL=C grep -q '[^ -~]' <<<"$ROOT$HOME"; then use_utf8; fi
   case "${1:-}" in
     --all) exec .ci/run "$@" ;;
     --only) test_suites "${@:2}" ;;
@@ -89,7 +90,7 @@ test_classes() {
       -*) fail "$argument does not go with the name of a class." "For Maven: ./apiarist test -pl MODULE -am -Dtest=CLASS …" ;;
     esac
     name="${argument%%[#$]*}" && file="${name%.java}" && file="${file##*src/test/java/}"
-    mapfile -t matches < <(find -- */src/test/java -ipath "*/${file//.//}.java")
+    mapfile -t matches < <(LC_ALL=C find -- */src/test/java -ipath "*/${file//.//}.java")
     [[ ${#matches[@]} -gt 0 ]] || fail "There is no test class $file." "Name a class, such as ConsolidationTest, or its file."
     for file in "${matches[@]}"; do tests+=("${file%.java}${argument#"$name"}"); done
   done
@@ -100,7 +101,7 @@ test_classes() {
 # test_class FILE[$NESTED][#METHOD] [PROPERTIES]: the file has no ending. A JVM for each, so that no name passes without a test.
 test_class() {
   local module="${1%%/*}" file="${1%%[#$]*}.java" name="${1#*/java/}" status=0
-  local options=("${TEST_JVM[@]}") selected
+  local options=("${TEST_JVM[@]}") selected report="$ROOT/target/report-$$"
   name="${name//\//.}"
   selected=(--select-class "${name%%#*}")
   [[ "$name" != *'#'* ]] || selected+=(--include-methodname ".*#${name#*#}")
@@ -113,8 +114,10 @@ test_class() {
     class_path+=":$ROOT/functions/target" # the CDK app looks for apiarist-lambda.zip on the class path
   fi
   say "$name"
-  (cd "$module" && start_junit "${options[@]}" "${@:2}" "${JUNIT[@]}" --details=summary "${selected[@]}") || status=$?
+  (cd "$ROOT/$module" && start_junit "${options[@]}" -Dapiarist.report="$report" "${@:2}" "${JUNIT[@]}" --details=summary "${selected[@]}") || status=$?
   [[ "$status" -ne 2 ]] || say "$name has no test that can run here."
+  if is_cut_off "$report"; then say "Java stopped before the end of $name." && status=1; fi
+  rm -f "$report".*
   return "$status"
 }
 

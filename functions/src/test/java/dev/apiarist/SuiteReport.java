@@ -44,6 +44,11 @@ public final class SuiteReport implements TestExecutionListener {
   }
 
   @Override
+  public void testPlanExecutionStarted(TestPlan plan) {
+    append(".tsv", "");
+  }
+
+  @Override
   public void executionStarted(TestIdentifier test) {
     startNanos.put(test.getUniqueIdObject(), System.nanoTime());
   }

@@ -1,6 +1,7 @@
 package dev.apiarist;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -83,7 +84,7 @@ class SuiteReportTest {
   static class BrokenStart {
     @BeforeAll
     static void start() {
-      throw new IllegalStateException("no cloud");
+      fail("no cloud");
     }
 
     @Test

@@ -78,6 +78,13 @@ class CiRunTest extends LauncherCheckout {
   }
 
   @Test
+  void refusesASecondRunInTheCheckout() throws IOException {
+    fakeProgram(".ci/step", "[ \"$1\" = test ] || .ci/run test");
+
+    assertThat(ci("slow").output()).contains("already running");
+  }
+
+  @Test
   void refusesAnUnknownStep() throws IOException {
     assertThat(ci("test", "share-3").error()).contains("Usage", "share-2");
     assertThat(steps()).isEmpty();

@@ -26,6 +26,7 @@ abstract class LauncherCheckout {
     copy("apiarist", "local/docker.sh", "dev/commands.sh", "dev/compile.sh", "dev/version.sh");
     copy("dev/test.sh", "dev/suites.sh", "dev/shares.sh");
     Files.writeString(checkout.resolve("dev/shares.txt"), "# Shares\n1 a/OneTest\n2 a/TwoTest\n");
+    Files.createDirectories(checkout.resolve("benchmarks/target"));
     Files.createDirectories(checkout.resolve("cli/target"));
     Files.writeString(checkout.resolve("cli/target/classpath"), "some.jar");
     Files.writeString(checkout.resolve("pom.xml"), "");

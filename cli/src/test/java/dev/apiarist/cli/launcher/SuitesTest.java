@@ -19,8 +19,9 @@ class SuitesTest extends LauncherCheckout {
     for (String module : List.of("local", "e2e")) {
       write(module + "/target/suite-classpath", "some.jar");
     }
-    write("local/src/test/OneTest.java", "");
-    write("e2e/src/test/TwoTest.java", "@Tag(\"integration\")");
+    write("local/src/test/java/LocalTest.java", "");
+    write("e2e/src/test/java/UnlistedTest.java", "");
+    write("e2e/src/test/java/dev/apiarist/a/TwoTest.java", "@Tag(\"integration\")");
     fakeJunit("rows passed passed end");
   }
 
@@ -85,10 +86,10 @@ class SuitesTest extends LauncherCheckout {
 
     assertThat(checkout.resolve("target/reports/integration/e2e.log"))
         .content()
-        .contains("--exclude-classname dev.apiarist.a.OneTest|dev.apiarist.a.TwoTest");
+        .endsWith("integration --select-class=UnlistedTest\n");
     assertThat(checkout.resolve("target/reports/share-2/e2e.log"))
         .content()
-        .endsWith("integration --include-classname dev.apiarist.a.TwoTest\n");
+        .endsWith("integration --select-class=dev.apiarist.a.TwoTest\n");
   }
 
   @Test
@@ -106,6 +107,27 @@ class SuitesTest extends LauncherCheckout {
     assertThat(launch(Map.of("APIARIST_BUILD_IN_USE", checkout.toString()), "test").error())
         .contains("has changed during .ci/run");
     assertThat(checkout.resolve("mvn.log")).doesNotExist();
+  }
+
+  @Test
+  void aNamedClassFailsIfItEndsItsJvm() throws IOException {
+    fakeProgram("dev/compile.sh", "mkdir -p target");
+    fakeJunit("rows passed");
+
+    Command.Result result = launch("test", "LocalTest");
+
+    assertThat(result.succeeded()).isFalse();
+    assertThat(result.error()).contains("stopped before the end");
+  }
+
+  @Test
+  void refusesASecondRunOfASuite() throws IOException {
+    fakeJunit("[ \"$SECOND\" ] || SECOND=1 ../apiarist test; rows passed end");
+
+    assertThat(launch("test").output()).endsWith("2 passed, 0 failed");
+    assertThat(checkout.resolve("target/reports/quick/e2e.log"))
+        .content()
+        .contains("already running");
   }
 
   @Test
