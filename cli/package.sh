@@ -2,6 +2,7 @@
 # package.sh CHECKOUT OUT: writes a release of the built checkout to OUT. One archive has this machine's Java and Node.js,
 # and the portable one has neither.
 set -euo pipefail
+export LC_ALL=C.UTF-8 # In Turkish, [a-z] lacks the letter i.
 
 readonly CHECKOUT="$1" OUT="$2"
 VERSION="$("$CHECKOUT/dev/version.sh")"

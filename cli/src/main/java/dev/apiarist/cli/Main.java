@@ -42,6 +42,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -184,6 +185,8 @@ public final class Main {
   static CommandLine commands(Checkout checkout) {
     // The launcher script recognises a release by the same file.
     List<CommandGroup> groups = groups(Files.exists(checkout.root().resolve("lib/apiarist.jar")));
+    // The CLI speaks English, and picocli sorts options by the default locale.
+    Locale.setDefault(Locale.ROOT);
     CommandLine all = new CommandLine(new Main()).addSubcommand(new ServeCommand());
     for (CommandGroup group : groups) {
       for (CommandLine command : group.commands()) {

@@ -34,6 +34,7 @@ public final class Commands {
               .directory(directory.toFile())
               .redirectErrorStream(true)
               .redirectOutput(output.toFile());
+      builder.environment().put("LC_ALL", "C.UTF-8"); // as on the nodes' images
       builder.environment().putAll(environment);
       Process process = builder.start();
       process.getOutputStream().close();

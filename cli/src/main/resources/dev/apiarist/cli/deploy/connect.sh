@@ -69,7 +69,7 @@ hosts() {
     echo "ssh://$1"
     docker context ls --format '{{.DockerEndpoint}}'
   } |
-    sed -n 's|^ssh://\([a-z0-9.-]*\.apiarist\)$|\1|p' | sort -u
+    LC_ALL=C sed -n 's|^ssh://\([a-z0-9.-]*\.apiarist\)$|\1|p' | sort -u
 }
 
 # control_path: ssh fails if a socket's path has over 107 bytes, or 103 on macOS. It adds 58 bytes to the folder.

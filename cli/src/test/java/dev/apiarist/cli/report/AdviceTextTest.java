@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -69,6 +70,7 @@ class AdviceTextTest {
   }
 
   @Test
+  @Tag("slow") // It needs the docker command.
   void dockerAcceptsTheLinesOfAStack() throws IOException, InterruptedException {
     String shop =
         plan("--advice").replaceFirst("(?s).*(# stack shop\n.*?)(\n# stack .*|\\z)", "$1");

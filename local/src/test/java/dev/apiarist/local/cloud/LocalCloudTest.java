@@ -40,6 +40,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -220,6 +221,7 @@ class LocalCloudTest {
   }
 
   @Test
+  @Tag("slow") // It needs curl.
   void forwardsFromTheLoadBalancerToAnInstance() throws Exception {
     await(
         () -> {
@@ -261,6 +263,7 @@ class LocalCloudTest {
   }
 
   @Test
+  @Tag("slow") // It needs curl.
   void bootsAnInstanceAndSendsItsLaunchHookToTheFunction() throws Exception {
     await(
         () -> {

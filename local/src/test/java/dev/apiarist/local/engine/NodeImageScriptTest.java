@@ -35,9 +35,9 @@ class NodeImageScriptTest {
         echo "$*" >>"$FOLDER/log"
         case "$1 ${*: -1}" in
           images*) printf 'apiarist-node:%s\\n' today yesterday weeks-ago unknown ;;
-          *:weeks-ago) date -d '8 days ago' +%Y-%m-%d ;;
-          *:yesterday) date -d '1 day ago' +%Y-%m-%d ;;
-          *:today) date +%Y-%m-%d ;;
+          *:weeks-ago) date -u -d '8 days ago' +%Y-%m-%d ;;
+          *:yesterday) date -u -d '1 day ago' +%Y-%m-%d ;;
+          *:today) date -u +%Y-%m-%d ;;
           *:unknown) echo 0001-01-01 ;;
         esac\
         """);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +130,7 @@ class FunctionUrlServerTest {
   }
 
   @Nested
+  @Tag("slow") // It needs curl.
   class WithACallSignedByCurl {
     @Test
     void namesTheInstanceBehindTheRole() throws Exception {

@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow") // It needs the docker command.
 class RegistryLoginsTest {
   @Test
   void findsStoredLoginsAndThoseOfHelpers(@TempDir Path folder) throws IOException {

@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the real {@code docker} command, which needs no engine here. */
+@Tag("slow") // It needs the docker command.
 class StackReaderTest {
   private final StubEngine engine = new StubEngine();
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
