@@ -20,7 +20,7 @@ class ReleaseStepsTest extends LauncherCheckout {
   void createProject() throws IOException {
     copy(".ci/release");
     write("pom.xml", "<project>\n  <version>0.4.0-SNAPSHOT</version>\n");
-    fakeProgram("bin/gh", "echo \"gh $*\"; sha256sum --check SHA256SUMS");
+    fakeProgram("bin/gh", "echo \"gh $*\"; LC_ALL=C sha256sum --check SHA256SUMS");
   }
 
   private Command.Result shell(String script) throws IOException {

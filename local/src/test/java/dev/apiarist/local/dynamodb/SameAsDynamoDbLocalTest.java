@@ -1,5 +1,6 @@
 package dev.apiarist.local.dynamodb;
 
+import org.junit.jupiter.api.util.DefaultLocale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.json.Json;
@@ -197,6 +198,7 @@ class SameAsDynamoDbLocalTest {
 
   /** AWS documents two more words than DynamoDB Local refuses. */
   @Test
+  @DefaultLocale("en") // In Turkish, DynamoDB Local overlooks the words with an I.
   void refusesEveryReservedWord() {
     assertThat(Expressions.RESERVED_WORDS)
         .hasSize(573)
