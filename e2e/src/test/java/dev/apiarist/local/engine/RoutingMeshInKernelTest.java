@@ -21,6 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("integration")
 @Order(8)
+@Isolated("Its three engines share one processor, and miss heartbeats beside other tests")
 class RoutingMeshInKernelTest {
   private static final String CONFIGURATION =
       "{cluster: small, groups: {web: {min: 2, max: 2}}, ingress: {group: web, ports: [8080]}}";
