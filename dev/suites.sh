@@ -92,7 +92,7 @@ lint_scripts() {
 
 describe_other_suites() {
   cat <<'TEXT'
-Left out (CONTRIBUTING.md has the times):
+Left out (see CONTRIBUTING.md#suites):
   ./apiarist test --only simulation   the other stories and seeds
   ./apiarist test --only slow         tests that take long, or need programs such as curl, Python or Chromium
   ./apiarist test --all               all of these, the tests with Docker, the linters and the benchmarks; needs root
