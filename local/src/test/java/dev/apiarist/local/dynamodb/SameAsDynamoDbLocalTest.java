@@ -1,6 +1,5 @@
 package dev.apiarist.local.dynamodb;
 
-import org.junit.jupiter.api.util.DefaultLocale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.json.Json;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.DefaultLocale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
