@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("integration")
 @Order(8)
-@Isolated("Its three engines share one processor, and miss heartbeats beside other tests")
+@Isolated("Its three engines share one CPU, and miss heartbeats beside other tests")
 class RoutingMeshInKernelTest {
   private static final String CONFIGURATION =
       "{cluster: small, groups: {web: {min: 2, max: 2}}, ingress: {group: web, ports: [8080]}}";
