@@ -47,9 +47,22 @@ build_tests_with() {
   cp "$TESTS_BUILT" "$BUILD_ENDED"
 }
 
-# The folders of classes count too, because a build with ./mvnw may have failed since.
+# with_build_lock COMMAND: first waits for the build of another command. macOS has no flock, and runs only benchmarks.
+with_build_lock() {
+  mkdir -p "$ROOT/target/locks"
+  {
+    if on_linux; then flock 5; fi
+    "$@"
+  } 5>"$ROOT/target/locks/build"
+}
+
 build_tests() {
   find_jdk
+  with_build_lock build_stale_tests
+}
+
+# The folders of classes count too, because a build with ./mvnw may have failed since.
+build_stale_tests() {
   if is_built "$TESTS_BUILT" "$ROOT"/pom.xml "$ROOT"/*/{pom.xml,src} &&
     is_built "$BUILD_ENDED" "$ROOT"/*/target/{classes,test-classes} 2>/dev/null; then return; fi
   build_tests_with maven_without_linters

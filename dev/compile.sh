@@ -113,9 +113,7 @@ mkdir -p target
 exec 9>"$QUICK.lock"
 flock 9
 resolve_dependencies
-# pom.xml lists each module after the modules that it uses.
-mapfile -t modules < <(sed -n 's#.*<module>\(.*\)</module>#\1#p' pom.xml)
-for module in "${modules[@]}"; do
+for module in $(dev/modules.sh); do
   for part in "$module"/src/{main,test}; do
     if grep -qxF "$part" "$QUICK/$1/dependencies"; then compile "$part"; fi
   done

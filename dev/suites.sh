@@ -28,7 +28,7 @@ tags_of() {
 modules_of() {
   local module
   [[ "$1" != share-* ]] || { echo e2e && return; }
-  sed -n 's#.*<module>\(.*\)</module>#\1#p' pom.xml | while read -r module; do
+  for module in $(dev/modules.sh); do
     if [[ "$1" == quick ]] || grep -rqF "@Tag(\"$1\")" "$module/src/test"; then echo "$module"; fi
   done
 }
@@ -55,10 +55,15 @@ test_suites() {
     if needs_engines "$suite"; then find_test_tools; elif [[ "$suite" == slow ]]; then find_test_programs; fi
   done
   for suite in "$@"; do lock_suite "$suite"; done
-  build_for "$@"
+  if [[ " $* " == *' lint '* ]]; then
+    lint_scripts
+    with_build_lock build_tests_with maven_with_linters
+  else
+    build_tests
+  fi
   [[ ${#suites[@]} -gt 0 ]] || return 0
 
-  trap stop_modules EXIT
+  trap 'stop_jobs 10' EXIT
   for suite in "${suites[@]}"; do run_suite "$suite"; done
   if [[ "${suites[*]}" == quick ]]; then describe_other_suites; fi
   counts "$passed" "$failed" "$skipped"
@@ -72,17 +77,6 @@ lock_suite() {
   exec {lock}>"target/locks/$1"
   flock --nonblock "$lock" || fail "The suite $1 is already running in this checkout, or is named twice."
 }
-
-# build_for SUITE...: waits for the build of another suite.
-build_for() {
-  flock 5
-  if [[ " $* " == *' lint '* ]]; then
-    lint_scripts
-    build_tests_with maven_with_linters
-  else
-    build_tests
-  fi
-} 5>target/locks/build
 
 lint_scripts() {
   if ! command -v shellcheck >/dev/null && on_debian; then need_packages shellcheck; fi
@@ -104,12 +98,14 @@ counts() { if [[ "$3" -eq 0 ]]; then echo "$1 passed, $2 failed"; else echo "$1 
 
 # run_suite SUITE: tests two modules at a time. With engines, it tests two classes of one module instead.
 run_suite() {
-  local module limit=2 running=() started=() # by process ID
+  local module modules limit=2 running=() started=() # by process ID
+  modules="$(modules_of "$1")"
+  [[ -n "$modules" ]] || fail "No module has a test of the suite $1."
   if needs_engines "$1"; then limit=1; fi
   rm -rf "${REPORTS:?}/$1" "target/calls/$1".*
   mkdir -p "$REPORTS/$1"
   say "running the suite $1 (logs: ${REPORTS#"$ROOT/"}/$1)"
-  for module in $(modules_of "$1"); do
+  for module in $modules; do
     await_modules "$1" $((limit - 1))
     set -m # for a process group, with the programs that the tests start
     start_module "$1" "$module" </dev/null >"$REPORTS/$1/$module.log" 2>&1 &
@@ -131,12 +127,6 @@ await_modules() {
       unset 'running[process]'
     done
   done
-}
-
-stop_modules() {
-  local process
-  for process in $(jobs -p); do kill -- "-$process" 2>/dev/null || true; done
-  wait
 }
 
 # start_module SUITE MODULE

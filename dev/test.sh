@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # ./apiarist test: reads the arguments, and runs suites, single classes or Maven.
 
+# shellcheck source=jobs.sh
+source "$ROOT/dev/jobs.sh"
 # shellcheck source=suites.sh
 source "$ROOT/dev/suites.sh"
 

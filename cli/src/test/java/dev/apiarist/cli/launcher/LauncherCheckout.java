@@ -24,7 +24,7 @@ abstract class LauncherCheckout {
     temporary = Files.createDirectories(checkout.resolve("tmp"));
     Files.createDirectories(checkout.resolve("local/src"));
     copy("apiarist", "local/docker.sh", "dev/commands.sh", "dev/compile.sh", "dev/version.sh");
-    copy("dev/test.sh", "dev/suites.sh", "dev/shares.sh");
+    copy("dev/test.sh", "dev/suites.sh", "dev/shares.sh", "dev/jobs.sh", "dev/modules.sh");
     Files.writeString(checkout.resolve("dev/shares.txt"), "# Shares\n1 a/OneTest\n2 a/TwoTest\n");
     Files.createDirectories(checkout.resolve("benchmarks/target"));
     Files.createDirectories(checkout.resolve("cli/target"));

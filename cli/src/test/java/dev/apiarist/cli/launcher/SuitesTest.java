@@ -131,6 +131,32 @@ class SuitesTest extends LauncherCheckout {
   }
 
   @Test
+  void failsIfNoModuleHasATestOfTheSuite() {
+    Command.Result result = launch("test", "--only", "simulation");
+
+    assertThat(result.succeeded()).isFalse();
+    assertThat(result.error()).contains("No module has a test");
+  }
+
+  @Test
+  void killsAJobThatDoesNotStop() throws IOException {
+    write(
+        "stubborn.sh",
+        """
+        source dev/jobs.sh
+        set -m
+        trap '' TERM
+        sleep 30 &
+        stop_jobs 0
+        wait $!
+        echo "status $?"
+        """);
+    fakeProgram("stop", "cd \"$CHECKOUT\"; bash stubborn.sh");
+
+    assertThat(run("stop", Map.of()).output()).isEqualTo("status 137");
+  }
+
+  @Test
   void refusesAnUnknownSuiteBeforeItBuilds() {
     assertThat(launch("test", "--only", "fast").error()).contains("no suite 'fast'", "share-2");
     assertThat(launch("test", "--only").succeeded()).isFalse();
