@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  */
 public record Workload(Service service, List<Task> history) {
   private static final Duration RECENTLY = Duration.ofHours(1);
+  private static final Duration LONGEST_JOB = Duration.ofDays(1);
 
   /** What the tasks of a service are meant to do. */
   public enum Kind {
@@ -59,13 +60,28 @@ public record Workload(Service service, List<Task> history) {
 
   /** Returns the kind that the specification states; empty if it leaves the kind open. */
   public static Optional<Kind> declaredKind(Service service) {
+    return certainKind(service).or(() -> impliedKind(service));
+  }
+
+  /** Whether no mode, label, port or route says what its kind is. */
+  public static boolean isKindUncertain(Service service) {
+    return certainKind(service).isEmpty();
+  }
+
+  /** Returns the declared kind, if only the restart policy or the health check implies it. */
+  public static Optional<Kind> guessedKind(Service service) {
+    return isKindUncertain(service) ? impliedKind(service) : Optional.empty();
+  }
+
+  private static Optional<Kind> certainKind(Service service) {
     if (service.isJob()) {
       return Optional.of(Kind.JOB);
     }
     if (service.isScheduled()) {
       return Optional.of(Kind.SCHEDULED_JOB);
     }
-    return labelledKind(service).or(() -> impliedKind(service));
+    return labelledKind(service)
+        .or(() -> takesRequests(service) ? Optional.of(Kind.SERVER) : Optional.empty());
   }
 
   private static Optional<Kind> labelledKind(Service service) {
@@ -75,9 +91,6 @@ public record Workload(Service service, List<Task> history) {
   }
 
   private static Optional<Kind> impliedKind(Service service) {
-    if (takesRequests(service)) {
-      return Optional.of(Kind.SERVER);
-    }
     if (!service.restartsTasks() || service.currentRevision().sleeps()) {
       return Optional.of(kindOfJob(service));
     }
@@ -127,6 +140,35 @@ public record Workload(Service service, List<Task> history) {
     return declaredKind(service)
         .orElseGet(
             () -> service.restartsCompletedTasks() ? serverOrWorker(seen, now) : serverOrJob(seen));
+  }
+
+  /**
+   * Returns the kind that the tasks show, whatever the specification implies; empty if they show
+   * none, or contradict each other. The history must be that of versions known to be good.
+   */
+  public Optional<Kind> observedKind(Instant now) {
+    List<Task> running = history.stream().filter(Task::isRunning).toList();
+    if (running.stream().anyMatch(it -> lifetime(it, now).compareTo(LONGEST_JOB) >= 0)) {
+      return Optional.of(Kind.SERVER);
+    }
+    boolean hasKeptRunning = !running.isEmpty() || history.stream().anyMatch(this::wasStopped);
+    if (history.stream().noneMatch(Task::isComplete)) {
+      return hasKeptRunning ? Optional.of(Kind.SERVER) : Optional.empty();
+    }
+    if (kindOfJob(service) != Kind.WORKER) {
+      return hasKeptRunning ? Optional.empty() : Optional.of(kindOfJob(service));
+    }
+    // Tasks that never become healthy complete too, but Swarm does not show them as running.
+    return running.isEmpty()
+        ? Optional.empty()
+        : Optional.of(serverOrWorker(Optional.of(Kind.SERVER), now));
+  }
+
+  /** Swarm also shuts down tasks that are pending or asleep. */
+  private boolean wasStopped(Task task) {
+    return task.state() == Task.State.SHUTDOWN
+        && task.container().isPresent()
+        && !service.currentRevision().sleeps();
   }
 
   /** Without evidence, a task that exits again and again is a broken server. */

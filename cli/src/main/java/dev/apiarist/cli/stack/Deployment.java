@@ -12,6 +12,7 @@ import dev.apiarist.cli.stack.plan.Situation;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.release.RunningRelease;
 import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
@@ -43,7 +44,7 @@ final class Deployment {
     this.situation = situation;
     this.plan = plan;
     record = new ReleaseRecord(session, situation, plan);
-    executor = new Executor(session, wanted.redaction());
+    executor = new Executor(session, situation.history(), wanted.redaction());
   }
 
   /**
@@ -57,7 +58,7 @@ final class Deployment {
 
   private static void planAndRun(Session session, Request request) {
     WantedStack wanted = request.files().apply(session.swarm());
-    Situation observed = session.observe();
+    Situation observed = session.decideKinds(session.observe());
     Optional<Release> running =
         new RunningRelease(
                 observed.history(), observed.state(), observed.merger(), observed.watch())
@@ -132,7 +133,8 @@ final class Deployment {
     List<Failure> faults = new ArrayList<>(plan.faults());
     faults.addAll(executor.execution().faults);
     if (!executor.execution().faults.isEmpty()) {
-      FailedJobs jobs = new FailedJobs(session, executor.execution(), Optional.empty());
+      FailedJobs jobs =
+          new FailedJobs(session, situation.history(), executor.execution(), Optional.empty());
       faults.addAll(removesJobs ? jobs.removeAll() : jobs.leave());
     }
     return faults;
@@ -177,23 +179,9 @@ final class Deployment {
               (expected == Kind.SERVER_OR_JOB || expected == Kind.WORKER)
                   && Workload.declaredKind(requireNonNull(done.specs.get(name)).service())
                       .isEmpty();
-          describe(seen)
-              .filter(_ -> isOpen)
-              .ifPresent(
-                  it ->
-                      session
-                          .out()
-                          .line(
-                              name + " " + it + ". If that is wrong, set its label apiarist.kind"));
+          if (isOpen) {
+            TaskTexts.countsAs(name, seen).ifPresent(session.out()::line);
+          }
         });
-  }
-
-  private static Optional<String> describe(Kind seen) {
-    return switch (seen) {
-      case SERVER -> Optional.of("keeps running, so it counts as a server");
-      case JOB -> Optional.of("has completed, so it counts as a job");
-      case WORKER -> Optional.of("exits with 0 and is restarted, so it counts as a worker");
-      case SERVER_OR_JOB, SLEEPING_JOB, SCHEDULED_JOB -> Optional.empty();
-    };
   }
 }

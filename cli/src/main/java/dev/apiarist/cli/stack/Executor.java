@@ -7,6 +7,7 @@ import dev.apiarist.cli.stack.engine.SwarmException;
 import dev.apiarist.cli.stack.plan.Plan;
 import dev.apiarist.cli.stack.plan.Step;
 import dev.apiarist.cli.stack.plan.Step.Remove.Purpose;
+import dev.apiarist.cli.stack.release.History;
 import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cli.stack.watch.Waiter;
@@ -43,11 +44,11 @@ final class Executor implements Watch.Owner {
   /**
    * @param redaction hides secrets in logs and in Swarm's errors
    */
-  Executor(Session session, UnaryOperator<String> redaction) {
+  Executor(Session session, History history, UnaryOperator<String> redaction) {
     this.session = session;
     this.redaction = redaction;
     waiter = session.waiter();
-    writer = new ServiceWriter(session.swarm(), session.merger(), waiter, session.out());
+    writer = new ServiceWriter(session.swarm(), session.merger(), history, waiter, session.out());
     watch = new Watch(session.swarm(), waiter, session.options().watch(), this);
   }
 

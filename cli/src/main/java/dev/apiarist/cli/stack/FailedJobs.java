@@ -3,10 +3,12 @@ package dev.apiarist.cli.stack;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.release.History;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cli.stack.watch.Expectation.Change;
 import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
@@ -19,14 +21,16 @@ import java.util.Optional;
  */
 final class FailedJobs {
   private final Session session;
+  private final History history;
   private final Execution execution;
   private final Optional<Release> good;
 
   /**
    * @param good the release to which the stack returns
    */
-  FailedJobs(Session session, Execution execution, Optional<Release> good) {
+  FailedJobs(Session session, History history, Execution execution, Optional<Release> good) {
     this.session = session;
+    this.history = history;
     this.execution = execution;
     this.good = good;
   }
@@ -100,13 +104,16 @@ final class FailedJobs {
 
   private Optional<Failure> remove(LiveService job, Waiter waiter) {
     ServiceWriter writer =
-        new ServiceWriter(session.swarm(), session.merger(), waiter, session.out());
+        new ServiceWriter(session.swarm(), session.merger(), history, waiter, session.out());
     try {
       if (writer.awaitEndOfRun(job.name(), Kind.JOB).filter(FailedJobs::hasFailed).isPresent()) {
         writer.remove(job.name(), Kind.JOB);
         session
             .out()
-            .line(job.name() + " has failed, and is removed so that Swarm does not run it again");
+            .line(
+                job.name()
+                    + " has failed, and is removed so that Swarm does not run it again"
+                    + TaskTexts.ifServer(job.service()));
       }
       return Optional.empty();
     } catch (CommandException notRemoved) {

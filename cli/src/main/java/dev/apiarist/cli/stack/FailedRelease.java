@@ -34,7 +34,7 @@ record FailedRelease(Session session, Situation before, Executor deployer) {
                 "There is no earlier release, so its services stay. To remove them: docker stack rm "
                     + session.stack());
     session.interruption().advise("The release has failed. " + advice);
-    FailedJobs jobs = new FailedJobs(session, deployer.execution(), target);
+    FailedJobs jobs = new FailedJobs(session, before.history(), deployer.execution(), target);
     try {
       if (!rollsBack) {
         return Failure.list(advice + migrations(), jobs.leave());

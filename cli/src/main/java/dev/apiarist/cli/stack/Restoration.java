@@ -10,6 +10,7 @@ import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cli.stack.watch.Expectation.Change;
 import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload.Kind;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ final class Restoration {
   }
 
   private List<Failure> execute(Plan steps, UnaryOperator<String> redaction) {
-    Executor executor = new Executor(session, redaction);
+    Executor executor = new Executor(session, situation.history(), redaction);
     Optional<Failure> last = executor.run(steps);
     return Stream.concat(executor.execution().faults.stream(), last.stream()).toList();
   }
@@ -118,12 +119,16 @@ final class Restoration {
   }
 
   private static Optional<Failure> fault(LiveService live, Situation now) {
-    if (now.kindOf(live.spec()) == Kind.JOB) {
+    Kind kind = now.kindOf(live.spec());
+    if (kind == Kind.JOB) {
       return Optional.of(FailedJobs.warning(live.name())).filter(_ -> FailedJobs.hasFailed(live));
     }
     return Optional.of(
             new Failure(
-                live.name(), "it is not working. See docker service ps --no-trunc " + live.name()))
+                live.name(),
+                "it is not working. See docker service ps --no-trunc "
+                    + live.name()
+                    + TaskTexts.ifMeantToEnd(live, kind)))
         .filter(_ -> now.isBroken(live));
   }
 }

@@ -35,7 +35,7 @@ record Rollback(Session session) {
   }
 
   private void planAndRun(Request request) {
-    Situation situation = session.observe();
+    Situation situation = session.decideKinds(session.observe());
     if (situation.state().services().isEmpty()) {
       throw new CommandException("this swarm has no stack " + session.stack());
     }

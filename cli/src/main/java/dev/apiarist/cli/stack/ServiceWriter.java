@@ -7,6 +7,7 @@ import dev.apiarist.cli.stack.engine.SpecMerger;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.SwarmException;
 import dev.apiarist.cli.stack.plan.Step;
+import dev.apiarist.cli.stack.release.History;
 import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.ErrorCode;
@@ -15,7 +16,7 @@ import dev.apiarist.cluster.Workload.Kind;
 import java.util.Optional;
 
 /** Writes and removes services, despite other writers and lost answers. It stops no running job. */
-record ServiceWriter(Swarm swarm, SpecMerger merger, Waiter waiter, Terminal out) {
+record ServiceWriter(Swarm swarm, SpecMerger merger, History history, Waiter waiter, Terminal out) {
   private static final int ATTEMPTS = 10;
 
   /**
@@ -103,16 +104,21 @@ record ServiceWriter(Swarm swarm, SpecMerger merger, Waiter waiter, Terminal out
     return run.isPresent();
   }
 
-  private static boolean hasRuns(LiveService live, Kind kind) {
+  private boolean hasRuns(LiveService live, Kind kind) {
     Service service = live.service();
     return service.isScheduled()
         || service.isJob()
         || switch (kind) {
-          case JOB -> service.mayFinish() && !service.restartsCompletedTasks();
+          case JOB -> mayFinish(live) && !service.restartsCompletedTasks();
           // A server can have a long restart delay too.
           case SLEEPING_JOB -> service.isSleepingJob(live.tasks());
           case SERVER, WORKER, SERVER_OR_JOB, SCHEDULED_JOB -> false;
         };
+  }
+
+  private boolean mayFinish(LiveService live) {
+    return live.service().mayFinish()
+        || history.observedKind(live.spec()).equals(Optional.of(Kind.JOB));
   }
 
   private static Optional<String> describeRun(LiveService live) {

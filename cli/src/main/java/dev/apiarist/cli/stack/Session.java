@@ -8,15 +8,18 @@ import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.plan.Plan;
 import dev.apiarist.cli.stack.plan.Situation;
+import dev.apiarist.cli.stack.release.ObservedKind;
 import dev.apiarist.cli.stack.release.Releases;
 import dev.apiarist.cli.stack.release.StackLock;
 import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.port.EngineCompatibility;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -105,6 +108,21 @@ record Session(
         merger(),
         options.watch(),
         options.allowsEmptyVolumes());
+  }
+
+  /** Decides the kinds of the services from version 0.4, before a write replaces their tasks. */
+  Situation decideKinds(Situation situation) {
+    Map<String, ObservedKind> kinds = ObservedKind.findNew(situation.history(), situation.state());
+    if (!options.isDryRun()) {
+      releases().saveKinds(kinds);
+    }
+    kinds.forEach(
+        (name, it) -> {
+          if (it.kind() != it.guess()) {
+            TaskTexts.countsAs(name, it.kind()).ifPresent(out::line);
+          }
+        });
+    return situation.with(situation.history().withKinds(kinds));
   }
 
   /** Ends a command: with a success, or with exit status 1 and the faults. */

@@ -102,6 +102,15 @@ class DeploymentTest extends StackScenario {
   }
 
   @Test
+  void namesTheFlagThatAPrivateImageNeeds() {
+    stack.engine.registry.requireLogin("login");
+    deploy("web:1", "--with-registry-auth");
+
+    assertThat(failToDeploy("web:1")).contains("so it keeps", "--with-registry-auth");
+    assertThat(failToDeploy("web:2")).contains("No service has changed", "--with-registry-auth");
+  }
+
+  @Test
   void saysThatARouteIsRefused() {
     String route = " label=apiarist.port=80 label=apiarist.serviceDomain=shop.example.com";
     deploy("web:1" + route);

@@ -56,7 +56,7 @@ final class Digests {
             problem
                 + ", so it keeps "
                 + pinned.get().image().brief()
-                + ", although the tag may have moved"));
+                + ", although the tag may have moved. A private image needs --with-registry-auth"));
     // The registry may have refused the login, which must then not replace the stored one.
     String login = situation.live(wanted.spec()).isEmpty() ? wanted.login() : "";
     return new WantedService(pinned.get(), login, wanted.dependsOn());

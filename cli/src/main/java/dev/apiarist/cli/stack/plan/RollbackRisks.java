@@ -3,6 +3,7 @@ package dev.apiarist.cli.stack.plan;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.release.Release;
+import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
@@ -16,7 +17,8 @@ record RollbackRisks(Situation situation, Release target) {
     if (runsAgain(saved, live)) {
       return Optional.of(
           (kind(saved) == Kind.JOB ? "it is" : "it may be")
-              + " a job, and its old version would run again");
+              + " a job, and its old version would run again"
+              + TaskTexts.ifServer(live.service()));
     }
     boolean hasData = !saved.storage().isEmpty() || !live.spec().storage().isEmpty();
     // Left as it is, a scheduled job would run the rejected version on its data, unattended.

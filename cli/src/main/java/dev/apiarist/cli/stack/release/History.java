@@ -6,7 +6,9 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -15,8 +17,10 @@ import java.util.stream.Stream;
  * @param releases the newest first
  * @param unfinished the number of the release to which a rollback leads, if the last deployment or
  *     rollback has not succeeded
+ * @param observedKinds by the names of their services
  */
-public record History(List<Release> releases, Optional<Long> unfinished) {
+public record History(
+    List<Release> releases, Optional<Long> unfinished, Map<String, ObservedKind> observedKinds) {
   public Stream<Release> successes() {
     return releases.stream().filter(Release::hasSucceeded);
   }
@@ -41,7 +45,21 @@ public record History(List<Release> releases, Optional<Long> unfinished) {
   /** Returns the history with a new release, or with the new state of its newest. */
   public History with(Release newest) {
     Stream<Release> others = releases.stream().filter(it -> it.number() != newest.number());
-    return new History(Stream.concat(Stream.of(newest), others).toList(), unfinished);
+    return new History(
+        Stream.concat(Stream.of(newest), others).toList(), unfinished, observedKinds);
+  }
+
+  public History withKinds(Map<String, ObservedKind> further) {
+    Map<String, ObservedKind> all = new TreeMap<>(observedKinds);
+    all.putAll(further);
+    return new History(releases, unfinished, all);
+  }
+
+  /** Returns the kind that replaces the guess from a specification, if any. */
+  public Optional<Kind> observedKind(Spec spec) {
+    return Optional.ofNullable(observedKinds.get(spec.name()))
+        .filter(it -> it.appliesTo(spec.service()))
+        .map(ObservedKind::kind);
   }
 
   /**
@@ -64,7 +82,8 @@ public record History(List<Release> releases, Optional<Long> unfinished) {
                     lastSuccess()
                         .flatMap(it -> comparable(it, spec))
                         .flatMap(Release.Entry::seenKind));
-    return new Workload(spec.service(), evidence).kind(seen, state.now());
+    return observedKind(spec)
+        .orElseGet(() -> new Workload(spec.service(), evidence).kind(seen, state.now()));
   }
 
   /** A version says nothing about another one with a different restart condition. */

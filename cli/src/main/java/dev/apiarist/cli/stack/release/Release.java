@@ -17,7 +17,12 @@ import java.util.Set;
  *
  * @param services by their names, in order
  */
-public record Release(long number, State state, Origin origin, Map<String, Entry> services) {
+public record Release(
+    long number, State state, Origin origin, Map<String, Entry> services, boolean isFromVersion04) {
+  public Release(long number, State state, Origin origin, Map<String, Entry> services) {
+    this(number, state, origin, services, false);
+  }
+
   /** What became of it. */
   public enum State {
     SUCCEEDED,
@@ -73,7 +78,7 @@ public record Release(long number, State state, Origin origin, Map<String, Entry
   }
 
   public Release as(State other) {
-    return new Release(number, other, origin, services);
+    return new Release(number, other, origin, services, isFromVersion04);
   }
 
   /** Returns a text such as {@code release 7 of 2026-01-31T12:00:00Z}. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Stored;
+import dev.apiarist.cluster.Hash;
 import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.json.Json;
 import java.io.ByteArrayInputStream;
@@ -15,6 +16,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -32,10 +34,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Version 0.4 wrote only {@code services}, and takes every config whose label is a number for a
  * success. So the label of any other release also has its state, as in {@code 7-failed}.
+ *
+ * <p>Observed kinds have configs of their own, because releases expire and earlier versions rewrite
+ * them. Versions 0.4 and 0.5 ignore their label, such as {@code kinds-1a2b3c4d}.
  */
 final class ReleaseFormat {
   static final String LABEL = "apiarist.release";
 
+  private static final String KINDS = "kinds-";
   private static final Pattern VALUE =
       Pattern.compile("([1-9]\\d{0,17})(?:-(unfinished|failed|withdrawn))?");
 
@@ -73,7 +79,13 @@ final class ReleaseFormat {
             Boolean.TRUE.equals(json.get("hasCheck")),
             Boolean.TRUE.equals(json.get("sentLogin")));
     String state = Objects.requireNonNullElse(label.group(2), "succeeded").toUpperCase(Locale.ROOT);
-    return Optional.of(new Release(number(config), Release.State.valueOf(state), origin, services));
+    return Optional.of(
+        new Release(
+            number(config),
+            Release.State.valueOf(state),
+            origin,
+            services,
+            !json.containsKey("kinds")));
   }
 
   static String write(Release release) {
@@ -99,6 +111,40 @@ final class ReleaseFormat {
             "author", origin.author(),
             "hasCheck", origin.hasCheck(),
             "sentLogin", origin.sentLogin()));
+  }
+
+  static String labelOfKinds(Map<String, ObservedKind> kinds) {
+    return KINDS + HexFormat.of().formatHex(Hash.sha256(String.join(" ", kinds.keySet())), 0, 4);
+  }
+
+  /** Returns none for a config with another purpose. */
+  static Map<String, ObservedKind> readKinds(Stored config) {
+    Map<String, ObservedKind> kinds = new TreeMap<>();
+    if (config.label(LABEL).startsWith(KINDS)) {
+      Map<String, @Nullable Object> json = unpack(config);
+      for (String name : json.keySet()) {
+        kinds.put(
+            name,
+            new ObservedKind(
+                Kind.valueOf(Json.textAt(json, "", name, "kind")),
+                Kind.valueOf(Json.textAt(json, "", name, "guess")),
+                Boolean.TRUE.equals(Json.at(json, name, "restartsCompletedTasks"))));
+      }
+    }
+    return kinds;
+  }
+
+  static String writeKinds(Map<String, ObservedKind> kinds) {
+    Map<String, Object> json = new TreeMap<>();
+    kinds.forEach(
+        (name, it) ->
+            json.put(
+                name,
+                Json.object(
+                    "kind", it.kind().name(),
+                    "guess", it.guess().name(),
+                    "restartsCompletedTasks", it.restartsCompletedTasks())));
+    return pack(json);
   }
 
   static String pack(Object content) {

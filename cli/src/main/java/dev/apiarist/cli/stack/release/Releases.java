@@ -37,8 +37,17 @@ public record Releases(Swarm swarm) {
         .sorted(Comparator.comparing(Stored::createdAt))
         .flatMap(it -> ReleaseFormat.read(it).stream())
         .forEach(it -> releases.put(it.number(), it));
+    Map<String, ObservedKind> kinds = new TreeMap<>();
+    configs.forEach(it -> kinds.putAll(ReleaseFormat.readKinds(it)));
     return new History(
-        List.copyOf(releases.values()), withLabel(configs, MARKER).map(Releases::target));
+        List.copyOf(releases.values()), withLabel(configs, MARKER).map(Releases::target), kinds);
+  }
+
+  /** Saves the kinds of further services. They stay as long as the stack. */
+  public void saveKinds(Map<String, ObservedKind> kinds) {
+    if (!kinds.isEmpty()) {
+      create(ReleaseFormat.labelOfKinds(kinds), ReleaseFormat.writeKinds(kinds));
+    }
   }
 
   /** Saves a new release, or the new state of one. */

@@ -97,7 +97,7 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
 
   /** The tasks of a service that was deployed in another way are all the evidence there is. */
   private Kind kind(LiveService live) {
-    return saved(live).isEmpty() && !isUnproven(live)
+    return saved(live).isEmpty() && !isUnproven(live) && history.observedKind(live.spec()).isEmpty()
         ? new Workload(live.service(), live.tasksOf(live.spec()))
             .kind(Optional.empty(), state.now())
         : history.kindOf(live.spec(), history.lastSuccess(), state);

@@ -73,12 +73,13 @@ public record ProgressCheck(
     if (!isPaused && !(change == Change.UPDATE && live.isReverted())) {
       return Optional.empty();
     }
+    String stalled = live.updateMessage() + TaskTexts.ifMeantToEnd(live, kind);
     return Optional.of(
         live.tasks().stream()
             .filter(this::isFailure)
             .min(Comparator.comparing(Task::created))
             .map(it -> failure(it, " (" + live.updateMessage() + ")"))
-            .orElseGet(() -> result(State.STALLED, live.updateMessage(), Optional.empty())));
+            .orElseGet(() -> result(State.STALLED, stalled, Optional.empty())));
   }
 
   /** Swarm also pauses an update after a task that ends as it should, or that is tried again. */

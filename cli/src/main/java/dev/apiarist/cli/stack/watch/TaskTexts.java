@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -29,20 +30,47 @@ public final class TaskTexts {
 
   /** Returns advice to append for a service that counts as a job; empty if it certainly is one. */
   public static String ifServer(Service service) {
-    boolean isCertain =
-        service.isJob() || Workload.isMigration(service) || service.label("kind").isPresent();
-    return isCertain ? "" : ". If it is a server, give it the label apiarist.kind=server";
+    return Workload.isKindUncertain(service)
+        ? ". If it is a server, give it the label apiarist.kind=server"
+        : "";
+  }
+
+  /** Returns advice to append if its last task has failed only because of an uncertain kind. */
+  public static String ifMeantToEnd(LiveService live, Kind kind) {
+    return Workload.lastEnded(live.currentTasks().toList())
+        .filter(kind::isFailure)
+        .map(it -> ifMeantToEnd(it, live.service()))
+        .orElse("");
+  }
+
+  static String ifMeantToEnd(Task failed, Service service) {
+    if (!failed.isComplete() || !Workload.isKindUncertain(service)) {
+      return "";
+    }
+    return service.restartsCompletedTasks()
+        ? ". If it should run once, give it restart_policy: {condition: none}. If it should run again and again, give it the label apiarist.kind=worker"
+        : ". Set its label apiarist.kind to job if it is meant to end, or to server so that a deployment starts it again";
   }
 
   static String advice(Task failed, Service service) {
-    if (failed.isComplete()
-        && !Workload.takesRequests(service)
-        && service.label("kind").isEmpty()) {
-      return service.restartsCompletedTasks()
-          ? ". If its tasks are meant to end, give it the label apiarist.kind=worker"
-          : ". Set its label apiarist.kind to job if it is meant to end, or to server so that a deployment starts it again";
-    }
-    return failed.hasFailedToPull() ? ". A private image needs --with-registry-auth" : "";
+    return failed.hasFailedToPull()
+        ? ". A private image needs --with-registry-auth"
+        : ifMeantToEnd(failed, service);
+  }
+
+  /** Says which kind the tasks of a service have shown. */
+  public static Optional<String> countsAs(String service, Kind seen) {
+    return describe(seen)
+        .map(it -> service + " " + it + ". If that is wrong, set its label apiarist.kind");
+  }
+
+  private static Optional<String> describe(Kind seen) {
+    return switch (seen) {
+      case SERVER -> Optional.of("keeps running, so it counts as a server");
+      case JOB -> Optional.of("has completed, so it counts as a job");
+      case WORKER -> Optional.of("exits with 0 and is restarted, so it counts as a worker");
+      case SERVER_OR_JOB, SLEEPING_JOB, SCHEDULED_JOB -> Optional.empty();
+    };
   }
 
   static String obstacles(LiveService live, Kind kind, Instant now) {

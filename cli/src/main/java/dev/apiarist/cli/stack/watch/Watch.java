@@ -138,11 +138,11 @@ public final class Watch {
 
   private void showFailures(WatchedService service, StackState state) {
     for (Task task : service.takeNewFailures(state)) {
-      String excuse =
+      String remark =
           service.counts(task)
-              ? ""
+              ? TaskTexts.ifMeantToEnd(task, service.spec().service())
               : ". That does not count, because a service that it may need was starting";
-      waiter.show(service.spec().name(), owner.redact(TaskTexts.failure(task)) + excuse);
+      waiter.show(service.spec().name(), owner.redact(TaskTexts.failure(task)) + remark);
     }
   }
 
