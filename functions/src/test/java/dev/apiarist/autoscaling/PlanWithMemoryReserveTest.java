@@ -58,6 +58,15 @@ class PlanWithMemoryReserveTest {
     assertThat(growing()).containsExactly(group);
   }
 
+  @Test
+  void expectsAReserveBesideAnOldWorkerThatHasRebootedWithoutOne() {
+    cluster.node("a", it -> it.engineLabels = reserve("0"));
+    cluster.group("small", 0, 9, "a").group("large", 0, 9, Optional.of(TestCluster.machine(2, 8)));
+    cluster.service("db", 1, 3.5).running("db", "a").pending("db", 1);
+
+    assertThat(growing()).containsExactly("large");
+  }
+
   @ParameterizedTest
   @CsvSource({"3.45, 1", "3.5, 0"})
   void replacesANodeOnlyByOneThatIsLargeEnough(double gib, int replacements) {

@@ -41,6 +41,7 @@ public final class DoctorCommand implements Callable<Integer> {
             + StatusNotes.incompleteServices(status)
             + StatusNotes.fallbackGroups(status)
             + StatusNotes.busyNodes(status)
+            + StatusNotes.missingReserves(status)
             + StatusNotes.failingRequests(status)
             + StatusNotes.spotOnly(status)
             + StatusNotes.unspread(status)

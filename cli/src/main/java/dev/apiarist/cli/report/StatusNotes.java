@@ -33,6 +33,32 @@ final class StatusNotes {
     return note("at the moment, ", busy, "A node counts as hot if that lasts");
   }
 
+  /** Names the workers without a memory reserve, and those whose tasks need that memory. */
+  static String missingReserves(Map<String, @Nullable Object> status) {
+    NodeNames names = NodeNames.read(status, List.of());
+    List<String> workers = new ArrayList<>();
+    List<String> tooFull = new ArrayList<>();
+    for (Object worker : Json.listAt(status, "withoutMemoryReserve")) {
+      String name = names.of(Json.textAt(worker, "", "node"));
+      workers.add(name);
+      long used = Json.longAt(worker, 0, "usedMib");
+      if (used > 0) {
+        tooFull.add(
+            "%s (%dM used, but a reserve leaves %dM)"
+                .formatted(name, used, Json.longAt(worker, 0, "usableMib")));
+      }
+    }
+    String page = "See docs/runbook.md#a-worker-has-no-memory-reserve";
+    return note(
+            "no memory reserve protects ",
+            workers,
+            "A leaking task can take such a node down. " + page)
+        + note(
+            "a replacement may lack memory for the tasks of ",
+            tooFull,
+            "The group needs a larger instance type or memoryReserve: false. " + page);
+  }
+
   /** Names the groups that have kept work since a preferred group had no instances. */
   static String fallbackGroups(Map<String, @Nullable Object> status) {
     return note(

@@ -1,33 +1,30 @@
 package dev.apiarist.autoscaling.forecast;
 
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.TaskSpecRevision;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Finds the nodes whose memory reserve leaves less than a single task reserves. Swarm's scheduler
  * accepts them, and the task is killed when it uses its reservation.
  *
  * <p>Once any node has a reserve, new workers are expected to have one too. The exception is a pool
- * with a node that has the same node script but no reserve.
+ * with a node whose reserve {@linkplain #isSwitchedOff is switched off}.
  */
 public final class MemoryReserves {
   /** The {@code worker_reserve} of {@code memory.sh}. */
   private static final long BASE_BYTES = 448L << 20;
 
+  private static final int FIRST_SCRIPT_WITH_RESERVE = 3;
+
   private final PlanningContext context;
-  private final Set<Integer> scriptsWithReserve;
+  private final boolean hasAnyReserve;
 
   MemoryReserves(PlanningContext context) {
     this.context = context;
-    this.scriptsWithReserve =
-        context.swarm.nodes().stream()
-            .filter(it -> it.memoryReserveBytes() > 0)
-            .map(Node::scriptVersion)
-            .collect(Collectors.toSet());
+    this.hasAnyReserve = context.swarm.nodes().stream().anyMatch(it -> it.memoryReserveBytes() > 0);
   }
 
   /**
@@ -57,13 +54,19 @@ public final class MemoryReserves {
     return Math.min(BASE_BYTES + memory / 50, memory / 2);
   }
 
+  /**
+   * Whether a worker's user data or image rules out a reserve. A worker that only keeps the state
+   * of its first boot has an earlier node script, or the label with the value 0.
+   */
+  public static boolean isSwitchedOff(Node worker) {
+    return worker.scriptVersion() >= FIRST_SCRIPT_WITH_RESERVE
+        && !worker.engineLabels().containsKey(LabelKeys.MEMORY_RESERVE);
+  }
+
   private boolean getsReserve(GroupForecast group) {
-    return !scriptsWithReserve.isEmpty()
+    return hasAnyReserve
         && context.pool(group).groups().stream()
             .flatMap(it -> it.nodes().stream())
-            .noneMatch(
-                it ->
-                    it.memoryReserveBytes() == 0
-                        && scriptsWithReserve.contains(it.scriptVersion()));
+            .noneMatch(MemoryReserves::isSwitchedOff);
   }
 }

@@ -466,8 +466,10 @@ public record NodeUpgrader(ClusterClients clients) {
     private Map<InstanceId, String> tooFull(Group group, List<Group.Member> old) {
       Map<InstanceId, String> reasons = new LinkedHashMap<>();
       if (upgrade.filter(it -> it.request().force()).isEmpty()) {
-        UpgradeMemory memory = new UpgradeMemory(state, group, outOfDate);
-        old.forEach(it -> memory.obstacle(it).ifPresent(why -> reasons.put(it.instance(), why)));
+        UpgradeMemory memory =
+            new UpgradeMemory(state.nodes(), state.tasks(), state.usage(), outOfDate);
+        old.forEach(
+            it -> memory.obstacle(group, it).ifPresent(why -> reasons.put(it.instance(), why)));
       }
       return reasons;
     }

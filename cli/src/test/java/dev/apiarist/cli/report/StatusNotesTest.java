@@ -1,0 +1,26 @@
+package dev.apiarist.cli.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.json.Json;
+import org.junit.jupiter.api.Test;
+
+class StatusNotesTest {
+  @Test
+  void namesWorkersWithoutAReserveAndThoseThatNeedTheMemory() {
+    String status =
+        """
+        {"nodes": [{"node": "n1", "hostname": "web"}, {"node": "n2", "hostname": "db"}],
+         "withoutMemoryReserve": [{"node": "n1"}, {"node": "n2", "usedMib": 3600, "usableMib": 3566}]}
+        """;
+
+    assertThat(StatusNotes.missingReserves(Json.parseObject(status)))
+        .containsPattern("no memory reserve protects web.* db\\.")
+        .contains("for the tasks of db (3600M used, but a reserve leaves 3566M).");
+  }
+
+  @Test
+  void saysNothingAboutReservesIfTheStatusDoesNot() {
+    assertThat(StatusNotes.missingReserves(Json.parseObject("{}"))).isEmpty();
+  }
+}
