@@ -46,11 +46,13 @@ final class AccessPolicies {
   private static void allowSsh(ManagedPolicy policy, Node.Role role, ResourceNames resourceNames) {
     Stack stack = Stack.of(policy);
     String instances = stack.formatArn(arn("ec2", "instance", "*").build());
+    String sessions = stack.formatArn(arn("ssm", "session", "*").build());
     policy.addStatements(
         sendKey(instances, role, resourceNames),
         startSession(instances, role, resourceNames),
         useSshOnly(stack),
-        openChannel(stack));
+        openChannel(sessions),
+        ownSessions(sessions));
     NagExemptions.sshPolicy(policy);
   }
 
@@ -102,11 +104,24 @@ final class AccessPolicies {
    * AWS's example admits sessions whose ID begins with {@code aws:userid}. Those of an assumed role
    * begin with the role session's name.
    */
-  private static PolicyStatement openChannel(Stack stack) {
+  private static PolicyStatement openChannel(String sessions) {
     return PolicyStatements.allow(
-        "OpenChannel",
-        List.of("ssmmessages:OpenDataChannel"),
-        List.of(stack.formatArn(arn("ssm", "session", "*").build())));
+        "OpenChannel", List.of("ssmmessages:OpenDataChannel"), List.of(sessions));
+  }
+
+  /**
+   * The plugin resumes a session whenever its WebSocket closes, which happens about hourly. Despite
+   * its name, the tag has the caller's ID: that of a user, or {@code ROLE_ID:SESSION_NAME}. A
+   * trailing wildcard would give {@code ann} the sessions of {@code anna}.
+   * https://docs.aws.amazon.com/systems-manager/latest/userguide/getting-started-restrict-access-examples.html#restrict-access-example-user-sessions-tags
+   */
+  private static PolicyStatement ownSessions(String sessions) {
+    PolicyStatement statement =
+        PolicyStatements.allow(
+            "OwnSessions", List.of("ssm:ResumeSession", "ssm:TerminateSession"), List.of(sessions));
+    statement.addCondition(
+        "StringEquals", Map.of("ssm:resourceTag/aws:ssmmessages:session-id", "${aws:userid}"));
+    return statement;
   }
 
   private static Map<String, Object> tags(

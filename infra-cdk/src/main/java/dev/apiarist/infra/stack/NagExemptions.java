@@ -155,7 +155,7 @@ final class NagExemptions {
         wildcard(
             "/^Resource::arn:.*:ssm:.*:session/\\*$/g",
             "A session's ID is made when it starts, and only its starter gets the token that opens"
-                + " it."));
+                + " it. A condition lets only its starter resume or terminate it."));
   }
 
   /** For a dead-letter queue of Lambda. */

@@ -34,7 +34,11 @@ class AccessPoliciesTest {
             "ssm:StartSession on arn:AWS::Partition:ssm:AWS::Region::document/AWS-StartSSHSession"
                 + " if null",
             "ssmmessages:OpenDataChannel on"
-                + " arn:AWS::Partition:ssm:AWS::Region:AWS::AccountId:session/* if null");
+                + " arn:AWS::Partition:ssm:AWS::Region:AWS::AccountId:session/* if null",
+            "ssm:ResumeSession ssm:TerminateSession on"
+                + " arn:AWS::Partition:ssm:AWS::Region:AWS::AccountId:session/* if"
+                + " {\"StringEquals\":"
+                + "{\"ssm:resourceTag/aws:ssmmessages:session-id\":\"${aws:userid}\"}}");
   }
 
   @Test
