@@ -17,12 +17,15 @@ look() {
 
 engine() { timeout 600 docker "$@"; }
 
+# time_ago <seconds>: prints a time that compares with the engine's times as text.
+time_ago() { TZ=UTC printf '%(%FT%T)T' $((EPOCHSECONDS - $1)); }
+
 # remove_containers <seconds>: removes the containers of tasks that ended so long ago. Their anonymous volumes go with them, as when
 # Swarm removes them. Named volumes stay (moby/moby daemon/mounts.go: removeMountPoints).
 # Only inspect knows that a container has ended on a full disk: the list changes after a write (container/container.go: CheckpointTo).
 remove_containers() {
   local latest container state
-  TZ=UTC printf -v latest '%(%FT%T)T' $((EPOCHSECONDS - $1))
+  latest=$(time_ago "$1")
   engine ps --all --quiet --filter label=com.docker.swarm.task.id |
     while read -r container; do
       state=$(engine inspect --format '{{.State.Status}} {{.State.FinishedAt}}' "$container") || continue
@@ -31,13 +34,38 @@ remove_containers() {
     done
 }
 
-# remove_images [<options>]: if an image goes between its pull and the start of its task, Swarm starts another task.
-remove_images() { engine image prune --all --force "$@" >/dev/null; }
+# remove_image <id>: removes an image unless a container uses it. The engine refuses the ID of an image that has several names.
+# It removes all names but the last even from an image in use, and --force ignores ended containers
+# (moby/moby daemon/images/image_delete.go and daemon/containerd/image_delete.go).
+remove_image() {
+  local names containers
+  engine image rm "$1" && return
+  read -ra names < <(engine image inspect --format '{{range .RepoTags}}{{.}} {{end}}{{range .RepoDigests}}{{.}} {{end}}' "$1")
+  containers=$(engine ps --all --quiet --filter "ancestor=$1") || return
+  [[ -n $containers ]] || engine image rm "${names[@]}" "$1"
+}
+
+# is_built_before <id> <time>
+is_built_before() {
+  local built
+  built=$(engine image inspect --format '{{.Created}}' "$1") && [[ $built < $2 ]]
+}
+
+# remove_images [<time>]: removes all unused images, or those built before this time. With containerd's image store, the engine's own
+# prune would abort running pulls: https://github.com/moby/moby/issues/53321
+# If an image goes between its pull and the start of its task, Swarm starts another task.
+remove_images() {
+  local image
+  # Without --all, Docker 29 hides images that have no tag.
+  for image in $(engine image ls --all --quiet --no-trunc); do
+    if (($# == 0)) || is_built_before "$image" "$1"; then remove_image "$image"; fi
+  done &>/dev/null
+}
 
 # make_room: removes first what is missed least. An ended container has a log, and keeps the image for a rollback or a job's next run.
 make_room() {
   local before=$used
-  remove_images --filter until=24h # by the time of their build
+  remove_images "$(time_ago 86400)"
   look && ((nearly_full)) && remove_images
   look && ((nearly_full)) && { remove_containers 60; remove_images; }
   look

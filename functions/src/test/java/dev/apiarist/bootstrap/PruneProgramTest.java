@@ -25,8 +25,41 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class PruneProgramTest {
   private static final String PROGRAM = "usr/local/sbin/apiarist-prune";
-  private static final String IMAGES = " image prune --all --force";
-  private static final String OLD_IMAGES = IMAGES + " --filter until=24h";
+  private static final String OLD_IMAGE = " image rm aged";
+  private static final String NEW_IMAGE = " image rm fresh";
+
+  /**
+   * An engine with a file of names for each image. As in both of moby's stores (image_delete.go),
+   * it refuses the ID of an image with several names, and protects only a used image's last name.
+   */
+  private static final String IMAGE_STORE =
+      """
+      cd images || exit
+      remove() {
+        local image names
+        for image in *; do
+          names=($(<"$image"))
+          [[ " $image ${names[*]} " == *" $1 "* ]] || continue
+          if ((${#names[@]} > 1)); then
+            [[ $1 != "$image" ]] && echo ${names[@]/#$1} >"$image"
+          else
+            [[ $image != used* ]] && rm "$image"
+          fi
+          return
+        done
+        return 1
+      }
+      case "$*" in
+      'image ls --all '*) printf '%s\\n' * ;;
+      'image inspect '*Created*) echo 2020-01-01T00:00:00Z ;;
+      'image inspect '*RepoTags*RepoDigests*) echo "$(<"${!#}")" ;;
+      'image rm '[!-]*) for name in "${@:3}"; do remove "$name"; done ;;
+      'ps --all '*ancestor=used*) echo container ;;
+      'ps --all '*ancestor=unknown) exit 1 ;;
+      ps*) ;;
+      *) echo "$*" >>../removals ;;
+      esac
+      """;
 
   @TempDir Path directory;
   @AutoClose private BootTestCluster cluster;
@@ -45,10 +78,13 @@ class PruneProgramTest {
         ps*status=*) ;; # on a full disk, the list has outdated states
         ps*label=com.docker.swarm.task.id) printf '%%s\\n' old unknown recent ending created running ;;
         inspect*created | inspect*running) echo "$4 0001-01-01T00:00:00Z" ;;
-        inspect*old) echo dead %s ;;
-        inspect*recent) echo exited %s ;;
-        inspect*ending) echo exited %s ;;
+        inspect*old) echo dead %1$s ;;
+        inspect*recent) echo exited %2$s ;;
+        inspect*ending) echo exited %3$s ;;
         inspect*) exit 1 ;;
+        'image ls '*) printf '%%s\\n' aged fresh ;;
+        'image inspect '*aged) echo %1$s ;;
+        'image inspect '*fresh) echo %2$s ;;
         *) echo "$(<minute) $*" >>removals ;;
         esac
         """
@@ -67,7 +103,7 @@ class PruneProgramTest {
   @ParameterizedTest
   @ValueSource(strings = {"81% 5800 5%", "95% 10240 5%"})
   void removesOldImagesFromAFillingDiskAfterTheFirstHour(String disk) throws IOException {
-    assertThat(removals(70, disk)).containsExactly("60 rm --volumes old", 60 + OLD_IMAGES);
+    assertThat(removals(70, disk)).containsExactly("60 rm --volumes old", 60 + OLD_IMAGE);
   }
 
   @ParameterizedTest
@@ -75,20 +111,50 @@ class PruneProgramTest {
   void removesEndedTasksLastFromANearlyFullDisk(String disk) throws IOException {
     assertThat(removals(1, disk))
         .containsExactly(
-            1 + OLD_IMAGES, 1 + IMAGES, "1 rm --volumes old", "1 rm --volumes recent", 1 + IMAGES);
+            1 + OLD_IMAGE,
+            1 + OLD_IMAGE,
+            1 + NEW_IMAGE,
+            "1 rm --volumes old",
+            "1 rm --volumes recent",
+            1 + OLD_IMAGE,
+            1 + NEW_IMAGE);
+  }
+
+  @Test
+  void removesEveryUnusedImageWithoutThePruneThatAbortsPulls() throws IOException {
+    Path images =
+        storeImages(
+            Map.of(
+                "dangling", "",
+                "tag", "a:1",
+                "tags", "b:1 b:2 c:1",
+                "digest", "d@sha256:1",
+                "digests", "e@sha256:2 f@sha256:2"));
+
+    assertThat(removals(1, "95% 900 5%")).isEmpty();
+    assertThat(images).isEmptyDirectory();
+  }
+
+  @Test
+  void keepsEveryNameOfAnImageThatMayHaveAContainer() throws IOException {
+    Map<String, String> names = Map.of("used", "a:1", "used-tags", "b:1 b:2", "unknown", "c:1 c:2");
+    Path images = storeImages(names);
+
+    assertThat(removals(1, "95% 900 5%")).isEmpty();
+    names.forEach((image, own) -> assertThat(images.resolve(image)).hasContent(own));
   }
 
   @Test
   void stopsAsSoonAsTheDiskHasRoom() throws IOException {
     assertThat(removals(5, "$([[ -e removals ]] && echo 89 || echo 99)% 300 5%"))
-        .containsExactly(1 + OLD_IMAGES);
+        .containsExactly(1 + OLD_IMAGE);
   }
 
   @Test
   void waitsLongerAfterEachVainAttemptUntilTheDiskGrows() throws IOException {
     assertThat(removals(52, "$(($(<minute) < 50 ? 96 : 97))% 900 5%"))
-        .filteredOn(it -> it.endsWith(OLD_IMAGES))
-        .map(it -> it.replace(OLD_IMAGES, ""))
+        .filteredOn(it -> it.endsWith("recent"))
+        .map(it -> it.replace(" rm --volumes recent", ""))
         .containsExactly("1", "3", "7", "15", "31", "47", "50", "52");
   }
 
@@ -97,6 +163,15 @@ class PruneProgramTest {
     Files.createFile(machine.root.resolve(".dockerenv"));
 
     assertThat(removals(60, "100% 0 5%")).containsExactly("60 rm --volumes old");
+  }
+
+  private Path storeImages(Map<String, String> names) throws IOException {
+    Path images = Files.createDirectory(machine.root.resolve("images"));
+    for (Map.Entry<String, String> image : names.entrySet()) {
+      Files.writeString(images.resolve(image.getKey()), image.getValue());
+    }
+    machine.program("docker", IMAGE_STORE);
+    return images;
   }
 
   private List<String> removals(int minutes, String disk) throws IOException {
