@@ -52,6 +52,11 @@ record DynamoLeaseStore(DynamoTable table) implements LeaseStore {
   }
 
   @Override
+  public Optional<String> note(String list, String key, Instant now) {
+    return unexpired(notes(list), key, now).map(item -> Json.textAt(item, "", "note"));
+  }
+
+  @Override
   public Map<String, String> notes(String list, Instant now) {
     Map<String, String> notes = new LinkedHashMap<>();
     for (Map<String, Object> item :
@@ -67,7 +72,11 @@ record DynamoLeaseStore(DynamoTable table) implements LeaseStore {
   }
 
   private Optional<Map<String, Object>> current(String key, Instant now) {
-    return table.get(partition(key), SORT_KEY).filter(lease -> goodUntil(lease).isAfter(now));
+    return unexpired(partition(key), SORT_KEY, now);
+  }
+
+  private Optional<Map<String, Object>> unexpired(String pk, String sk, Instant now) {
+    return table.get(pk, sk).filter(item -> goodUntil(item).isAfter(now));
   }
 
   private static Instant goodUntil(Map<String, Object> item) {

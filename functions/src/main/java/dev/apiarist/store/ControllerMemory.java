@@ -57,9 +57,12 @@ public final class ControllerMemory {
   }
 
   public <T> Optional<T> get(Kind<T> kind, String subject) {
-    return Optional.ofNullable(facts(kind).get(kind.prefix() + subject))
-        .map(Json::parseObject)
-        .map(kind.reader);
+    return Optional.ofNullable(facts(kind).get(kind.prefix() + subject)).map(kind::parse);
+  }
+
+  /** Reads a fact from the store at every call, without reading its list. */
+  public <T> Optional<T> fetch(Kind<T> kind, String subject) {
+    return leases.note(kind.list, kind.prefix() + subject, now).map(kind::parse);
   }
 
   /** Stores a fact. An unchanged fact is not written again. */
@@ -173,6 +176,10 @@ public final class ControllerMemory {
     /** Returns this kind in another list than {@code nodes}, which every pass reads. */
     public Kind<T> in(String otherList) {
       return new Kind<>(name, otherList, lifetime, reader, writer);
+    }
+
+    private T parse(String text) {
+      return reader.apply(Json.parseObject(text));
     }
 
     private String prefix() {

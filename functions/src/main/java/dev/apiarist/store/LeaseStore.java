@@ -41,6 +41,9 @@ public interface LeaseStore {
   /** Stores a note in a list. An earlier note with this key is replaced. */
   void putNote(String list, String key, String note, Instant now, Duration keep);
 
+  /** Returns one note, without reading the rest of its list. */
+  Optional<String> note(String list, String key, Instant now);
+
   /** Returns the notes of a list by key. Very long lists are truncated. */
   Map<String, String> notes(String list, Instant now);
 

@@ -51,6 +51,11 @@ public final class InMemoryLeaseStore implements LeaseStore {
   }
 
   @Override
+  public Optional<String> note(String list, String key, Instant now) {
+    return Optional.ofNullable(notes(list, now).get(key));
+  }
+
+  @Override
   public Map<String, String> notes(String list, Instant now) {
     Map<String, String> notes = new TreeMap<>();
     lists

@@ -117,6 +117,16 @@ public abstract class LeaseStoreContract {
   }
 
   @Test
+  void readsOneNoteUntilItExpires() {
+    leases.putNote("single", "a", "first", NOW, KEEP);
+
+    assertThat(leases.note("single", "a", NOW)).contains("first");
+    assertThat(leases.note("single", "a", NOW.plus(KEEP))).isEmpty();
+    assertThat(leases.note("single", "b", NOW)).isEmpty();
+    assertThat(leases.note("other", "a", NOW)).isEmpty();
+  }
+
+  @Test
   void listsNotesUntilTheyExpireOrAreRemoved() {
     leases.putNote("list", "a", "first", NOW, KEEP);
     leases.putNote("list", "b", "second", NOW, KEEP.multipliedBy(2));

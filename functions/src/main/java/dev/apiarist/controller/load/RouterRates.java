@@ -37,7 +37,7 @@ public record RouterRates(Instant at, Map<String, Double> rates) {
 
   /** Stores what a router has sent. */
   public static void store(RequestCounters counters, ControllerMemory memory, Instant now) {
-    reports(memory).storeIfDue(counters.router(), new RouterRates(now, counters.rates()));
+    reports(memory).storeIfDue(counters.router(), _ -> new RouterRates(now, counters.rates()));
   }
 
   /** Returns the rates of each router, which are empty if it has not reported. */

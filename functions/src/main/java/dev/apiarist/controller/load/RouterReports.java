@@ -22,13 +22,23 @@ record RouterReports<T>(Kind<T> kind, Function<T, Instant> time, ControllerMemor
   private static final Duration MIN_INTERVAL = Duration.ofSeconds(15);
   static final int MAX_ROUTERS = 1000;
 
-  void storeIfDue(String router, T report) {
-    boolean isDue =
-        memory
-            .get(kind, router)
-            .map(last -> !time.apply(report).isBefore(time.apply(last).plus(MIN_INTERVAL)))
-            .orElseGet(() -> memory.subjects(kind).size() < MAX_ROUTERS);
-    if (isDue) {
+  /**
+   * Reads the router's own item. Only a router without one reads the list, to count the routers.
+   *
+   * @param next builds the report from the router's last one
+   */
+  void storeIfDue(String router, Function<Optional<T>, T> next) {
+    Optional<T> last = memory.fetch(kind, router);
+    T report = next.apply(last);
+    if (last.isEmpty()) {
+      addIfThereIsRoom(router, report);
+    } else if (!time.apply(report).isBefore(time.apply(last.get()).plus(MIN_INTERVAL))) {
+      memory.renew(kind, router, report);
+    }
+  }
+
+  private void addIfThereIsRoom(String router, T report) {
+    if (memory.subjects(kind).size() < MAX_ROUTERS) {
       memory.put(kind, router, report);
     }
   }

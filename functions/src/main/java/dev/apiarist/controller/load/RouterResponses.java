@@ -38,14 +38,17 @@ public record RouterResponses(Instant at, Map<String, List<Responses>> minutes) 
 
   /** Adds what a router has sent to the present minute. */
   public static void store(ResponseCounters counters, ControllerMemory memory, Instant now) {
-    RouterResponses last = memory.get(LAST, counters.router()).orElse(NONE);
-    Map<String, List<Responses>> minutes = new TreeMap<>();
+    reports(memory).storeIfDue(counters.router(), last -> last.orElse(NONE).plus(counters, now));
+  }
+
+  private RouterResponses plus(ResponseCounters counters, Instant now) {
+    Map<String, List<Responses>> sums = new TreeMap<>();
     for (Map.Entry<String, Responses> service : counters.responses().entrySet()) {
-      List<Responses> own = new ArrayList<>(last.minutesOf(service.getKey(), now));
+      List<Responses> own = new ArrayList<>(minutesOf(service.getKey(), now));
       own.set(0, own.getFirst().plusLater(service.getValue()));
-      minutes.put(service.getKey(), own);
+      sums.put(service.getKey(), own);
     }
-    reports(memory).storeIfDue(counters.router(), new RouterResponses(now, minutes));
+    return new RouterResponses(now, sums);
   }
 
   /** Returns the responses of each running router. They are empty if it has not reported. */

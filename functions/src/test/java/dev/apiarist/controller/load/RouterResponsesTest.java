@@ -133,6 +133,19 @@ class RouterResponsesTest {
   }
 
   @Test
+  void needOnlyTheRoutesAndTheRoutersOwnItem() {
+    serve(1, 0, 30);
+    bench.clock.advance(Duration.ofSeconds(30));
+    int before = bench.interruptions.calls().size();
+
+    report(FIRST, 0, 30);
+
+    assertThat(bench.interruptions.calls().stream().skip(before))
+        .filteredOn(call -> call.startsWith("LeaseStore."))
+        .containsExactly("LeaseStore.notes", "LeaseStore.note", "LeaseStore.putNote");
+  }
+
+  @Test
   void countARepeatedReportOnce() {
     serve(1, 0, 30);
     report(FIRST, 0, 30);
