@@ -6,6 +6,7 @@
 #   sh connect.sh CLUSTER remove          remove it, and after the last one all that this file wrote
 #   sh connect.sh CLUSTER tcp://… FOLDER  make it for a manager that is reached directly, with the certificates in FOLDER
 #   sh connect.sh HOST node               open the connection to the instance $APIARIST_INSTANCE, for `./apiarist exec`
+#   sh connect.sh HOST share              before each ssh: see that the shared connection leads to a working engine
 #   sh connect.sh HOST PORT [node]        ssh's ProxyCommand, for any manager or for that instance
 : "${1:?usage: sh connect.sh CLUSTER}"
 set -eu
@@ -34,33 +35,96 @@ need_instance() {
   fail "APIARIST_INSTANCE is no instance ID"
 }
 
-# start_session INSTANCE PORT: returns only if the instance has not got the key.
-start_session() {
-  if aws ec2-instance-connect send-ssh-public-key --instance-id "$1" --instance-os-user swarm \
-    --ssh-public-key "file://$files/key.pub" >/dev/null; then
-    exec aws ssm start-session --target "$1" --document-name AWS-StartSSHSession --parameters "portNumber=$2"
-  fi
-}
-
-# proxy CLUSTER.REGION.ACCOUNT.apiarist PORT [node]: carries SSH to any manager in service, so the context survives their
-# replacement. With credentials of another account it never reaches that account's cluster of the same name.
-proxy() {
+# use_host CLUSTER.REGION.ACCOUNT.apiarist
+use_host() {
+  host=$1
   IFS=. read -r cluster region account _ <<HOST
-$1
+$host
 HOST
   export AWS_REGION="$region" AWS_DEFAULT_REGION="$region"
   need aws session-manager-plugin
-  if [ "${3:-}" = node ]; then
-    need_instance
-    start_session "$instance" "$2"
-    exit 1
-  fi
+}
+
+# find_managers: sets $managers to those in service, so the context survives their replacement. With credentials of another
+# account it never finds that account's cluster of the same name.
+find_managers() {
   managers=$(aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "apiarist-$cluster-managers" \
     --query "AutoScalingGroups[?contains(AutoScalingGroupARN, ':$account:')].Instances[] | [?LifecycleState=='InService'].InstanceId" --output text) ||
     fail "AWS refuses to list the managers"
   [ -n "$managers" ] || fail "no manager of the cluster '$cluster' is in service in $region. Are your credentials for account $account?"
-  for manager in $managers; do start_session "$manager" "$2"; done
-  fail "no manager of the cluster '$cluster' accepts a key"
+}
+
+# send_key INSTANCE
+send_key() {
+  aws ec2-instance-connect send-ssh-public-key --instance-id "$1" --instance-os-user swarm \
+    --ssh-public-key "file://$files/key.pub" >/dev/null
+}
+
+# start_session INSTANCE PORT: never returns.
+start_session() {
+  exec aws ssm start-session --target "$1" --document-name AWS-StartSSHSession --parameters "portNumber=$2"
+}
+
+# own_ssh MANAGER ARGUMENT…: ssh runs this file again. The variable turns share off there, and gives proxy a manager that has the
+# key, or 'any'.
+own_ssh() {
+  target=$1
+  shift
+  APIARIST_MANAGER=$target ssh -n "$@"
+}
+
+# engine_answers MANAGER SSH_OPTION…: the time limits leave room for a second manager in the 30 seconds that callers wait.
+engine_answers() {
+  own_ssh "$@" -o BatchMode=yes -o ConnectTimeout=15 "$host" timeout 5 docker version >/dev/null
+}
+
+# stop_sharing SOCKET: the connection ends after its running commands.
+stop_sharing() {
+  own_ssh any -S "$1" -O stop "$host" 2>/dev/null || :
+}
+
+# share HOST: a proxy cannot do this, because it sees only encrypted bytes, and does not run while a connection is shared.
+share() {
+  [ -z "${APIARIST_MANAGER:-}" ] || return 0
+  use_host "$1"
+  if engine_answers any -o ControlMaster=no -o ProxyCommand=false 2>/dev/null; then return; fi
+  shared=$(own_ssh any -G "$host" 2>/dev/null | sed -n 's/^controlpath //p')
+  [ "${shared:-none}" != none ] || return 0
+  find_managers
+  for manager in $managers; do
+    # Other commands must not use the connection before its engine has answered.
+    candidate=${shared%/*}/$manager.$$
+    if send_key "$manager" && engine_answers "$manager" -S "$candidate" 2>/dev/null; then
+      stop_sharing "$shared"
+      mv -f "$candidate" "$shared"
+      return
+    fi
+    stop_sharing "$candidate"
+  done
+}
+
+# proxy_to_any_manager PORT: checks each manager in a session of its own. The last one needs no check, and shows the user its error.
+proxy_to_any_manager() {
+  find_managers
+  for manager in $managers; do
+    send_key "$manager" || continue
+    if [ "$manager" = "${managers##*[[:space:]]}" ] || engine_answers "$manager" -S none; then start_session "$manager" "$1"; fi
+  done
+  fail "no manager of the cluster '$cluster' accepts a key and has a working engine"
+}
+
+# proxy HOST PORT [node]: carries SSH to an instance.
+proxy() {
+  use_host "$1"
+  if [ "${3:-}" = node ]; then
+    need_instance
+    send_key "$instance" || exit 1
+    start_session "$instance" "$2"
+  elif [ "${APIARIST_MANAGER:-any}" = any ]; then
+    proxy_to_any_manager "$2"
+  else
+    start_session "$APIARIST_MANAGER" "$2"
+  fi
 }
 
 # hosts HOST: prints this host and those of all contexts.
@@ -76,6 +140,11 @@ hosts() {
 control_path() {
   [ "$(uname)" = Linux ] && longest=107 || longest=103
   if [ $(($(printf %s "$files" | wc -c) + 58)) -le "$longest" ]; then echo "$files/%C"; else echo none; fi
+}
+
+# node_entry HOST: without this entry, `./apiarist exec` of any version installs its own script, which may not know share.
+node_entry() {
+  printf '\nHost i-*.%s\n  ProxyCommand sh "%s" %s %%p node\n' "$1" "$files/connect" "$1"
 }
 
 # write_files HOST: all but one line of ~/.ssh/config is in a folder of its own. A second run changes nothing.
@@ -100,8 +169,10 @@ Host *.apiarist
 CONFIG
   # %h would put any name that a link or a git submodule contains into a shell command (CVE-2023-51385).
   for known in $(hosts "$1"); do
-    printf 'Host %s\n  ProxyCommand sh "%s" %s %%p\n' "$known" "$files/connect" "$known" >>"$files/config"
-  done
+    printf 'Match host %s exec "sh ~/.ssh/apiarist/connect %s share"\n' "$known" "$known"
+    printf 'Host %s\n  ProxyCommand sh "%s" %s %%p\n' "$known" "$files/connect" "$known"
+    node_entry "$known"
+  done >>"$files/config"
   [ -f "$config" ] || : >"$config"
   if ! grep -qxF "$include" "$config"; then
     # First, as an Include behind a Host line belongs to that host only. Written in place: it may be a link.
@@ -138,7 +209,7 @@ connect() {
   is_ours "$1" || :
   write_files "$host"
   # With ControlPersist, ssh discards the proxy's error messages (OpenSSH, sshconnect.c, ssh_proxy_connect).
-  ssh -n -o ControlPath=none "$host" docker version --format '{{.Server.Version}}' >/dev/null ||
+  own_ssh any -o ControlPath=none "$host" docker version --format '{{.Server.Version}}' >/dev/null ||
     fail "cannot reach a manager of '$1'. If ssh says Permission denied, the managers are older than this command:
   ./apiarist upgrade $1
   If AWS says TargetNotConnected, their image has no Systems Manager agent, as Debian's: use Amazon Linux or Ubuntu"
@@ -153,7 +224,7 @@ connect_node() {
   if ! grep -qxF "Host i-*.$1" "$files/config"; then
     cp "$0" "$files/connect.$$"
     mv "$files/connect.$$" "$files/connect"
-    printf '\nHost i-*.%s\n  ProxyCommand sh "%s" %s %%p node\n' "$1" "$files/connect" "$1" >>"$files/config"
+    node_entry "$1" >>"$files/config"
   fi
   set -- -n -o BatchMode=yes -o ConnectTimeout=45 "$instance.$1" true
   # Other commands will share the proxy, so this terminal's Ctrl-C should not reach it. macOS has no setsid.
@@ -174,6 +245,7 @@ remove() {
 case ${2:-} in
   '') connect "$1" ;;
   remove) remove "$1" ;;
+  share) share "$1" ;;
   node) connect_node "$1" ;;
   tcp://*) make_context "$1" "host=$2,ca=$3/ca.pem,cert=$3/cert.pem,key=$3/key.pem" ;;
   *) proxy "$@" ;;

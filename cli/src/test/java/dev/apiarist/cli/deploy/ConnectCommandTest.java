@@ -146,8 +146,13 @@ class ConnectCommandTest {
                 ControlMaster auto
                 ControlPath "FILES/%C"
                 ControlPersist 10m
+              Match host shop.eu-central-1.123456789012.apiarist exec \
+              "sh ~/.ssh/apiarist/connect shop.eu-central-1.123456789012.apiarist share"
               Host shop.eu-central-1.123456789012.apiarist
                 ProxyCommand sh "FILES/connect" shop.eu-central-1.123456789012.apiarist %p
+
+              Host i-*.shop.eu-central-1.123456789012.apiarist
+                ProxyCommand sh "FILES/connect" shop.eu-central-1.123456789012.apiarist %p node
               """
                   .replace("FILES/%C", home.toString().length() > 35 ? "none" : "FILES/%C")
                   .replace("FILES", files.toString()));
