@@ -9,6 +9,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.port.ContainerInspection;
@@ -234,6 +235,12 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
     change(
         SpecEdit.service(
             seen.id().value(), now -> Json.longAt(now, 0, "Version", "Index") == seen.version()));
+  }
+
+  @Override
+  public boolean changeDataPin(Service seen, DataPin pin) {
+    var written = change(SpecEdit.service(seen.id().value(), new DataPinEdit(seen, pin)));
+    return pin.constraint().equals(Json.at(written, "Spec", "Labels", DataPin.LABEL));
   }
 
   @Override

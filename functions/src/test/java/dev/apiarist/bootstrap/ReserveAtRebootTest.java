@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A worker's first boot decides whether it has a memory reserve. Only its operator changes that. */
+/**
+ * A worker's first boot decides whether it has a memory reserve. Only its operator changes that.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class ReserveAtRebootTest {

@@ -14,6 +14,7 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.UpdateConfig;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
@@ -418,6 +419,17 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     if (service(seen.id().value()).version() == seen.version()) {
       edit(seen.id(), it -> it);
     }
+  }
+
+  @Override
+  public boolean changeDataPin(Service seen, DataPin pin) {
+    failIfRequested();
+    if (service(seen.id()).version() == seen.version()) {
+      Map<String, String> labels = new LinkedHashMap<>(seen.labels());
+      labels.put(DataPin.LABEL, pin.constraint());
+      edit(seen.id(), it -> it.labels(labels).constraints(pin.replaceIn(seen)));
+    }
+    return DataPin.of(service(seen.id())).equals(Optional.of(pin));
   }
 
   @Override

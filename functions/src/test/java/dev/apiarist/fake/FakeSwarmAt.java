@@ -8,6 +8,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.port.ContainerInspection;
@@ -131,6 +132,11 @@ record FakeSwarmAt(FakeSwarm swarm, List<String> addresses) implements SwarmClie
   @Override
   public boolean endSurge(Service seen) {
     return connected().endSurge(seen);
+  }
+
+  @Override
+  public boolean changeDataPin(Service seen, DataPin pin) {
+    return connected().changeDataPin(seen, pin);
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import java.time.Instant;
@@ -188,6 +189,13 @@ public interface SwarmClient {
 
   /** Undoes what earlier versions added to a service, unless it has changed since. */
   void removeConstraints(Service seen, Set<String> constraints);
+
+  /**
+   * Replaces the pin of a service, unless the service has changed since.
+   *
+   * @return whether the service has this pin now
+   */
+  boolean changeDataPin(Service seen, DataPin pin);
 
   /** Returns the join token for a role. Never log it. */
   String joinToken(Node.Role role);

@@ -13,6 +13,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.fake.ServiceDraft;
@@ -455,6 +456,24 @@ public abstract class SwarmClientContract {
       Service after = swarm().service("moved");
       assertThat(after.constraints()).hasSize(2).contains("node.id!=n1", "node.labels.no==where");
       assertThat(after.labels()).containsExactly(Map.entry("kept", "yes"));
+    }
+
+    @Test
+    void changeTheirDataPinUnlessTheyHaveChanged() {
+      createService(
+          "pinned",
+          1,
+          Map.of(DataPin.LABEL, "node.id==gone"),
+          List.of("node.id==x", "node.id==gone"));
+      Service seen = swarm().service("pinned");
+
+      assertThat(swarm().changeDataPin(seen, DataPin.NONE)).isTrue();
+      assertThat(swarm().changeDataPin(seen, new DataPin("node.id==late"))).isFalse();
+
+      Service after = swarm().service("pinned");
+      assertThat(DataPin.of(after)).contains(DataPin.NONE);
+      assertThat(after.constraints())
+          .containsExactlyInAnyOrder("node.id==x", DataPin.NONE.constraint());
     }
 
     @Test

@@ -1,0 +1,83 @@
+package dev.apiarist.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.controller.LifecycleTestCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DataPinnerTest {
+  private static final String USERS = "node.role == worker";
+
+  private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
+  private ServiceId service;
+
+  @BeforeEach
+  void createAService() {
+    cluster.workers(2);
+    String pin = DataPin.NONE.constraint();
+    service =
+        cluster.swarm.createService(
+            "prometheus", 1, Map.of(DataPin.LABEL, pin), List.of(USERS, pin));
+  }
+
+  private Task task() {
+    return cluster.swarm.tasksOf(service).stream()
+        .filter(Task::isRunning)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Node node() {
+    return cluster.swarm.node(task().node().orElseThrow());
+  }
+
+  private void assertPinAfterSomeMinutes(DataPin pin) {
+    cluster.run(Duration.ofMinutes(3));
+    assertThat(cluster.swarm.service(service).constraints())
+        .containsExactly(USERS, pin.constraint());
+  }
+
+  @Test
+  void pinsOnlyAServiceWithAVolumeAndKeepsItsTask() {
+    assertPinAfterSomeMinutes(DataPin.NONE);
+    String task = task().id();
+
+    cluster.swarm.mountVolume(service);
+
+    assertPinAfterSomeMinutes(DataPin.to(node()));
+    assertThat(task().id()).isEqualTo(task);
+  }
+
+  @Test
+  void leavesSeveralReplicasAlone() {
+    cluster.swarm.mountVolume(service);
+    cluster.swarm.scale(service, 2);
+
+    assertPinAfterSomeMinutes(DataPin.NONE);
+  }
+
+  @Test
+  void waitsForANodeThatIsDownAndMovesOnWhenItIsGone() {
+    cluster.swarm.mountVolume(service);
+    cluster.run(Duration.ofMinutes(2));
+    Node first = node();
+
+    cluster.swarm.kill(first.id());
+    assertPinAfterSomeMinutes(DataPin.to(first));
+    assertThat(cluster.swarm.serving(service)).isZero();
+
+    cluster.asg.terminate(first.instance().orElseThrow());
+    cluster.run(Duration.ofMinutes(3));
+
+    assertThat(node().id()).isNotEqualTo(first.id());
+    assertPinAfterSomeMinutes(DataPin.to(node()));
+  }
+}
