@@ -23,7 +23,7 @@ services:
     networks: [default, proxy]
     secrets: [replicate-token]
     deploy:
-      replicas: 2
+      replicas: ${EXAMPLE_REPLICAS:-2}
       endpoint_mode: dnsrr
       update_config: {order: start-first} # updates lose no request
       resources: {reservations: {cpus: "0.5", memory: 64M}}

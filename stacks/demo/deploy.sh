@@ -1,12 +1,18 @@
 #!/bin/sh
-# Deploys the example application to the swarm that docker is connected to. `./apiarist example` connects docker and runs this
-# file. The environment must set WEBHOOK_URL and WEBHOOK_TOKEN. `sh deploy.sh remove` removes the stack.
+# The steps of `./apiarist example`, for the swarm that docker is connected to: deploy (the default), address or remove.
+# The command sets WEBHOOK_URL, WEBHOOK_TOKEN and the variables of demo.yml, and waits for the tasks.
+# On its own, this script resets each missing variable to its default.
 set -eu
 cd "$(dirname "$0")"
 
 if [ "${1:-}" = remove ]; then
   exec docker stack rm example
 fi
+if [ "${1:-}" = address ]; then
+  echo "The example is ready: ${LOAD_BALANCER:-open the address of the router}"
+  exit
+fi
+
 : "${WEBHOOK_URL:?}" "${WEBHOOK_TOKEN:?}"
 docker network inspect proxy >/dev/null || {
   echo 'apiarist: first deploy the router, with ./apiarist router' >&2
@@ -28,5 +34,3 @@ export CONFIG_VERSION
 # Since Docker 26 the command prints a notice without this option, which earlier versions refuse.
 detach=$(docker help stack deploy 2>/dev/null | grep -e --detach || :)
 printf %s "$token" | docker stack deploy ${detach:+--detach} --compose-file demo.yml example
-
-echo "The example is ready in a minute: ${LOAD_BALANCER:-open the address of the router}"

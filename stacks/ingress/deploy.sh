@@ -1,7 +1,7 @@
 #!/bin/sh
-# Deploys HAProxy to the swarm that docker is connected to, and prints its address. `./apiarist router` connects docker and
-# runs this file. The environment must set WEBHOOK_URL and WEBHOOK_TOKEN, and may set the variables of ingress.yml. `sh
-# deploy.sh remove` removes the stack, and the network if no other service uses it.
+# The steps of `./apiarist router`, for the swarm that docker is connected to: deploy (the default), address or remove.
+# The command sets WEBHOOK_URL, WEBHOOK_TOKEN and the variables of ingress.yml, and waits for the tasks.
+# On its own, this script resets each missing variable to its default.
 set -eu
 cd "$(dirname "$0")"
 
@@ -21,15 +21,6 @@ if [ "${1:-}" = remove ]; then
 fi
 : "${WEBHOOK_URL:?}" "${WEBHOOK_TOKEN:?}"
 
-# HAProxy would not start with other values.
-case ${MAXCONN:-}${TIMEOUT_CLIENT:-}${TIMEOUT_SERVER:-}${TIMEOUT_TUNNEL:-} in
-  *[!0-9]*) echo 'apiarist: MAXCONN and the timeouts must be whole numbers, the timeouts in seconds' >&2 && exit 1 ;;
-esac
-case ${BALANCE:-roundrobin} in
-  roundrobin | leastconn | source | random) ;;
-  *) echo 'apiarist: BALANCE must be roundrobin, leastconn, source or random' >&2 && exit 1 ;;
-esac
-
 # webhook PATH [ARGUMENTS]: the token is not an argument, because other users of this machine can read those.
 webhook() {
   path=$1
@@ -37,9 +28,14 @@ webhook() {
   printf 'header = "Authorization: Bearer %s"\n' "$WEBHOOK_TOKEN" | curl -sS -f -K - "$@" "$WEBHOOK_URL$path"
 }
 
-group=${INGRESS_GROUP:-front}
-[ -n "$(docker node ls --quiet --filter "node.label=apiarist.group=$group")" ] ||
-  echo "apiarist: the group $group has no node, so the router cannot run yet. INGRESS_GROUP names another group" >&2
+if [ "${1:-}" = address ]; then
+  # The local cloud sets LOAD_BALANCER. On AWS, the status has the address of each published port.
+  address=${LOAD_BALANCER:-$(webhook /v1/status | tr '{' '\n' |
+    sed -n '/"service": *"ingress_router"/,/"service"/s/.*"address": *"\([^"]*\)".*/\1/p' |
+    sed 's|^\(.*\):80$|http://\1|; s|^\(.*\):443$|https://\1|; q')}
+  echo "The router is ready: ${address:-ports 80 and 443 of the group $INGRESS_GROUP}"
+  exit
+fi
 
 # Docker's default for an overlay network is 254 addresses. Each task takes one.
 docker network inspect proxy >/dev/null 2>&1 ||
@@ -66,21 +62,3 @@ EOF
 # Since Docker 26 the command prints a notice without this option, which earlier versions refuse.
 detach=$(docker help stack deploy 2>/dev/null | grep -e --detach || :)
 printf %s "$token" | docker stack deploy ${detach:+--detach} --compose-file ingress.yml --compose-file "$secrets" ingress
-
-attempts=100
-until docker stack services --format '{{.Replicas}}' ingress | grep -qE '^([1-9][0-9]*)/\1( |$)'; do
-  attempts=$((attempts - 1))
-  if [ "$attempts" -eq 0 ]; then
-    docker stack ps --filter desired-state=running --no-trunc --format '{{.Name}}: {{.CurrentState}} {{.Error}}' ingress
-    echo "apiarist: the router does not run on all nodes of the group $group. Is this the group behind the" \
-      'load balancer? INGRESS_GROUP names another one' >&2
-    exit 1
-  fi
-  sleep 3
-done
-
-# The local cloud sets LOAD_BALANCER. On AWS, the status has the address of each published port.
-address=${LOAD_BALANCER:-$(webhook /v1/status | tr '{' '\n' |
-  sed -n '/"service": *"ingress_router"/,/"service"/s/.*"address": *"\([^"]*\)".*/\1/p' |
-  sed 's|^\(.*\):80$|http://\1|; s|^\(.*\):443$|https://\1|; q')}
-echo "The router is ready: ${address:-ports 80 and 443 of the group $group}"

@@ -46,6 +46,10 @@ services:
       update_config:
         parallelism: 1
         delay: 30s
+        failure_action: rollback # The old router has already stopped.
+      rollback_config:
+        parallelism: 1
+        delay: 30s
 
 networks:
   proxy:

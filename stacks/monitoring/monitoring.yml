@@ -31,8 +31,10 @@ services:
     deploy:
       endpoint_mode: ${ENDPOINT_MODE:-vip}
       placement:
-        constraints: ["${MONITORING_CONSTRAINT:-node.role == worker}"]
+        constraints: ["${MONITORING_CONSTRAINT:-node.role == worker}", &prometheus-pin "${PROMETHEUS_PIN:-node.id!=unpinned}"]
       labels:
+        # Apiarist points this constraint at the node with the volume, and lifts it when that node is gone.
+        apiarist.dataPin: *prometheus-pin
         com.df.scrapePort: "9090"
 
   alertmanager:
@@ -81,7 +83,9 @@ services:
       replicas: ${GRAFANA_REPLICAS:-1}
       endpoint_mode: ${ENDPOINT_MODE:-vip}
       placement:
-        constraints: ["${MONITORING_CONSTRAINT:-node.role == worker}"]
+        constraints: ["${MONITORING_CONSTRAINT:-node.role == worker}", &grafana-pin "${GRAFANA_PIN:-node.id!=unpinned}"]
+      labels:
+        apiarist.dataPin: *grafana-pin
 
   node-exporter:
     image: ${NODE_EXPORTER_IMAGE:-prom/node-exporter:v1.11.1}

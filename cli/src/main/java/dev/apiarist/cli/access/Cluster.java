@@ -159,7 +159,7 @@ public final class Cluster {
   }
 
   /**
-   * Returns {@code WEBHOOK_URL}, {@code WEBHOOK_TOKEN} and {@code ALERT_TOKEN} of a cluster on AWS.
+   * Returns {@code WEBHOOK_URL}, {@code WEBHOOK_TOKEN} and {@code ALERT_TOKEN}.
    *
    * @throws UnknownNameException when the cluster does not exist, or AWS cannot tell
    */

@@ -1,8 +1,14 @@
 package dev.apiarist.cli.demo;
 
+import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.Endpoints;
+import dev.apiarist.cli.bundled.BundledStack;
+import dev.apiarist.cli.bundled.ExampleStack;
+import dev.apiarist.cli.bundled.MonitoringStack;
+import dev.apiarist.cli.bundled.RouterStack;
+import dev.apiarist.cli.bundled.StackInstaller;
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
-import dev.apiarist.cli.deploy.StackScript;
 import dev.apiarist.cli.maintain.UpgradeCommand;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.infra.config.ConfigReader;
@@ -46,10 +52,17 @@ final class DemoActions {
   }
 
   void deployMonitoringStack() {
-    StackScript.images(local).publishQueue("1");
-    if (StackScript.MONITORING.deploy(checkout, local) != 0) {
-      throw new CommandException("the monitoring stack does not run");
-    }
+    StackInstaller.images(local).publishQueue("1");
+    // The demo shows Alertmanager's alerts.
+    install(
+        new MonitoringStack(),
+        Map.of(MonitoringStack.ALERTMANAGER_PORT, MonitoringStack.USUAL_PORT));
+  }
+
+  private void install(BundledStack stack, Map<String, String> settings) {
+    Cluster cluster = Cluster.inLocalCloud(Endpoints.read(checkout).cluster());
+    new StackInstaller(checkout, cluster, local.managers().getFirst().environment())
+        .deploy(stack, settings);
   }
 
   /** Starts an Alertmanager outside the swarm that sends alerts to the local webhook. */
@@ -114,10 +127,8 @@ final class DemoActions {
 
   /** Deploys the router and {@code stacks/demo}. No other service may use port 80. */
   void deployExample() {
-    if (StackScript.ROUTER.deploy(checkout, local) != 0
-        || StackScript.EXAMPLE.deploy(checkout, local) != 0) {
-      throw new CommandException("the example does not run");
-    }
+    install(new RouterStack(), Map.of());
+    install(new ExampleStack(), Map.of());
   }
 
   void scale(String service, int replicas) {

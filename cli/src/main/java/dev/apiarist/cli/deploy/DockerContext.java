@@ -13,11 +13,11 @@ import java.util.Optional;
  * A cluster's Docker context. The script {@code connect.sh} makes it, which also runs alone in CI
  * and serves as ssh's proxy command.
  */
-final class DockerContext {
+public final class DockerContext {
   private DockerContext() {}
 
   /** Makes the context, and returns the exit status. */
-  static int connect(Cluster cluster) {
+  public static int connect(Cluster cluster) {
     Optional<EndpointsFile> local = cluster.local();
     if (local.isEmpty()) {
       return run(cluster.name());
@@ -44,7 +44,7 @@ final class DockerContext {
    * @param environment additional variables. Without {@code DOCKER_HOST}, docker uses its context
    * @return the exit status
    */
-  static int run(Map<String, String> environment, List<String> command) {
+  public static int run(Map<String, String> environment, List<String> command) {
     ProcessBuilder process = new ProcessBuilder(command).inheritIO();
     process.environment().remove("DOCKER_HOST");
     process.environment().putAll(environment);

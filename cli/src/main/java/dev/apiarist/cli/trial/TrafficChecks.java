@@ -4,8 +4,8 @@ import static dev.apiarist.cli.trial.Services.on;
 import static dev.apiarist.cli.trial.TrialCluster.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.apiarist.cli.bundled.StackInstaller;
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
-import dev.apiarist.cli.deploy.StackScript;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.local.engine.Http;
@@ -56,7 +56,7 @@ final class TrafficChecks {
             .trial()
             .cluster()
             .local()
-            .map(local -> StackScript.images(local).publishProgram("python3"))
+            .map(local -> StackInstaller.images(local).publishProgram("python3"))
             .orElse("python:3.13-slim");
     String options =
         "--entrypoint python3 --mode global --publish mode=host,protocol=udp,target=7,published=";

@@ -150,7 +150,12 @@ class GuessedKindTest extends StackScenario {
 
     @ParameterizedTest
     @ValueSource(
-        strings = {" port=80", " label=apiarist.port=80", " label=apiarist.kind=server", " restart=any"})
+        strings = {
+          " port=80",
+          " label=apiarist.port=80",
+          " label=apiarist.kind=server",
+          " restart=any"
+        })
     void becomesAServerIfItsFileSaysSo(String word) {
       assertThat(failToDeploy(migrate(3) + word, "web:2")).contains("exited with status 0");
     }

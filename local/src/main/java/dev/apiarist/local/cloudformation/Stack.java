@@ -29,6 +29,7 @@ public final class Stack implements AwsService, AutoCloseable {
   private final String id;
   private final Instant createdAt;
   private final Template template;
+  private final String templateBody;
   private final Intrinsics intrinsics;
   private final Map<String, CreatedResource> created = new LinkedHashMap<>();
   private final Map<String, String> statuses = new ConcurrentHashMap<>();
@@ -47,6 +48,7 @@ public final class Stack implements AwsService, AutoCloseable {
     this.id = services.place().arn("cloudformation", "stack/" + name + "/local");
     this.createdAt = services.clock().instant();
     this.template = Template.of(name, assembly.template());
+    this.templateBody = Json.write(assembly.template());
     this.intrinsics = new Intrinsics(this::ref, this::attribute, zones);
     this.functions = new FunctionTypes(services, assembly);
     this.customResources = new CustomResources(services, id);
@@ -117,6 +119,7 @@ public final class Stack implements AwsService, AutoCloseable {
       case "DescribeStackResource" -> describe(answer, form.getOrDefault("LogicalResourceId", ""));
       case "DescribeStackEvents" -> describeEvents(answer);
       case "ListStackResources" -> listResources(answer);
+      case "GetTemplate" -> AwsResponse.xml(answer.text("TemplateBody", templateBody).end());
       default -> throw request.unsupported();
     };
   }

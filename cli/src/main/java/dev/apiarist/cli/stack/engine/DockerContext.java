@@ -31,14 +31,27 @@ public final class DockerContext implements Engine, AutoCloseable {
    * Connects to a context, or to the present one. A later {@code docker context use} has no effect.
    */
   public DockerContext(String context) {
-    List<String> inspect = new ArrayList<>(List.of("docker", "context", "inspect"));
+    this(List.of("docker"), context);
+  }
+
+  /** Connects to the manager that Docker's variables choose. */
+  public static DockerContext of(Map<String, String> variables) {
+    List<String> program = new ArrayList<>(List.of("env"));
+    variables.forEach((name, value) -> program.add(name + "=" + value));
+    program.add("docker");
+    return new DockerContext(program, variables.getOrDefault("DOCKER_CONTEXT", "default"));
+  }
+
+  private DockerContext(List<String> program, String context) {
+    List<String> inspect = new ArrayList<>(program);
+    inspect.addAll(List.of("context", "inspect"));
     Optional.of(context).filter(it -> !it.isEmpty()).ifPresent(inspect::add);
     String answer = Command.run(LIMIT, Map.of(), inspect).required("docker");
     Object found = Json.listAt(Json.parse(answer)).getFirst();
     name = Json.textAt(found, "", "Name");
     host = Json.textAt(found, "", "Endpoints", "docker", "Host");
     description = Json.textAt(found, "", "Metadata", "Description");
-    docker = List.of("docker", "--context", name);
+    docker = Stream.concat(program.stream(), Stream.of("--context", name)).toList();
     transport = DockerCommandTransport.writing(command("system", "dial-stdio"));
   }
 

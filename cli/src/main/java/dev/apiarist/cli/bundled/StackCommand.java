@@ -1,30 +1,29 @@
-package dev.apiarist.cli.deploy;
+package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
-import dev.apiarist.cli.access.Server;
-import dev.apiarist.cluster.DependencyException;
-import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cli.deploy.DockerContext;
 import dev.apiarist.local.checkout.Checkout;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Deploys a stack to a cluster. */
 public abstract class StackCommand implements Callable<Integer> {
-  private final StackScript script;
+  private static final String SETTINGS =
+      "Environment variables change the settings. A deployed setting stays unless you set it, and an empty value restores its default.";
+
+  private final BundledStack stack;
 
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
 
   @Option(names = "--remove", description = "Remove the stack. Its data stays on the nodes.")
   private boolean remove;
 
-  StackCommand(StackScript script) {
-    this.script = script;
+  StackCommand(BundledStack stack) {
+    this.stack = stack;
   }
 
   @Override
@@ -37,42 +36,12 @@ public abstract class StackCommand implements Callable<Integer> {
     if (status != 0) {
       return status;
     }
-    Checkout checkout = Checkout.here();
-    if (cluster.isLocal() && !remove) {
-      return script.deploy(checkout, new Server(checkout).ready());
-    }
-    Map<String, String> environment = new HashMap<>(Map.of("DOCKER_CONTEXT", cluster.name()));
+    Map<String, String> docker = Map.of("DOCKER_CONTEXT", cluster.name());
     if (remove) {
-      return script.run(checkout, environment, "remove");
+      return new StackScript(Checkout.here(), stack).run(docker, "remove");
     }
-    environment.putAll(cluster.webhookVariables());
-    if (script == StackScript.MONITORING) {
-      environment.putAll(alertmanagerPort(System.getenv(), cluster));
-    }
-    return script.run(checkout, environment);
-  }
-
-  /** The setting in the environment of the function that sends notifications. */
-  private static final Pattern NOTIFIES_ALERTMANAGER =
-      Pattern.compile("APIARIST_NOTIFY_ALERTMANAGER|(alertmanager|ALERTMANAGER_ADDRESS)\\\\\":");
-
-  /** Publishes Alertmanager if the cluster sends notifications to one (notify.alertmanager). */
-  static Map<String, String> alertmanagerPort(Map<String, String> shell, Cluster cluster) {
-    return !shell.containsKey("ALERTMANAGER_PORT") && mayNotifyAlertmanager(cluster)
-        ? Map.of("ALERTMANAGER_PORT", "9093")
-        : Map.of();
-  }
-
-  /** Also true without the right to know, so that no notifications are lost. */
-  private static boolean mayNotifyAlertmanager(Cluster cluster) {
-    try {
-      return NOTIFIES_ALERTMANAGER.matcher(cluster.stack().template()).find();
-    } catch (DependencyException failed) {
-      if (failed.code() == ErrorCode.ACCESS_DENIED) {
-        return true;
-      }
-      throw failed;
-    }
+    new StackInstaller(Checkout.here(), cluster, docker).deploy(stack, System.getenv());
+    return 0;
   }
 
   /** Deploys {@code stacks/monitoring}. */
@@ -84,11 +53,12 @@ public abstract class StackCommand implements Callable<Integer> {
             + " `connect` does, and deploys `stacks/monitoring` with the webhook's URL and"
             + " token. It then prints how to open Grafana. Run the command again after you"
             + " upgrade Apiarist.",
+        SETTINGS,
         "See docs/monitoring.md."
       })
   public static final class Monitoring extends StackCommand {
     public Monitoring() {
-      super(StackScript.MONITORING);
+      super(new MonitoringStack());
     }
   }
 
@@ -98,15 +68,15 @@ public abstract class StackCommand implements Callable<Integer> {
       header = "Deploy HAProxy, which routes requests by host and path.",
       description = {
         "Creates a Docker context, as `connect` does, deploys `stacks/ingress` on the"
-            + " nodes behind the load balancer, and prints the router's address. The variable"
-            + " `INGRESS_GROUP` names the group of these nodes (default: `front`). Run the"
+            + " nodes behind the load balancer, and prints the router's address. Run the"
             + " command again after you upgrade Apiarist.",
+        SETTINGS,
         "`--remove` also removes the network `proxy`, unless a service uses it.",
         "See docs/applications.md#routing-by-host-and-path."
       })
   public static final class Router extends StackCommand {
     public Router() {
-      super(StackScript.ROUTER);
+      super(new RouterStack());
     }
   }
 
@@ -122,7 +92,7 @@ public abstract class StackCommand implements Callable<Integer> {
       })
   public static final class Example extends StackCommand {
     public Example() {
-      super(StackScript.EXAMPLE);
+      super(new ExampleStack());
     }
   }
 }

@@ -1,4 +1,4 @@
-package dev.apiarist.cli.deploy;
+package dev.apiarist.cli.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +38,9 @@ class StackScriptTest {
     environment.put("HOME", home.toString());
     environment.put("PATH", home + ":/usr/bin:/bin");
     environment.put("WEBHOOK_URL", "https://webhook.test");
-    assertThat(StackScript.MONITORING.run(new Checkout(Path.of("..")), environment, arguments))
+    assertThat(
+            new StackScript(new Checkout(Path.of("..")), new MonitoringStack())
+                .run(environment, arguments))
         .isZero();
   }
 
@@ -49,8 +51,6 @@ class StackScriptTest {
         """
         case "$*" in
           "stack deploy"*) echo "$* $WEBHOOK_URL $CONFIG_VERSION $(cat)" >>"$HOME/calls" ;;
-          "stack services"*) echo '1/1 monitoring_prometheus' ;;
-          "context inspect"*) echo ssh://swarm@shop ;;
           "stack rm"*) echo "$*" >>"$HOME/calls" ;;
           "network inspect"*) exit 1 ;;
         esac
@@ -67,17 +67,6 @@ class StackScriptTest {
     assertThat(calls.get(1)).isEqualTo(calls.get(0));
     assertThat(calls.get(2)).isNotEqualTo(calls.get(0).replace("first", "second"));
     assertThat(calls.get(3)).isEqualTo("stack rm monitoring");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"TIMEOUT_SERVER, 90s", "MAXCONN, many", "BALANCE, least"})
-  void deploysNoRouterWithSettingsThatHaproxyRefuses(String name, String value) throws IOException {
-    program("docker", "exit 2");
-    Map<String, String> environment =
-        Map.of(
-            "PATH", home + ":/usr/bin:/bin", "WEBHOOK_URL", "-", "WEBHOOK_TOKEN", "-", name, value);
-
-    assertThat(StackScript.ROUTER.run(new Checkout(Path.of("..")), environment)).isOne();
   }
 
   @Test
@@ -132,9 +121,7 @@ class StackScriptTest {
         """
         case "$*" in
           "stack deploy"*) echo "$*" >"$HOME/call" ;;
-          "stack services"*) echo '1/1 monitoring_prometheus' ;;
           "service inspect"*monitoring_grafana) echo '%s' ;;
-          "context inspect"*) echo ssh://swarm@shop ;;
         esac
         """
             .formatted(mounts));

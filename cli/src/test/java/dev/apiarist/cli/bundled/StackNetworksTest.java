@@ -1,4 +1,4 @@
-package dev.apiarist.cli.deploy;
+package dev.apiarist.cli.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,28 @@
+package dev.apiarist.cli.bundled;
+
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.local.engine.DemoImages;
+import java.util.Map;
+import java.util.Optional;
+
+/** A stack in the folder {@code stacks} that has a command of its own. */
+public sealed interface BundledStack permits RouterStack, MonitoringStack, ExampleStack {
+  /** Returns its name in the swarm. */
+  String name();
+
+  /** Returns the name of its folder, and of the stack file in it. */
+  default String folder() {
+    return name();
+  }
+
+  /** Publishes its images in the local cloud, and returns the defaults that differ there. */
+  Map<String, String> prepareLocalCloud(DemoImages images);
+
+  /**
+   * Chooses the value of each variable in its stack file. It changes nothing in the swarm.
+   *
+   * @param template empty if the caller may not read it
+   * @throws CommandException when these values would do harm
+   */
+  void choose(Settings settings, Swarm swarm, Optional<ClusterTemplate> template);
+}

@@ -1,0 +1,52 @@
+package dev.apiarist.cli.bundled;
+
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.scheduler.Constraint;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Keeps a service on the node with its data during a deployment, which replaces all constraints.
+ *
+ * @param constraint where the user wants the service to run
+ */
+record DataNodes(List<Node> nodes, String constraint, Consumer<String> warn) {
+  DataPin pinFor(DeployedService service) {
+    return service
+        .live()
+        .filter(it -> DataPin.isNeededBy(it.service()))
+        .flatMap(live -> nodeWithData(live).map(node -> pin(live.name(), node)))
+        .orElse(DataPin.NONE);
+  }
+
+  /** A new stack has no pin yet, and neither has one of an earlier version. */
+  private Optional<Node> nodeWithData(LiveService live) {
+    Set<NodeId> last = live.lastNodes();
+    return DataPin.of(live.service())
+        .flatMap(it -> it.nodeAmong(nodes))
+        .or(() -> nodes.stream().filter(it -> last.contains(it.id())).findFirst());
+  }
+
+  private DataPin pin(String service, Node node) {
+    if (!Constraint.areMet(node, List.of(constraint))) {
+      warn.accept(
+          "%s leaves its data behind on %s, which does not meet %s"
+              .formatted(service, node.name(), constraint));
+      return DataPin.NONE;
+    }
+    if (!node.isSchedulable()) {
+      String state =
+          node.isReady() ? "its availability is " + node.availability().word() : "it is not Ready";
+      throw new CommandException(
+          "%s could not start on %s, which has its data: %s. Try again when the node is back. To give up the data, terminate its instance"
+              .formatted(service, node.name(), state));
+    }
+    return DataPin.to(node);
+  }
+}

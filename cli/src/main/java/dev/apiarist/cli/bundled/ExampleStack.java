@@ -1,0 +1,34 @@
+package dev.apiarist.cli.bundled;
+
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.local.engine.DemoImages;
+import java.util.Map;
+import java.util.Optional;
+
+/** The application of docs/first-application.md. */
+public record ExampleStack() implements BundledStack {
+  private static final String IMAGE = "PYTHON_IMAGE";
+
+  @Override
+  public String name() {
+    return "example";
+  }
+
+  @Override
+  public String folder() {
+    return "demo";
+  }
+
+  @Override
+  public Map<String, String> prepareLocalCloud(DemoImages images) {
+    return Map.of(IMAGE, images.publishProgram("python3"));
+  }
+
+  @Override
+  public void choose(Settings settings, Swarm swarm, Optional<ClusterTemplate> template) {
+    DeployedService worker = DeployedService.in(swarm.state(), "example_worker");
+    settings.deriveWebhook(worker);
+    settings.keepImage(IMAGE, worker);
+    settings.keep("EXAMPLE_REPLICAS", worker.replicas());
+  }
+}

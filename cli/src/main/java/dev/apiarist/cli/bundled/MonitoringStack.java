@@ -1,0 +1,73 @@
+package dev.apiarist.cli.bundled;
+
+import dev.apiarist.cli.stack.engine.StackState;
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.local.engine.DemoImages;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Prometheus, Alertmanager and Grafana, with their exporters. */
+public record MonitoringStack() implements BundledStack {
+  public static final String ALERTMANAGER_PORT = "ALERTMANAGER_PORT";
+  public static final String USUAL_PORT = "9093";
+  private static final String CONSTRAINT = "MONITORING_CONSTRAINT";
+  private static final String ROLE = "GRAFANA_ROLE";
+  private static final String OPEN_ALERTMANAGER =
+      "every container can send alerts that scale the cluster";
+
+  @Override
+  public String name() {
+    return "monitoring";
+  }
+
+  @Override
+  public Map<String, String> prepareLocalCloud(DemoImages images) {
+    return images.publishMonitoring();
+  }
+
+  @Override
+  public void choose(Settings settings, Swarm swarm, Optional<ClusterTemplate> template) {
+    StackState state = swarm.state();
+    DeployedService prometheus = DeployedService.in(state, "monitoring_prometheus");
+    DeployedService grafana = DeployedService.in(state, "monitoring_grafana");
+    DeployedService alertmanager = DeployedService.in(state, "monitoring_alertmanager");
+    settings.deriveWebhook(prometheus);
+    settings.keepImage("PROMETHEUS_IMAGE", prometheus);
+    settings.keepImage("ALERTMANAGER_IMAGE", alertmanager);
+    settings.keepImage("GRAFANA_IMAGE", grafana);
+    settings.keepImage(
+        "NODE_EXPORTER_IMAGE", DeployedService.in(state, "monitoring_node-exporter"));
+    settings.keepImage("CADVISOR_IMAGE", DeployedService.in(state, "monitoring_cadvisor"));
+    settings.keep("PROMETHEUS_RETENTION", prometheus.flag("--storage.tsdb.retention.time"));
+    settings.keep("ENDPOINT_MODE", prometheus.endpointMode());
+    settings.keep("PORT_MODE", prometheus.portMode());
+    settings.keep("GRAFANA_REPLICAS", grafana.replicas());
+    if (Set.of("Editor", "Admin")
+        .contains(settings.keep(ROLE, grafana.variable("GF_AUTH_ANONYMOUS_ORG_ROLE")))) {
+      settings.warnIfKept(ROLE, OPEN_ALERTMANAGER);
+    }
+    choosePort(settings, alertmanager.publishedPort(), template);
+    String constraint = settings.keep(CONSTRAINT, prometheus.constraints().stream().findFirst());
+    DataNodes data = new DataNodes(state.nodes(), constraint, settings::warn);
+    settings.setInternal("PROMETHEUS_PIN", data.pinFor(prometheus).constraint());
+    settings.setInternal("GRAFANA_PIN", data.pinFor(grafana).constraint());
+  }
+
+  /**
+   * The usual port follows {@code notify.alertmanager}. Only a user can have chosen another one.
+   */
+  private static void choosePort(
+      Settings settings, Optional<String> deployed, Optional<ClusterTemplate> template) {
+    boolean isUsers = deployed.filter(it -> !it.isEmpty() && !it.equals(USUAL_PORT)).isPresent();
+    if (template.isPresent() && !isUsers) {
+      settings.derive(
+          ALERTMANAGER_PORT, deployed, template.get().notifiesAlertmanager() ? USUAL_PORT : "");
+      return;
+    }
+    // In doubt, a new stack gets the port, so that no notification is lost.
+    if (!settings.derive(ALERTMANAGER_PORT, deployed, deployed.orElse(USUAL_PORT)).isEmpty()) {
+      settings.warnIfKept(ALERTMANAGER_PORT, OPEN_ALERTMANAGER);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package dev.apiarist.cli.bundled;
+
+import static dev.apiarist.cli.bundled.BundledTestStack.template;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Task;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MonitoringDeploymentTest {
+  private static final String PORT = "ALERTMANAGER_PORT";
+
+  private final BundledTestStack stack = new BundledTestStack(new MonitoringStack());
+
+  @Test
+  void theUsualPortFollowsTheNotificationsOfTheCluster() {
+    stack.deploy();
+    stack.template = template("", true);
+    assertThat(stack.deploy()).contains(PORT + " from unset to 9093");
+    assertThat(stack.deploy(PORT + "=")).contains(PORT + " from 9093 to unset");
+    stack.deploy();
+
+    stack.template = template("", false);
+
+    assertThat(stack.deploy()).contains(PORT + " from 9093 to unset");
+  }
+
+  @Test
+  void withoutTheTemplateOnlyANewStackGetsThePort() {
+    stack.template = Optional.empty();
+    assertThat(stack.deploy()).contains("sets " + PORT + "=9093");
+    stack.deploy(PORT + "=");
+
+    assertThat(stack.deploy()).doesNotContain(PORT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {PORT + "=9193", "GRAFANA_ROLE=Editor"})
+  void warnsOfAKeptValueThatOpensAlertmanager(String setting) {
+    assertThat(stack.deploy(setting)).doesNotContain("warning");
+    assertThat(stack.deploy()).contains("keeps " + setting, "warning: with " + setting);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"prometheus", "grafana"})
+  void staysWithItsDataAlthoughOtherNodesAreEmptier(String service) {
+    stack.deploy("GRAFANA_ROLE=Editor", "MONITORING_CONSTRAINT=node.hostname == web3");
+    Task before = stack.running(service).getFirst();
+
+    stack.deploy("MONITORING_CONSTRAINT=", "PROMETHEUS_IMAGE=p:2", "GRAFANA_IMAGE=g:2");
+
+    assertThat(stack.running(service)).map(Task::id).doesNotContain(before.id());
+    assertThat(before.node()).contains(stack.nodeOf(service));
+  }
+
+  @Test
+  void leavesItsDataOnlyForANewConstraint() {
+    stack.deploy("MONITORING_CONSTRAINT=node.hostname == web3");
+
+    assertThat(stack.deploy("MONITORING_CONSTRAINT=node.hostname == web4"))
+        .contains("prometheus leaves its data behind on web3")
+        .endsWith("ready");
+  }
+
+  @Test
+  void waitsForTheNodeWithItsDataUntilItIsGone() {
+    stack.deploy();
+    stack.deploy();
+    NodeId node = stack.nodeOf("prometheus");
+    stack.engine.swarm.state(node, Node.State.DOWN);
+    assertThatThrownBy(stack::deploy).hasMessageContaining("which has its data");
+
+    stack.engine.swarm.removeNode(node, true);
+
+    assertThat(stack.deploy()).endsWith("ready");
+    assertThat(stack.nodeOf("prometheus")).isNotEqualTo(node);
+  }
+}

@@ -1,0 +1,123 @@
+package dev.apiarist.cli.bundled;
+
+import static dev.apiarist.cli.bundled.BundledTestStack.template;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.NodeChange;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RouterStackTest {
+  private final BundledTestStack stack = new BundledTestStack(new RouterStack());
+  private List<Task> routers = List.of();
+
+  @BeforeEach
+  void deployTheRouters() {
+    stack.deploy();
+    routers = stack.running("router");
+  }
+
+  private void assertRefused(String reason, String... variables) {
+    assertThatThrownBy(() -> stack.deploy(variables)).hasMessageContaining(reason);
+    assertThat(stack.running("router")).hasSize(2).isEqualTo(routers);
+  }
+
+  @Test
+  void followsTheGroupOfTheLoadBalancer() {
+    stack.template = template("web", false);
+
+    assertThat(stack.deploy()).contains("changes INGRESS_GROUP from edge to web").endsWith("ready");
+  }
+
+  @Test
+  void keepsItsGroupIfTheClusterNamesNoBetterOne() {
+    for (var template :
+        List.of(
+            template("", false),
+            template("web", false, "edge"),
+            Optional.<ClusterTemplate>empty())) {
+      stack.template = template;
+
+      assertThat(stack.deploy("INGRESS_GROUP=")).contains("keeps INGRESS_GROUP=edge");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INGRESS_GROUP=web, the load balancer would have no router",
+    "HAPROXY_IMAGE=haproxy:missing, the registry does not have",
+    "TIMEOUT_SERVER=90s, TIMEOUT_SERVER must be a whole number",
+    "MAXCONN=many, MAXCONN must be a whole number",
+    "BALANCE=least, BALANCE must be",
+  })
+  void refusesWhatWouldStopTheRouters(String variable, String reason) {
+    assertRefused(reason, variable);
+  }
+
+  @Test
+  void refusesAGroupWithoutNodes() {
+    stack.template = template("empty", false);
+
+    assertRefused("empty has no active node");
+  }
+
+  @Test
+  void refusesAMoveThatItCannotCheck() {
+    stack.template = Optional.empty();
+
+    assertRefused("cloudformation:GetTemplate", "INGRESS_GROUP=web");
+  }
+
+  @Test
+  void warnsWhenItKeepsTrustingForwardedHeaders() {
+    assertThat(stack.deploy("TRUST_FORWARDED_HEADERS=true")).doesNotContain("warning");
+    assertThat(stack.deploy()).contains("warning: with TRUST_FORWARDED_HEADERS=true");
+  }
+
+  @Test
+  void isReadyOnlyWhenEveryRouterIsNew() {
+    assertThat(stack.deploy("MAXCONN=100")).endsWith("ready");
+    assertThat(stack.running("router"))
+        .map(Task::id)
+        .hasSize(2)
+        .doesNotContainAnyElementsOf(routers.stream().map(Task::id).toList());
+  }
+
+  @Test
+  void isNotReadyWhileAPausedNodeKeepsTheOldRouter() {
+    stack.engine.swarm.changeNode(
+        stack.nodeOf("router"), NodeChange.availability(Node.Availability.PAUSE));
+
+    assertThat(stack.deploy("MAXCONN=100"))
+        .contains("keeps its earlier version on edge")
+        .doesNotEndWith("ready");
+  }
+
+  @Test
+  void isNotReadyWithoutANode() {
+    BundledTestStack fresh = new BundledTestStack(new RouterStack());
+
+    assertThatThrownBy(() -> fresh.deploy("INGRESS_GROUP=none"))
+        .hasMessageContaining("no node can run it");
+  }
+
+  @Test
+  void returnsToItsSettingsIfANewRouterFails() {
+    stack.engine.registry.fail("private");
+
+    assertThatThrownBy(() -> stack.deploy("HAPROXY_IMAGE=private:1"))
+        .hasMessageContaining("No such image");
+
+    stack.engine.time.pause(Duration.ofMinutes(1));
+    assertThat(stack.running("router")).hasSize(2);
+    assertThat(stack.deploy()).doesNotContain("private").endsWith("ready");
+  }
+}
