@@ -11,17 +11,21 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        test: [machines, week]
+        include:
+          - {test: machines, arguments: --machines}
+          - {test: week, arguments: --week}
+          - {test: update, arguments: --week UpdateIT}
     runs-on: ubuntu-24.04
     timeout-minutes: 150
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
+          fetch-depth: 0 # for the last release
       - uses: ./.github/actions/tools
       # Root installs packages, builds the disks and connects the guests.
       # The guests use no KVM, because GitHub does not support nested virtual machines.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./apiarist test --${{ matrix.test }}
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./apiarist test ${{ matrix.arguments }}
       - if: failure()
         run: sudo chown -R "$USER" target
       - if: failure()

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -67,7 +68,8 @@ final class ProductionShop {
     shell.succeed("HAPROXY_IMAGE=%s sh '%s'".formatted(cloud.images().publishRouter(), router));
     change(files, "");
     await("the route", () -> shell.run("curl -fs -m 5 -o /dev/null $LOAD_BALANCER/up").succeeded());
-    return new ShopLoad(URI.create(shell.variables().getOrDefault("LOAD_BALANCER", "")), orders);
+    return new ShopLoad(
+        URI.create(shell.variables().getOrDefault("LOAD_BALANCER", "")), Optional.of(orders));
   }
 
   /** No job returns to the queue, where another worker would hide that it was cut short. */
@@ -155,7 +157,7 @@ final class ProductionShop {
                 .allMatch(ProductionShop::isComplete));
   }
 
-  private static boolean isComplete(Group group) {
+  static boolean isComplete(Group group) {
     return group.members().size() == group.desired()
         && group.members().stream().allMatch(Group.Member::isInService);
   }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,7 +32,7 @@ final class ShopLoad implements AutoCloseable {
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final List<Write> writes = new CopyOnWriteArrayList<>();
   private final HttpRequest request;
-  private final Queue queue;
+  private final Optional<Queue> queue;
   private volatile int backlog = BACKLOG_OF_ONE_WORKER;
   private volatile Duration longJob = Duration.ZERO;
 
@@ -47,7 +48,8 @@ final class ShopLoad implements AutoCloseable {
     }
   }
 
-  ShopLoad(URI site, Queue queue) {
+  /** Without a queue, no row gets a job. */
+  ShopLoad(URI site, Optional<Queue> queue) {
     this.queue = queue;
     this.request =
         HttpRequest.newBuilder(site.resolve("/write"))
@@ -78,7 +80,8 @@ final class ShopLoad implements AutoCloseable {
   /** Whether the last writes have succeeded, and the jobs from before this count are taken. */
   boolean isSteadySince(int count) {
     List<Write> latest = since(count).reversed().stream().takeWhile(it -> !it.hasFailed()).toList();
-    return latest.size() >= 8 && latest.stream().filter(Write::hasJob).count() > backlog;
+    return latest.size() >= 8
+        && (queue.isEmpty() || latest.stream().filter(Write::hasJob).count() > backlog);
   }
 
   @Override
@@ -111,10 +114,8 @@ final class ShopLoad implements AutoCloseable {
   }
 
   private boolean offerJob(String row) {
-    boolean isNeeded = queue.depth().visible() < backlog;
-    if (isNeeded) {
-      queue.send(row + " " + longJob.toSeconds(), Map.of());
-    }
-    return isNeeded;
+    Optional<Queue> needy = queue.filter(it -> it.depth().visible() < backlog);
+    needy.ifPresent(it -> it.send(row + " " + longJob.toSeconds(), Map.of()));
+    return needy.isPresent();
   }
 }
