@@ -33,4 +33,4 @@ CONFIG_VERSION=$({
 export CONFIG_VERSION
 # Since Docker 26 the command prints a notice without this option, which earlier versions refuse.
 detach=$(docker help stack deploy 2>/dev/null | grep -e --detach || :)
-printf %s "$token" | docker stack deploy ${detach:+--detach} --compose-file demo.yml example
+printf %s "$token" | docker stack deploy ${detach:+--detach} ${RESOLVE_IMAGE:+"--resolve-image=$RESOLVE_IMAGE"} --compose-file demo.yml example

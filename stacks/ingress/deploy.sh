@@ -61,4 +61,4 @@ secrets: {$(echo "$users" | sed 's/,/: {external: true},/g')}
 EOF
 # Since Docker 26 the command prints a notice without this option, which earlier versions refuse.
 detach=$(docker help stack deploy 2>/dev/null | grep -e --detach || :)
-printf %s "$token" | docker stack deploy ${detach:+--detach} --compose-file ingress.yml --compose-file "$secrets" ingress
+printf %s "$token" | docker stack deploy ${detach:+--detach} ${RESOLVE_IMAGE:+"--resolve-image=$RESOLVE_IMAGE"} --compose-file ingress.yml --compose-file "$secrets" ingress

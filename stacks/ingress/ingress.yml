@@ -46,7 +46,7 @@ services:
       update_config:
         parallelism: 1
         delay: 30s
-        failure_action: rollback # The old router has already stopped.
+        failure_action: ${FAILURE_ACTION:-rollback} # The old router has already stopped.
       rollback_config:
         parallelism: 1
         delay: 30s

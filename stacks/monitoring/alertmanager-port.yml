@@ -3,6 +3,8 @@ version: "3.8"
 
 services:
   alertmanager:
+    labels: # as in monitoring.yml
+      ports: ${ALERTMANAGER_PORT} ${PORT_MODE:-ingress}
     ports:
       - target: 9093
         published: ${ALERTMANAGER_PORT}

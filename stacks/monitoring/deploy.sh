@@ -45,4 +45,4 @@ if [ "${GRAFANA_ROLE:-Viewer}" != Viewer ] || docker service inspect --format '{
 fi
 # Since Docker 26 the command prints a notice without this option, which earlier versions refuse.
 detach=$(docker help stack deploy 2>/dev/null | grep -e --detach || :)
-printf %s "$ALERT_TOKEN" | docker stack deploy ${detach:+--detach} --prune "$@" monitoring
+printf %s "$ALERT_TOKEN" | docker stack deploy ${detach:+--detach} ${RESOLVE_IMAGE:+"--resolve-image=$RESOLVE_IMAGE"} --prune "$@" monitoring

@@ -11,6 +11,9 @@ services:
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-24h}
     working_dir: /prometheus
+    # Swarm overlooks new ports if a task has started with other constraints (moby/swarmkit: IsTaskDirty). It notices this label.
+    labels: &ports
+      ports: ${ENDPOINT_MODE:-vip} ${PORT_MODE:-ingress}
     environment:
       WEBHOOK_URL: "${WEBHOOK_URL}"
     networks: [monitoring, alerting]
@@ -57,6 +60,7 @@ services:
 
   grafana:
     image: ${GRAFANA_IMAGE:-grafana/grafana:12.4.15}
+    labels: *ports
     environment:
       # Like Prometheus, it is open to everybody who reaches its port: the cluster's nodes and containers, and you. An Editor
       # may also send alerts to Alertmanager, which scale with the rights of the alert token.

@@ -8,14 +8,13 @@ import dev.apiarist.cli.access.Server;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
-import dev.apiarist.cluster.group.TargetGroupSettings;
 import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.cloudformation.CloudAssembly;
-import dev.apiarist.local.elb.ElasticLoadBalancing;
 import dev.apiarist.program.ShellWord;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,6 +22,8 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A local cloud that the last release's own code runs. In its shell, {@code ./released} is the CLI
@@ -33,6 +34,7 @@ final class ReleasedCloud implements AutoCloseable {
 
   private final Path folder;
   private final Checkout checkout;
+  private @Nullable URI site;
 
   /** Removes what an earlier run has left in the folder. */
   ReleasedCloud(Path folder) throws IOException {
@@ -53,30 +55,14 @@ final class ReleasedCloud implements AutoCloseable {
             "cp "
                 + ShellWord.quote(files.toString())
                 + "/* . && ./released up --config cluster.yaml");
-    drainInRealTime();
+    site =
+        SlowlyDrainingPort.open(
+            new AwsAccess(endpoints().environment()), Endpoints.read(checkout).cluster());
   }
 
-  /** The local load balancer's clock is faster than that of the routers. */
-  private void drainInRealTime() {
-    Map<String, String> request = new HashMap<>();
-    int index = 0;
-    for (var attribute : TargetGroupSettings.attributes("TCP").entrySet()) {
-      String member = "Attributes.member." + ++index;
-      String value = attribute.getValue();
-      if (attribute.getKey().endsWith("draining_interval_seconds")) {
-        value = Integer.toString(Integer.parseInt(value) * ElasticLoadBalancing.SPEED);
-      }
-      request.put(member + ".Key", attribute.getKey());
-      request.put(member + ".Value", value);
-    }
-    AwsAccess aws = new AwsAccess(endpoints().environment());
-    for (var resource : aws.stack(Endpoints.read(checkout).cluster()).resources()) {
-      if (resource.type().endsWith("::TargetGroup")) {
-        request.put("TargetGroupArn", resource.physicalId());
-        var _ =
-            aws.query("elasticloadbalancing", "2015-12-01", "ModifyTargetGroupAttributes", request);
-      }
-    }
+  /** Returns the address of the load balancer. */
+  URI site() {
+    return Objects.requireNonNull(site);
   }
 
   EndpointsFile endpoints() {
@@ -86,6 +72,7 @@ final class ReleasedCloud implements AutoCloseable {
   OperatorShell shell() {
     Map<String, String> variables = new HashMap<>();
     EndpointsFile.read(checkout).ifPresent(it -> variables.putAll(it.environment()));
+    variables.put("AWS_EC2_METADATA_DISABLED", "true");
     variables.put("APIARIST_LOCAL", checkout.state().toString());
     variables.put("DOCKER_CONFIG", folder.resolve("docker").toString());
     return new OperatorShell(folder, variables);

@@ -1,13 +1,13 @@
 package dev.apiarist.e2e;
 
 import static dev.apiarist.e2e.ProductionShop.await;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.bundled.StackInstaller;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Version;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.engine.DjangoImage;
@@ -16,12 +16,12 @@ import dev.apiarist.local.engine.ImageRegistry;
 import dev.apiarist.local.engine.PostgresImage;
 import dev.apiarist.program.ShellWord;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,13 +40,18 @@ class UpdateIT {
   private static final String TOOLS = "node.labels.apiarist.group == tools";
 
   private final ReleasedCloud cloud = new ReleasedCloud(FOLDER);
+
+  /** A run takes long, so it goes on after a failed check. */
+  private final SoftAssertions checks = new SoftAssertions();
+
   private String images = "";
 
   UpdateIT() throws IOException {}
 
   @AfterEach
-  void removeTheCloud() {
+  void removeTheCloudAndReport() {
     cloud.close();
+    checks.assertAll();
   }
 
   @Test
@@ -54,8 +59,7 @@ class UpdateIT {
     startWithTheLastRelease();
     await("a sample", () -> hasSamplesAt(Instant.now()));
     Instant beforeUpdate = Instant.now();
-    try (ShopLoad load =
-        new ShopLoad(URI.create(cloud.endpoints().loadBalancer()), Optional.empty())) {
+    try (ShopLoad load = new ShopLoad(cloud.site(), Optional.empty())) {
       awaitWrites(load, "first");
       List<String> database = tasksOf("shop_db");
       List<String> servers = tasksOf("shop_web");
@@ -63,18 +67,18 @@ class UpdateIT {
       update();
       changeOneSettingOfTheRouter();
       deploy("./apiarist", "first");
-      assertThat(tasksOf("shop_web")).isEqualTo(servers);
+      checks.assertThat(tasksOf("shop_web")).isEqualTo(servers);
       releaseAndRollBack(load);
-      assertThat(tasksOf("shop_db")).isEqualTo(database);
-      assertThat(load.since(0)).noneMatch(ShopLoad.Write::hasFailed);
-      Progress.say("none of " + load.count() + " writes has failed");
+      checks.assertThat(tasksOf("shop_db")).isEqualTo(database);
+      checks.assertThat(load.since(0)).noneMatch(ShopLoad.Write::hasFailed);
+      Progress.say(load.count() + " writes before the upgrade");
 
       upgradeNodes();
       awaitWrites(load, "first");
       assertNoRowIsLost(load);
     }
     assertSettingsAreKept();
-    assertThat(hasSamplesAt(beforeUpdate)).as("Prometheus has its history").isTrue();
+    checks.assertThat(hasSamplesAt(beforeUpdate)).as("Prometheus has its history").isTrue();
     loseTheNodeOfPrometheus();
   }
 
@@ -86,38 +90,60 @@ class UpdateIT {
             .formatted(
                 DjangoImage.publishShop(registry), PostgresImage.publish(new Docker(), registry));
     await("all nodes", () -> cloud.groups().groups().stream().allMatch(ProductionShop::isComplete));
-    run(ROUTER_SETTINGS + " ./released router small");
+    run(ROUTER_SETTINGS + " ./released router --local small");
     run(
         "PROMETHEUS_RETENTION=30d GRAFANA_ROLE=Editor MONITORING_CONSTRAINT='"
             + TOOLS
-            + "' ./released monitoring small");
+            + "' ./released monitoring --local small");
     deploy("./released", "first");
-    await("the route", () -> cloud.shell().run("curl -fs -m 5 $LOAD_BALANCER/up").succeeded());
+    await(
+        "the route on both routers",
+        () ->
+            cloud
+                .shell()
+                .run("for _ in {1..6}; do curl -fs -m 5 " + cloud.site() + "/up; done")
+                .succeeded());
   }
 
   private void update() throws IOException {
-    run("./apiarist backup small");
+    run("./apiarist backup --local small");
     cloud.replaceFunctions();
-    run("./apiarist connect small");
-    assertThat(run("./apiarist monitoring small"))
+    String status =
+        "curl -fs -H \"Authorization: Bearer $WEBHOOK_TOKEN\" $WEBHOOK_URL/v1/status | jq -r .version";
+    await(
+        "today's functions",
+        () ->
+            cloud
+                .shell()
+                .run(status)
+                .output()
+                .startsWith(Version.current().replaceFirst("[-+].*", "")));
+    run("./apiarist connect --local small");
+    checks
+        .assertThat(run("./apiarist monitoring --local small"))
         .contains("keeps PROMETHEUS_RETENTION=30d", "warning: with GRAFANA_ROLE=Editor", "is ready")
         .doesNotContain("changes ");
-    assertThat(run("./apiarist router small"))
+    checks
+        .assertThat(run("./apiarist router --local small"))
         .contains("keeps INGRESS_GROUP=edge", "is ready")
         .doesNotContain("changes ");
-    run("./released status small");
+    run("./released status --local small");
   }
 
   private void changeOneSettingOfTheRouter() {
     List<String> routers = tasksOf(ROUTER);
-    assertThat(cloud.shell().run("INGRESS_GROUP=web ./apiarist router small 2>&1").output())
-        .contains("cannot move");
-    run("./apiarist router small");
-    assertThat(tasksOf(ROUTER)).isEqualTo(routers);
+    checks
+        .assertThat(
+            cloud.shell().run("INGRESS_GROUP=front ./apiarist router --local small 2>&1").output())
+        .contains("because front has no active node");
+    run("./apiarist router --local small");
+    checks.assertThat(tasksOf(ROUTER)).isEqualTo(routers);
 
-    assertThat(run("TIMEOUT_SERVER=90 ./apiarist router small")).containsOnlyOnce("changes ");
+    checks
+        .assertThat(run("TIMEOUT_SERVER=90 ./apiarist router --local small"))
+        .containsOnlyOnce("changes ");
 
-    assertThat(tasksOf(ROUTER)).hasSize(2).doesNotContainAnyElementsOf(routers);
+    checks.assertThat(tasksOf(ROUTER)).hasSize(2).doesNotContainAnyElementsOf(routers);
   }
 
   private void releaseAndRollBack(ShopLoad load) {
@@ -138,7 +164,8 @@ class UpdateIT {
     List<ShopLoad.Write> writes = load.since(0);
     List<String> acknowledged =
         writes.stream().filter(it -> !it.hasFailed()).map(ShopLoad.Write::row).toList();
-    assertThat(acknowledged)
+    checks
+        .assertThat(acknowledged)
         .doesNotHaveDuplicates()
         .isSubsetOf(query("select string_agg(id::text, ',') from shop_row").split(","));
     Progress.say(acknowledged.size() + " of " + writes.size() + " writes have succeeded");
@@ -147,11 +174,14 @@ class UpdateIT {
   }
 
   private void assertSettingsAreKept() {
-    assertThat(spec(ROUTER))
+    checks
+        .assertThat(spec(ROUTER))
         .contains(ROUTER_SETTINGS.split(" "))
         .contains("TIMEOUT_SERVER=90", "group == edge");
-    assertThat(spec(PROMETHEUS)).contains("retention.time=30d", TOOLS);
-    assertThat(spec("monitoring_grafana")).contains("ROLE=Editor", "/var/lib/grafana", TOOLS);
+    checks.assertThat(spec(PROMETHEUS)).contains("retention.time=30d", TOOLS);
+    checks
+        .assertThat(spec("monitoring_grafana"))
+        .contains("ROLE=Editor", "/var/lib/grafana", TOOLS);
   }
 
   /** Only today's controller lifts the pin. */
@@ -163,14 +193,14 @@ class UpdateIT {
     await(
         "its new pin",
         () -> spec(PROMETHEUS).contains(DataPin.to(nodeOf(PROMETHEUS)).constraint()));
-    run("./apiarist monitoring small");
-    assertThat(tasksOf(PROMETHEUS)).isEqualTo(task);
+    run("./apiarist monitoring --local small");
+    checks.assertThat(tasksOf(PROMETHEUS)).isEqualTo(task);
   }
 
   private static void awaitWrites(ShopLoad load, String release) {
     int count = load.count();
     await("writes", () -> load.isSteadySince(count));
-    assertThat(load.since(count).getLast().answer()).isEqualTo(release);
+    checks.assertThat(load.since(count).getLast().answer()).isEqualTo(release);
   }
 
   private boolean hasSamplesAt(Instant time) {

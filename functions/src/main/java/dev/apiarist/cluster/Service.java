@@ -312,6 +312,10 @@ public record Service(
   }
 
   public boolean isImageInEcr() {
+    return isInEcr(image);
+  }
+
+  public static boolean isInEcr(String image) {
     return image.contains(".dkr.ecr.");
   }
 

@@ -27,10 +27,12 @@ public record ClusterTemplate(
   private static final Pattern NOTIFIES_ALERTMANAGER =
       Pattern.compile("APIARIST_NOTIFY_ALERTMANAGER|(alertmanager|ALERTMANAGER_ADDRESS)\\\\\":");
 
-  /** Empty without the permission, and in the local cloud of an earlier version. */
+  /** Empty without the permission, for YAML, and in the local cloud of an earlier version. */
   static Optional<ClusterTemplate> read(Cluster cluster) {
     try {
-      return Optional.of(parse(cluster.stack().template()));
+      return Optional.of(cluster.stack().template())
+          .filter(it -> Json.parseOrNull(it) != null)
+          .map(ClusterTemplate::parse);
     } catch (DependencyException failed) {
       if (failed.code() == ErrorCode.ACCESS_DENIED
           || failed.hasAwsCode("NotSupportedByLocalCloud")) {

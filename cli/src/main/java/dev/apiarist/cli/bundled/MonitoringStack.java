@@ -3,6 +3,7 @@ package dev.apiarist.cli.bundled;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.local.engine.DemoImages;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -10,7 +11,7 @@ import java.util.Set;
 /** Prometheus, Alertmanager and Grafana, with their exporters. */
 public record MonitoringStack() implements BundledStack {
   public static final String ALERTMANAGER_PORT = "ALERTMANAGER_PORT";
-  public static final String USUAL_PORT = "9093";
+  private static final String USUAL_PORT = "9093";
   private static final String CONSTRAINT = "MONITORING_CONSTRAINT";
   private static final String ROLE = "GRAFANA_ROLE";
   private static final String OPEN_ALERTMANAGER =
@@ -48,10 +49,19 @@ public record MonitoringStack() implements BundledStack {
       settings.warnIfKept(ROLE, OPEN_ALERTMANAGER);
     }
     choosePort(settings, alertmanager.publishedPort(), template);
-    String constraint = settings.keep(CONSTRAINT, prometheus.constraints().stream().findFirst());
+    String constraint = settings.keep(CONSTRAINT, constraintOf(prometheus, alertmanager));
     DataNodes data = new DataNodes(state.nodes(), constraint, settings::warn);
     settings.setInternal("PROMETHEUS_PIN", data.pinFor(prometheus).constraint());
     settings.setInternal("GRAFANA_PIN", data.pinFor(grafana).constraint());
+  }
+
+  /** A constraint that only one service has was added by hand. */
+  private static Optional<String> constraintOf(DeployedService prometheus, DeployedService other) {
+    List<String> all = prometheus.constraints();
+    return all.stream()
+        .filter(other.constraints()::contains)
+        .findFirst()
+        .or(() -> all.stream().findFirst());
   }
 
   /**

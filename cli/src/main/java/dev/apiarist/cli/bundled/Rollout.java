@@ -14,10 +14,14 @@ import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cli.stack.watch.Watch;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Workload.Kind;
+import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Waits until every task of a stack runs the version that Docker's command has just written. */
@@ -32,23 +36,50 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
   private static final int LOG_LINES = 10;
 
   /**
-   * Returns false if paused nodes keep the earlier version.
+   * Waits for the updates that Swarm may yet roll back. Any write would erase the version to which
+   * they return (moby/swarmkit {@code manager/controlapi/service.go}).
+   */
+  StackState awaitRollbacks() {
+    Waiter waiter = new Waiter(time, timeout(swarm.state()), out::line);
+    return awaitNone(waiter, Rollout::unfinishedUpdate);
+  }
+
+  private static Optional<String> unfinishedUpdate(LiveService live) {
+    boolean rollsBack =
+        "rollback".equals(Json.at(live.spec().json(), "UpdateConfig", "FailureAction"));
+    if (!live.isUpdateInProgress() || !(rollsBack || live.isReverted())) {
+      return Optional.empty();
+    }
+    String remedy = live.isReverted() ? "update --force " : "rollback ";
+    return Optional.of(
+        "Swarm has not finished its update. If that hangs: docker service " + remedy + live.name());
+  }
+
+  /**
+   * Returns when the stack is ready.
    *
    * @param before the stack before it was written
-   * @throws CommandException when a service fails, or after the timeout
+   * @throws CommandException when a service fails, a paused node keeps an old task, or after the
+   *     timeout
    */
-  boolean await(StackState before) {
+  void await(StackState before) {
     Waiter waiter = new Waiter(time, timeout(before), out::line);
     Watch watch = new Watch(swarm, waiter, WATCH, this);
-    for (LiveService live : awaitNodes(waiter).services().values()) {
+    for (LiveService live : awaitNone(waiter, Rollout::obstacle).services().values()) {
       Optional<LiveService> earlier = before.find(live.name());
       Change change = earlier.isPresent() ? Change.UPDATE : Change.CREATE;
-      watch.add(live.spec(), new Expectation(Kind.SERVER, change, Set.of(), true), earlier);
+      // The tasks that were rejected before the login do not count.
+      Optional<LiveService> known = live.service().isImageInEcr() ? Optional.of(live) : earlier;
+      watch.add(live.spec(), new Expectation(Kind.SERVER, change, Set.of(), true), known);
     }
-    List<String> outdated =
+    List<Failure> outdated =
         watch.await().services().values().stream().flatMap(Rollout::onPausedNodes).toList();
-    outdated.forEach(out::line);
-    return outdated.isEmpty();
+    if (!outdated.isEmpty()) {
+      throw new CommandException(
+          Failure.list(
+              "some tasks are not updated. Run the command again when their nodes are active",
+              outdated));
+    }
   }
 
   private static Duration timeout(StackState before) {
@@ -57,30 +88,44 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
         .reduce(START, Duration::plus);
   }
 
-  /** A watch accepts a global service that runs nowhere. */
-  private StackState awaitNodes(Waiter waiter) {
+  /** A watch would accept a service that runs nowhere, and would not wait for a login. */
+  private static Optional<String> obstacle(LiveService live) {
+    if (live.neededTasks() == 0) {
+      return live.service().isGlobal() ? Optional.of("no node can run it") : Optional.empty();
+    }
+    boolean hasImage =
+        live.currentTasks()
+            .anyMatch(it -> it.isRunning() || (it.hasFailed() && !it.hasFailedToPull()));
+    return live.service().isImageInEcr() && !hasImage
+        ? Optional.of(
+            "waits for its image. Apiarist provides the login to Amazon ECR within a minute")
+        : Optional.empty();
+  }
+
+  private StackState awaitNone(Waiter waiter, Function<LiveService, Optional<String>> obstacle) {
     while (true) {
       StackState state = waiter.read(swarm::state);
-      List<LiveService> unplaced =
-          state.services().values().stream()
-              .filter(it -> it.service().isGlobal() && it.neededTasks() == 0)
-              .toList();
-      if (unplaced.isEmpty()) {
+      Map<String, String> obstacles = new TreeMap<>();
+      state
+          .services()
+          .forEach((name, live) -> obstacle.apply(live).ifPresent(it -> obstacles.put(name, it)));
+      if (obstacles.isEmpty()) {
         return state;
       }
-      unplaced.forEach(it -> waiter.waitFor(it.name(), "no node can run it"));
+      obstacles.forEach(waiter::waitFor);
       waiter.pause();
     }
   }
 
-  private static Stream<String> onPausedNodes(LiveService live) {
+  private static Stream<Failure> onPausedNodes(LiveService live) {
     return live.tasks().stream()
         .filter(it -> it.isRunning() && !live.isCurrent(it))
         .flatMap(it -> live.pausedNodeOf(it).stream())
         .map(
             it ->
-                "warning: %s keeps its earlier version on %s, which is paused. Run the command again when the node is active"
-                    .formatted(live.name(), it.name()));
+                new Failure(
+                    live.name(),
+                    "keeps its earlier version on " + it.name() + ", which is paused"));
   }
 
   @Override
@@ -90,7 +135,10 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
         .skip(Math.max(0, log.size() - LOG_LINES))
         .map(Excerpt::printable)
         .forEach(out::line);
-    throw new CommandException(failure.text());
+    boolean isReverted =
+        awaitRollbacks().find(failure.subject()).filter(LiveService::isReverted).isPresent();
+    throw new CommandException(
+        failure.text() + (isReverted ? "\n  Swarm has restored the earlier settings." : ""));
   }
 
   @Override

@@ -52,12 +52,6 @@ record RouterGroup(DeployedService router, List<Node> nodes, Optional<ClusterTem
   private void checkMove(String from, String to) {
     String refusal =
         "the routers cannot move from the group %s to %s, because ".formatted(from, to);
-    if (template.isEmpty()) {
-      throw new CommandException(
-          refusal
-              + "it is unknown which is behind the load balancer. You need "
-              + ClusterTemplate.PERMISSION);
-    }
     if (isBehindLoadBalancer(from) && !isBehindLoadBalancer(to)) {
       throw new CommandException(
           refusal

@@ -4,6 +4,7 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.local.engine.DemoImages;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +42,12 @@ public record RouterStack() implements BundledStack {
             .orElse(settings.defaultOf(GROUP));
     groups.check(settings.set(GROUP, groups.deployed(), group), settings::warn);
     Image image = settings.keepImage(IMAGE, router);
+    // Only after a failed pull does the controller add the login, which resumes the update.
+    settings.setInternal("FAILURE_ACTION", Service.isInEcr(image.name()) ? "pause" : "rollback");
     keepOptions(settings, router);
     if (router.runningTasks() > 0
         && !router.image().map(Image::name).equals(Optional.of(image.name()))) {
-      requireInRegistry(swarm, image);
+      swarm.registryError(image, "").ifPresent(it -> refuseIfMissing(settings, image, it));
     }
     if (router.runningTasks() == 1) {
       settings.warn("there is only one router. If it must restart, requests fail meanwhile");
@@ -69,13 +72,12 @@ public record RouterStack() implements BundledStack {
   }
 
   /** After any other error, the nodes may still have the image or a login for it. */
-  private static void requireInRegistry(Swarm swarm, Image image) {
-    if (swarm.registryError(image, "").filter(it -> it.contains("manifest unknown")).isPresent()) {
+  private static void refuseIfMissing(Settings settings, Image image, String error) {
+    if (error.contains("manifest unknown")) {
       throw new CommandException(
-          "the registry does not have "
-              + image.reference()
-              + ", so the routers could not start. Check "
-              + IMAGE);
+          "the registry does not have %s, so the routers could not start. Check %s"
+              .formatted(image.reference(), IMAGE));
     }
+    settings.warn("cannot check " + image.reference() + ": " + error);
   }
 }

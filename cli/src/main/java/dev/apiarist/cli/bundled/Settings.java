@@ -2,7 +2,6 @@ package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cluster.Excerpt;
-import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
-import dev.apiarist.cli.deploy.DockerContext;
+import dev.apiarist.cli.deploy.ContextSetup;
 import dev.apiarist.local.checkout.Checkout;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -32,7 +32,7 @@ public abstract class StackCommand implements Callable<Integer> {
       options.requireName("--remove needs the cluster's name");
     }
     Cluster cluster = options.cluster();
-    int status = DockerContext.connect(cluster);
+    int status = ContextSetup.connect(cluster);
     if (status != 0) {
       return status;
     }

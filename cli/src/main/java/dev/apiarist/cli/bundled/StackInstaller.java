@@ -4,9 +4,10 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.engine.DockerContext;
-import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
+import dev.apiarist.cluster.Version;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.DemoImages;
@@ -36,17 +37,30 @@ public record StackInstaller(Checkout checkout, Cluster cluster, Map<String, Str
     local.ifPresent(it -> defaults.putAll(stack.prepareLocalCloud(images(it))));
     Settings settings = new Settings(caller, defaults, cluster.webhookVariables());
     settings.setInternal("LOAD_BALANCER", local.map(EndpointsFile::loadBalancer).orElse(""));
+    versionWarning(cluster.stack().outputs().getOrDefault("Version", ""), Version.current())
+        .ifPresent(settings::warn);
 
     try (DockerContext manager = DockerContext.of(docker)) {
       Swarm swarm = Swarm.connect(manager, stack.name(), Time.REAL);
-      stack.choose(settings, swarm, ClusterTemplate.read(cluster));
-      settings.report().forEach(out::line);
-      StackState before = swarm.state();
-      run(script, settings, "deploy");
-      if (new Rollout(swarm, Time.REAL, out).await(before)) {
-        run(script, settings, "address");
-      }
+      new StackChange(stack, swarm, Time.REAL, out)
+          .apply(settings, ClusterTemplate.read(cluster), () -> run(script, settings, "deploy"));
     }
+    run(script, settings, "address");
+  }
+
+  /** A stack relies on the functions of its version, for example to lift a {@link DataPin}. */
+  static Optional<String> versionWarning(String cluster, String cli) {
+    if (minorVersion(cluster).equals(minorVersion(cli))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "this stack is meant for Apiarist "
+            + minorVersion(cli)
+            + ", but the cluster runs another version. See docs/upgrade.md#apiarist-itself");
+  }
+
+  private static String minorVersion(String version) {
+    return version.replaceFirst("^(\\d+\\.\\d+).*", "$1");
   }
 
   private void run(StackScript script, Settings settings, String step) {

@@ -1,6 +1,6 @@
 package dev.apiarist.cli.bundled;
 
-import dev.apiarist.cli.deploy.DockerContext;
+import dev.apiarist.cli.deploy.ContextSetup;
 import dev.apiarist.local.checkout.Checkout;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ record StackScript(Checkout checkout, BundledStack stack) {
   int run(Map<String, String> environment, String... arguments) {
     List<String> command = new ArrayList<>(List.of("sh", file("deploy.sh").toString()));
     command.addAll(List.of(arguments));
-    return DockerContext.run(environment, command);
+    return ContextSetup.run(environment, command);
   }
 
   private Path file(String name) {

@@ -56,7 +56,7 @@ final class DemoActions {
     // The demo shows Alertmanager's alerts.
     install(
         new MonitoringStack(),
-        Map.of(MonitoringStack.ALERTMANAGER_PORT, MonitoringStack.USUAL_PORT));
+        Map.of(MonitoringStack.ALERTMANAGER_PORT, Integer.toString(Monitoring.ALERTMANAGER_PORT)));
   }
 
   private void install(BundledStack stack, Map<String, String> settings) {

@@ -21,7 +21,7 @@ record Monitoring(ClusterProbe cluster) {
   static final String PROMETHEUS = "monitoring_prometheus";
   static final String ALERTMANAGER = "monitoring_alertmanager";
   private static final int PROMETHEUS_PORT = 9090;
-  private static final int ALERTMANAGER_PORT = 9093;
+  static final int ALERTMANAGER_PORT = 9093;
   private static final int QUEUE_PORT = 8081;
 
   /** The nodes whose node-exporter Prometheus scrapes successfully. */

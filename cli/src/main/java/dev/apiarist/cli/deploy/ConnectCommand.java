@@ -27,10 +27,10 @@ public final class ConnectCommand implements Callable<Integer> {
   public Integer call() {
     if (remove) {
       options.requireName("--remove needs the cluster's name");
-      return DockerContext.run(options.cluster().name(), "remove");
+      return ContextSetup.run(options.cluster().name(), "remove");
     }
     Cluster cluster = options.cluster();
-    int status = DockerContext.connect(cluster);
+    int status = ContextSetup.connect(cluster);
     if (status == 0) {
       System.out.println("Try it: docker --context " + cluster.name() + " node ls");
     }

@@ -78,6 +78,17 @@ engine_answers() {
   own_ssh "$@" -o BatchMode=yes -o ConnectTimeout=15 "$host" timeout 5 docker version >/dev/null
 }
 
+# shared_engine_answers: ConnectTimeout does not limit a command on a shared connection.
+shared_engine_answers() {
+  APIARIST_MANAGER=any ssh -n -o ControlMaster=no -o ProxyCommand=false "$host" timeout 5 docker version &
+  probe=$!
+  (sleep 6 && kill "$probe") &
+  timer=$!
+  wait "$probe" && status=0 || status=1
+  kill "$timer" || :
+  return "$status"
+}
+
 # stop_sharing SOCKET: the connection ends after its running commands.
 stop_sharing() {
   own_ssh any -S "$1" -O stop "$host" 2>/dev/null || :
@@ -87,7 +98,7 @@ stop_sharing() {
 share() {
   [ -z "${APIARIST_MANAGER:-}" ] || return 0
   use_host "$1"
-  if engine_answers any -o ControlMaster=no -o ProxyCommand=false 2>/dev/null; then return; fi
+  if shared_engine_answers >/dev/null 2>&1; then return; fi
   shared=$(own_ssh any -G "$host" 2>/dev/null | sed -n 's/^controlpath //p')
   [ "${shared:-none}" != none ] || return 0
   find_managers

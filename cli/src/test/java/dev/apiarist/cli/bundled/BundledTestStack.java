@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.engine.Image;
+import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
-import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.fake.FakeEngine;
 import dev.apiarist.cluster.LabelKeys;
@@ -65,7 +65,7 @@ final class BundledTestStack {
             Optional.of(ingress).filter(it -> !it.isEmpty()), Set.of(own), notifies));
   }
 
-  /** Takes variables as {@code NAME=VALUE}. The output ends with "ready" if the stack is ready. */
+  /** Takes variables as {@code NAME=VALUE}, and returns the output once the stack is ready. */
   String deploy(String... assignments) {
     Map<String, String> caller =
         Stream.of(assignments)
@@ -74,23 +74,37 @@ final class BundledTestStack {
     Settings settings = new Settings(caller, defaults, WEBHOOK);
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     Terminal out = new Terminal(new PrintStream(printed, true, UTF_8), engine.time);
-    stack.choose(settings, swarm, template);
-    settings.report().forEach(out::line);
-    StackState before = swarm.state();
-    variables = settings.variables();
+    new StackChange(stack, swarm, engine.time, out)
+        .apply(settings, template, () -> write(settings.variables()));
+    return printed.toString(UTF_8);
+  }
+
+  /** Stands in for Docker's command. */
+  void write(Map<String, String> chosen) {
+    variables = chosen;
     for (Spec spec : StackFileSpecs.of(stack, variables)) {
-      Image image =
-          spec.image().hasDigest() ? spec.image() : engine.registry.resolve(spec.image(), "");
-      engine.services.put(spec.withImage(image).json());
+      engine.services.put(spec.withImage(resolve(spec)).json());
     }
-    boolean isReady = new Rollout(swarm, engine.time, out).await(before);
-    return printed.toString(UTF_8) + (isReady ? "ready" : "");
+  }
+
+  private Image resolve(Spec spec) {
+    Optional<Image> kept =
+        swarm
+            .find(spec.name())
+            .map(it -> it.spec().image())
+            .filter(it -> it.name().equals(spec.image().reference()));
+    if (kept.isPresent() && "changed".equals(variables.get("RESOLVE_IMAGE"))) {
+      return kept.get();
+    }
+    return spec.image().hasDigest() ? spec.image() : engine.registry.resolve(spec.image(), "");
+  }
+
+  LiveService live(String service) {
+    return swarm.state().find(stack.name() + "_" + service).orElseThrow();
   }
 
   List<Task> running(String service) {
-    return swarm.state().find(stack.name() + "_" + service).orElseThrow().tasks().stream()
-        .filter(Task::isRunning)
-        .toList();
+    return live(service).tasks().stream().filter(Task::isRunning).toList();
   }
 
   NodeId nodeOf(String service) {

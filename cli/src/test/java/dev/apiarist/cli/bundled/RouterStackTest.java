@@ -8,7 +8,9 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,7 @@ class RouterStackTest {
   void followsTheGroupOfTheLoadBalancer() {
     stack.template = template("web", false);
 
-    assertThat(stack.deploy()).contains("changes INGRESS_GROUP from edge to web").endsWith("ready");
+    assertThat(stack.deploy()).contains("changes INGRESS_GROUP from edge to web");
   }
 
   @Test
@@ -70,10 +72,10 @@ class RouterStackTest {
   }
 
   @Test
-  void refusesAMoveThatItCannotCheck() {
+  void warnsOfAMoveThatItCannotCheck() {
     stack.template = Optional.empty();
 
-    assertRefused("cloudformation:GetTemplate", "INGRESS_GROUP=web");
+    assertThat(stack.deploy("INGRESS_GROUP=web")).contains("warning: without cloudformation");
   }
 
   @Test
@@ -84,7 +86,7 @@ class RouterStackTest {
 
   @Test
   void isReadyOnlyWhenEveryRouterIsNew() {
-    assertThat(stack.deploy("MAXCONN=100")).endsWith("ready");
+    stack.deploy("MAXCONN=100");
     assertThat(stack.running("router"))
         .map(Task::id)
         .hasSize(2)
@@ -96,9 +98,8 @@ class RouterStackTest {
     stack.engine.swarm.changeNode(
         stack.nodeOf("router"), NodeChange.availability(Node.Availability.PAUSE));
 
-    assertThat(stack.deploy("MAXCONN=100"))
-        .contains("keeps its earlier version on edge")
-        .doesNotEndWith("ready");
+    assertThatThrownBy(() -> stack.deploy("MAXCONN=100"))
+        .hasMessageContaining("keeps its earlier version on edge");
   }
 
   @Test
@@ -114,10 +115,45 @@ class RouterStackTest {
     stack.engine.registry.fail("private");
 
     assertThatThrownBy(() -> stack.deploy("HAPROXY_IMAGE=private:1"))
-        .hasMessageContaining("No such image");
+        .hasMessageContainingAll("No such image", "restored the earlier settings");
 
-    stack.engine.time.pause(Duration.ofMinutes(1));
     assertThat(stack.running("router")).hasSize(2);
-    assertThat(stack.deploy()).doesNotContain("private").endsWith("ready");
+  }
+
+  @Test
+  void doesNotKeepABrokenSettingOfAnInterruptedCommand() {
+    Map<String, String> broken = new HashMap<>(stack.variables);
+    broken.put("HAPROXY_IMAGE", "haproxy:missing");
+    stack.write(broken);
+    stack.engine.swarm.orchestrate();
+
+    assertThat(stack.deploy()).contains("has not finished its update").doesNotContain("missing");
+  }
+
+  @Test
+  void saysThatTheTagOfItsDefaultImageHasMoved() {
+    stack.engine.registry.push(stack.live("router").spec().image().name());
+
+    assertThat(stack.deploy()).contains("changes the image of ingress_router");
+  }
+
+  @Test
+  void letsDockerKeepTheDigestIfTheRegistryFails() {
+    assertThat(stack.variables).containsEntry("RESOLVE_IMAGE", "");
+    stack.engine.registry.fail("haproxy");
+
+    assertThat(stack.deploy()).contains("keep their digests");
+    assertThat(stack.running("router")).isEqualTo(routers);
+  }
+
+  @Test
+  void waitsForTheLoginToEcr() {
+    BundledTestStack fresh = new BundledTestStack(new RouterStack());
+    fresh.engine.registry.fail("1.dkr.ecr.test/haproxy");
+    var _ = fresh.engine.time.repeat(Duration.ofMinutes(1), fresh.engine.registry::recover);
+
+    assertThat(fresh.deploy("HAPROXY_IMAGE=1.dkr.ecr.test/haproxy:1"))
+        .contains("waits for its image");
+    assertThat(fresh.variables).containsEntry("FAILURE_ACTION", "pause");
   }
 }

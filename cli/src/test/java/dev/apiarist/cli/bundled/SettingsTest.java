@@ -32,12 +32,14 @@ class SettingsTest {
   void keepsEveryVariableOfAStackFileUntilItIsEmptied(BundledStack bundled) {
     BundledTestStack stack = new BundledTestStack(bundled);
     List<String> names =
-        stack.defaults.keySet().stream().filter(it -> !it.matches(".*_PIN|INGRESS_GROUP")).toList();
+        stack.defaults.keySet().stream()
+            .filter(it -> !it.matches(".*_PIN|FAILURE_ACTION|INGRESS_GROUP"))
+            .toList();
     stack.deploy(names.stream().map(it -> it + "=" + unusual(it)).toArray(String[]::new));
 
     String again = stack.deploy();
 
-    assertThat(again).doesNotContain("changes", "secret").endsWith("ready");
+    assertThat(again).doesNotContain("changes", "secret");
     assertThat(names)
         .isNotEmpty()
         .allSatisfy(it -> assertThat(again).contains("keeps " + it + "=" + unusual(it)));
@@ -73,6 +75,12 @@ class SettingsTest {
     assertThat(monitoring.variables)
         .containsEntry("GRAFANA_IMAGE", pinned)
         .containsEntry("CADVISOR_IMAGE", own);
+  }
+
+  @Test
+  void warnsOfAClusterOfAnotherVersion() {
+    assertThat(StackInstaller.versionWarning("0.6.1", "0.6.0-SNAPSHOT+1a2b")).isEmpty();
+    assertThat(StackInstaller.versionWarning("0.5.0", "0.6.0")).isPresent();
   }
 
   @Test

@@ -119,7 +119,7 @@ class ConnectCommandTest {
   class OnAws {
     @Test
     void writesAKeyTheProxyAndSettingsForSshOnly() throws Exception {
-      assertThat(DockerContext.run(environment(), "shop")).isZero();
+      assertThat(ContextSetup.run(environment(), "shop")).isZero();
 
       assertThat(written())
           .containsOnlyKeys(

@@ -7,3 +7,4 @@ groups:
   tools: {min: 2, max: 3}
 ingress: {group: edge, ports: [80]}
 storage: {volumes: true}
+timeouts: {watch: 5s}

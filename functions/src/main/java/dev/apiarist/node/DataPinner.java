@@ -1,4 +1,4 @@
-package dev.apiarist.service;
+package dev.apiarist.node;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;

@@ -13,8 +13,8 @@ import java.util.Optional;
  * A cluster's Docker context. The script {@code connect.sh} makes it, which also runs alone in CI
  * and serves as ssh's proxy command.
  */
-public final class DockerContext {
-  private DockerContext() {}
+public final class ContextSetup {
+  private ContextSetup() {}
 
   /** Makes the context, and returns the exit status. */
   public static int connect(Cluster cluster) {

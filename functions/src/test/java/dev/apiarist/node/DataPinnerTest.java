@@ -1,4 +1,4 @@
-package dev.apiarist.service;
+package dev.apiarist.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,60 @@
+package dev.apiarist.cli.bundled;
+
+import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.stack.engine.Image;
+import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.StackState;
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.engine.Time;
+import java.util.Collection;
+import java.util.Optional;
+
+/** The steps of one deployment of a bundled stack. */
+record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
+  /**
+   * Returns when the stack is ready.
+   *
+   * @param write passes the stack file to Docker, with the variables of the settings
+   */
+  void apply(Settings settings, Optional<ClusterTemplate> template, Runnable write) {
+    Rollout rollout = new Rollout(swarm, time, out);
+    StackState before = rollout.awaitRollbacks();
+    stack.choose(settings, swarm, template);
+    keepDigestsWithoutRegistry(settings, before);
+    settings.report().forEach(out::line);
+    write.run();
+    printMovedTags(before);
+    rollout.await(before);
+  }
+
+  /** Docker would drop the digest, and so restart tasks with a tag that their nodes cannot pull. */
+  private void keepDigestsWithoutRegistry(Settings settings, StackState before) {
+    Collection<String> wanted = settings.variables().values();
+    Optional<String> error =
+        before.services().values().stream()
+            .map(it -> it.spec().image())
+            .filter(it -> it.hasDigest() && wanted.contains(it.name()))
+            .flatMap(it -> swarm.registryError(new Image(it.name()), "").stream())
+            .findFirst();
+    error.ifPresent(
+        it ->
+            settings.warn(
+                "unchanged images keep their digests, because a registry has failed: " + it));
+    settings.setInternal("RESOLVE_IMAGE", error.isPresent() ? "changed" : "");
+  }
+
+  private void printMovedTags(StackState before) {
+    for (LiveService live : swarm.state().services().values()) {
+      Image image = live.spec().image();
+      before
+          .find(live.name())
+          .map(it -> it.spec().image())
+          .filter(it -> it.name().equals(image.name()) && !it.equals(image))
+          .ifPresent(
+              it ->
+                  out.line(
+                      "changes the image of %s from %s to %s"
+                          .formatted(live.name(), it.brief(), image.brief())));
+    }
+  }
+}
