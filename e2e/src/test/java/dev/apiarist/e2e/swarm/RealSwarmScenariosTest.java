@@ -81,6 +81,20 @@ class RealSwarmScenariosTest extends SwarmScenarios {
     awaitWorkers();
   }
 
+  /** Swarm can deadlock with its store locked: https://github.com/moby/swarmkit/issues/1658 */
+  @Override
+  protected boolean replaceHungSwarm() {
+    String write = "echo probe | timeout 25 docker config create probe - >/dev/null || echo hung";
+    if (engines.on(MANAGER, write).isBlank()) {
+      return false;
+    }
+    String dump = "pkill -USR1 dockerd; sleep 2; cat /run/docker/goroutine-stacks-* || true";
+    System.out.println("The manager takes no writes:\n" + engines.on(MANAGER, dump));
+    stop();
+    start();
+    return true;
+  }
+
   private void restore(Node node) {
     swarm.changeNode(
         node.id(),

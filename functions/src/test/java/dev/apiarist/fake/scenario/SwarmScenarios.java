@@ -6,8 +6,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -43,19 +44,32 @@ public abstract class SwarmScenarios {
   /** Undoes what a scenario has done to the nodes. */
   protected abstract void restoreNodes();
 
+  /** Starts a new swarm if the manager no longer takes writes, and returns whether it has. */
+  protected boolean replaceHungSwarm() {
+    return false;
+  }
+
+  /** A manager that hangs says nothing about the rules, so the scenarios then start once more. */
   @TestFactory
-  List<DynamicTest> services() {
-    try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
-      return scenarios(ServiceScenarios.class)
-          .map(
-              scenario -> {
-                CompletableFuture<Void> result =
-                    CompletableFuture.runAsync(
-                        () -> play(scenario, ServiceScenarios::new), threads);
-                return dynamicTest(scenario.getName(), result::join);
-              })
-          .toList();
+  Stream<DynamicTest> services() {
+    Map<String, CompletableFuture<Void>> results = playServices();
+    if (results.values().stream().anyMatch(CompletableFuture::isCompletedExceptionally)
+        && replaceHungSwarm()) {
+      results = playServices();
     }
+    return results.entrySet().stream().map(it -> dynamicTest(it.getKey(), it.getValue()::join));
+  }
+
+  private Map<String, CompletableFuture<Void>> playServices() {
+    Map<String, CompletableFuture<Void>> results = new TreeMap<>();
+    try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
+      for (Method scenario : scenarios(ServiceScenarios.class).toList()) {
+        results.put(
+            scenario.getName(),
+            CompletableFuture.runAsync(() -> play(scenario, ServiceScenarios::new), threads));
+      }
+    }
+    return results;
   }
 
   @TestFactory
