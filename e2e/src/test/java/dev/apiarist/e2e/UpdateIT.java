@@ -197,7 +197,7 @@ class UpdateIT {
     checks.assertThat(tasksOf(PROMETHEUS)).isEqualTo(task);
   }
 
-  private static void awaitWrites(ShopLoad load, String release) {
+  private void awaitWrites(ShopLoad load, String release) {
     int count = load.count();
     await("writes", () -> load.isSteadySince(count));
     checks.assertThat(load.since(count).getLast().answer()).isEqualTo(release);
