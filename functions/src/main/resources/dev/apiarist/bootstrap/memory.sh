@@ -34,7 +34,7 @@ gets_reserve() {
   elif is_configured; then
     uses_slice
   else
-    ! is_reserve_switched_off
+    ! is_reserve_switched_off || return 1
   fi
 }
 
