@@ -35,7 +35,7 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
           state,
           service,
           DataPin.NONE,
-          "the node with its data is gone, so it starts on another one");
+          "the node with its data is gone, so it may start on another one");
     }
   }
 

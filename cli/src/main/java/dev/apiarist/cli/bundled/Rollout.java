@@ -135,10 +135,16 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
         .skip(Math.max(0, log.size() - LOG_LINES))
         .map(Excerpt::printable)
         .forEach(out::line);
-    boolean isReverted =
-        awaitRollbacks().find(failure.subject()).filter(LiveService::isReverted).isPresent();
-    throw new CommandException(
-        failure.text() + (isReverted ? "\n  Swarm has restored the earlier settings." : ""));
+    Optional<LiveService> reverted =
+        awaitRollbacks().find(failure.subject()).filter(LiveService::isReverted);
+    throw new CommandException(failure.text() + reverted.map(Rollout::describeRollback).orElse(""));
+  }
+
+  /** Swarm pauses a rollback whose tasks fail (moby/swarmkit {@code orchestrator/update}). */
+  private static String describeRollback(LiveService live) {
+    return live.service().isUpdating()
+        ? "\n  Swarm's rollback has failed too. See docker service ps --no-trunc " + live.name()
+        : "\n  Swarm has restored the earlier settings.";
   }
 
   @Override

@@ -121,6 +121,17 @@ class RouterStackTest {
   }
 
   @Test
+  void reportsNoRestorationIfTheRollbackFailsToo() {
+    stack.engine.registry.fail("private");
+    stack.engine.registry.fail("haproxy");
+    stack.engine.containers.forgetImages();
+
+    assertThatThrownBy(() -> stack.deploy("HAPROXY_IMAGE=private:1"))
+        .hasMessageNotContaining("restored")
+        .hasMessageContaining("rollback has failed too");
+  }
+
+  @Test
   void doesNotKeepABrokenSettingOfAnInterruptedCommand() {
     Map<String, String> broken = new HashMap<>(stack.variables);
     broken.put("HAPROXY_IMAGE", "haproxy:missing");
