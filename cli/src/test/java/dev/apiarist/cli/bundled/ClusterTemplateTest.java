@@ -62,6 +62,13 @@ class ClusterTemplateTest {
   }
 
   @Test
+  void takesNoOtherTargetOfNotificationsForAlertmanager() {
+    String template = Json.write(Map.of("APIARIST_SETTINGS", "{\"notify\":{\"slack\":\"/a\"}}"));
+
+    assertThat(ClusterTemplate.parse(template).notifiesAlertmanager()).isFalse();
+  }
+
+  @Test
   void toleratesOnlyAMissingPermission() {
     assertThat(read(403, "<Code>AccessDenied</Code>")).isEmpty();
     assertThatThrownBy(() -> read(400, "<Code>Other</Code>")).hasMessageContaining("GetTemplate");

@@ -30,7 +30,9 @@ class UsageTableTest {
     StackView off = Stacks.of("{cluster: demo, groups: {web: {max: 1}}, metrics: {usage: false}}");
 
     assertThat(off.all("AWS::DynamoDB::Table")).containsExactly(off.stateTable());
-    assertThat(off.text()).doesNotContain("demo.usage", "dynamodb:Scan", "[\"${aws:userid}\"]");
+    String ownSessions = "\"ssm:resourceTag/aws:ssmmessages:session-id\":\"${aws:userid}\"";
+    assertThat(off.text().replace(ownSessions, ""))
+        .doesNotContain("demo.usage", "dynamodb:Scan", "aws:userid");
     assertThat(
             off.function("apiarist-demo-enroll")
                 .at("Environment", "Variables", "APIARIST_SETTINGS"))
