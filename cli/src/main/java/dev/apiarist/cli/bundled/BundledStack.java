@@ -1,5 +1,6 @@
 package dev.apiarist.cli.bundled;
 
+import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.local.engine.DemoImages;
 import java.util.Map;
@@ -24,5 +25,5 @@ public sealed interface BundledStack permits RouterStack, MonitoringStack, Examp
    * @param template empty if the caller may not read it
    * @throws CommandException when these values would do harm
    */
-  void choose(Settings settings, Swarm swarm, Optional<ClusterTemplate> template);
+  void choose(Settings settings, StackState state, Swarm swarm, Optional<ClusterTemplate> template);
 }

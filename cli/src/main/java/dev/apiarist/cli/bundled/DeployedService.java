@@ -44,7 +44,7 @@ record DeployedService(Optional<LiveService> live) {
 
   /** Whether the digest is the user's choice. Otherwise Docker has looked it up. */
   boolean isImagePinned() {
-    return new Image(Json.textAt(spec(), "", "Labels", "com.docker.stack.image")).hasDigest();
+    return live.flatMap(it -> it.spec().imageInFile()).filter(Image::hasDigest).isPresent();
   }
 
   Optional<String> replicas() {

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.bundled;
 
+import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.local.engine.DemoImages;
 import java.util.Map;
@@ -25,8 +26,9 @@ public record ExampleStack() implements BundledStack {
   }
 
   @Override
-  public void choose(Settings settings, Swarm swarm, Optional<ClusterTemplate> template) {
-    DeployedService worker = DeployedService.in(swarm.state(), "example_worker");
+  public void choose(
+      Settings settings, StackState state, Swarm swarm, Optional<ClusterTemplate> template) {
+    DeployedService worker = DeployedService.in(state, "example_worker");
     settings.deriveWebhook(worker);
     settings.keepImage(IMAGE, worker);
     settings.keep("EXAMPLE_REPLICAS", worker.replicas());

@@ -28,8 +28,8 @@ public record MonitoringStack() implements BundledStack {
   }
 
   @Override
-  public void choose(Settings settings, Swarm swarm, Optional<ClusterTemplate> template) {
-    StackState state = swarm.state();
+  public void choose(
+      Settings settings, StackState state, Swarm swarm, Optional<ClusterTemplate> template) {
     DeployedService prometheus = DeployedService.in(state, "monitoring_prometheus");
     DeployedService grafana = DeployedService.in(state, "monitoring_grafana");
     DeployedService alertmanager = DeployedService.in(state, "monitoring_alertmanager");

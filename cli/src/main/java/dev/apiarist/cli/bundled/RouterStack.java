@@ -29,8 +29,8 @@ public record RouterStack() implements BundledStack {
   }
 
   @Override
-  public void choose(Settings settings, Swarm swarm, Optional<ClusterTemplate> template) {
-    StackState state = swarm.state();
+  public void choose(
+      Settings settings, StackState state, Swarm swarm, Optional<ClusterTemplate> template) {
     DeployedService router = DeployedService.in(state, "ingress_router");
     settings.deriveWebhook(router);
     RouterGroup groups = new RouterGroup(router, state.nodes(), template);

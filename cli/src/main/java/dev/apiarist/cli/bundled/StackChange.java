@@ -19,7 +19,7 @@ record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
   void apply(Settings settings, Optional<ClusterTemplate> template, Runnable write) {
     Rollout rollout = new Rollout(swarm, time, out);
     StackState before = rollout.awaitRollbacks();
-    stack.choose(settings, swarm, template);
+    stack.choose(settings, before, swarm, template);
     keepDigestsWithoutRegistry(settings, before);
     settings.report().forEach(out::line);
     write.run();

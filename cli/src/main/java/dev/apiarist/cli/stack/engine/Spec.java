@@ -52,6 +52,11 @@ public final class Spec {
     return new Image(Json.textAt(json, "", TEMPLATE, "ContainerSpec", "Image"));
   }
 
+  /** Returns the image as its stack file names it, before Docker has looked up a digest. */
+  public Optional<Image> imageInFile() {
+    return Optional.ofNullable(service().labels().get("com.docker.stack.image")).map(Image::new);
+  }
+
   /** Returns the counter whose change makes Swarm replace all tasks. */
   public long forcedUpdates() {
     return Json.longAt(json, 0, TEMPLATE, "ForceUpdate");

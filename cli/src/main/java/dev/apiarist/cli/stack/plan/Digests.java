@@ -81,12 +81,8 @@ final class Digests {
         .orElse(wanted);
   }
 
-  private static String imageInFile(WantedService wanted) {
-    return wanted
-        .spec()
-        .service()
-        .labels()
-        .getOrDefault("com.docker.stack.image", wanted.spec().image().reference());
+  private static Image imageInFile(WantedService wanted) {
+    return wanted.spec().imageInFile().orElse(wanted.spec().image());
   }
 
   /** Returns the services that have kept their digest. */
