@@ -7,6 +7,8 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.store.Alarms;
+import dev.apiarist.store.ControllerMemory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +75,9 @@ class DataPinnerTest {
     cluster.swarm.kill(first.id());
     assertPinAfterSomeMinutes(DataPin.to(first));
     assertThat(cluster.swarm.serving(service)).isZero();
+    cluster.run(Duration.ofMinutes(9));
+    assertThat(Alarms.raised(new ControllerMemory(cluster.leases, cluster.clock.instant())))
+        .anyMatch(it -> it.cause().contains("too few tasks"));
 
     cluster.asg.terminate(first.instance().orElseThrow());
     cluster.run(Duration.ofMinutes(3));

@@ -8,6 +8,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.Removal;
+import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.cluster.port.EngineCompatibility;
@@ -316,6 +317,11 @@ public record NodeUpgrader(ClusterClients clients) {
               .filter(_ -> old > 0 && (additional <= 0 || group.role() == Node.Role.WORKER));
       if (paused.isPresent()) {
         return Optional.of(Progress.acting(remaining + "the upgrade " + paused.get().why()));
+      }
+      Optional<Service> router = RouterUpdate.inProgress(state.services(), clients.now());
+      if (router.isPresent()) {
+        return router.map(
+            it -> Progress.acting(remaining + "waiting for the update of " + it.name()));
       }
       if (additional <= 0 && state.pool(group).desired() > group.max()) {
         return Optional.of(aboveMaximum(group));

@@ -7,6 +7,8 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
@@ -59,6 +61,24 @@ class NodeUpgraderTest {
 
       assertThat(members(cluster.managers)).isEqualTo(oldManagers);
       assertThat(members(cluster.web)).isEqualTo(oldWorkers);
+    }
+
+    @Test
+    void waitsForTheUpdateOfARouterUnlessThatHangs() {
+      ServiceId router = cluster.swarm.createGlobalService("router", Map.of(), List.of());
+      UpdateConfig slow = new UpdateConfig(1, Duration.ofHours(1), Duration.ZERO, 0);
+      cluster.swarm.change(
+          router, it -> it.hostPort(new TaskTemplate.HostPort("tcp", 80)).updateConfig(slow));
+      cluster.swarm.settle();
+      cluster.swarm.edit(router, it -> it.newRevision());
+      start(false);
+
+      cluster.run(Duration.ofMinutes(14));
+      assertThat(upgrade().progress()).contains("waiting for the update of router");
+      assertThat(members(cluster.managers)).isEqualTo(oldManagers);
+
+      cluster.run(Duration.ofMinutes(2));
+      assertThat(members(cluster.managers)).isNotEqualTo(oldManagers);
     }
 
     @Test
