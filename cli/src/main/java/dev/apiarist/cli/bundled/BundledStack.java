@@ -1,10 +1,12 @@
 package dev.apiarist.cli.bundled;
 
+import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.local.engine.DemoImages;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** A stack in the folder {@code stacks} that has a command of its own. */
 public sealed interface BundledStack permits RouterStack, MonitoringStack, ExampleStack {
@@ -26,4 +28,8 @@ public sealed interface BundledStack permits RouterStack, MonitoringStack, Examp
    * @throws CommandException when these values would do harm
    */
   void choose(Settings settings, StackState state, Swarm swarm, Optional<ClusterTemplate> template);
+
+  /** Passes on each image that nodes must have before a task stops, with a constraint for them. */
+  default void pullAhead(
+      Map<String, String> variables, StackState state, BiConsumer<Image, String> pullWhere) {}
 }

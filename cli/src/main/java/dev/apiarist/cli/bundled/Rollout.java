@@ -14,6 +14,7 @@ import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cli.stack.watch.Watch;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Workload.Kind;
+import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -35,11 +36,22 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
   private static final Duration WATCH = Duration.ofSeconds(5);
   private static final int LOG_LINES = 10;
 
+  /** Waits until the stack may be written, and returns it. */
+  StackState awaitTurn() {
+    Waiter waiter = new Waiter(time, timeout(swarm.state()), out::line);
+    return awaitNone(waiter, it -> unfinishedUpdate(it).or(() -> leavingNode(it)));
+  }
+
+  private static Optional<String> leavingNode(LiveService live) {
+    return RouterUpdate.awaitedNode(live.service(), live.tasks(), live.nodes())
+        .map(it -> "waits until " + it.name() + " has left the swarm");
+  }
+
   /**
    * Waits for the updates that Swarm may yet roll back. Any write would erase the version to which
    * they return (moby/swarmkit {@code manager/controlapi/service.go}).
    */
-  StackState awaitRollbacks() {
+  private StackState awaitRollbacks() {
     Waiter waiter = new Waiter(time, timeout(swarm.state()), out::line);
     return awaitNone(waiter, Rollout::unfinishedUpdate);
   }

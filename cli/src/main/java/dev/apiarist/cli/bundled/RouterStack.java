@@ -4,19 +4,22 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.local.engine.DemoImages;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** HAProxy on the nodes behind the load balancer. */
 public record RouterStack() implements BundledStack {
+  private static final String SERVICE = "ingress_router";
   private static final String GROUP = "INGRESS_GROUP";
   private static final String TRUST = "TRUST_FORWARDED_HEADERS";
   private static final String IMAGE = "HAPROXY_IMAGE";
   private static final List<String> NUMBERS =
-      List.of("LEAVE_SECONDS", "MAXCONN", "TIMEOUT_CLIENT", "TIMEOUT_SERVER", "TIMEOUT_TUNNEL");
+      List.of("MAXCONN", "TIMEOUT_CLIENT", "TIMEOUT_SERVER", "TIMEOUT_TUNNEL");
 
   @Override
   public String name() {
@@ -31,7 +34,7 @@ public record RouterStack() implements BundledStack {
   @Override
   public void choose(
       Settings settings, StackState state, Swarm swarm, Optional<ClusterTemplate> template) {
-    DeployedService router = DeployedService.in(state, "ingress_router");
+    DeployedService router = DeployedService.in(state, SERVICE);
     settings.deriveWebhook(router);
     RouterGroup groups = new RouterGroup(router, state.nodes(), template);
     String group =
@@ -43,9 +46,11 @@ public record RouterStack() implements BundledStack {
     groups.check(settings.set(GROUP, groups.deployed(), group), settings::warn);
     Image image = settings.keepImage(IMAGE, router);
     // Only after a failed pull does the controller add the login, which resumes the update.
-    settings.setInternal("FAILURE_ACTION", Service.isInEcr(image.name()) ? "pause" : "rollback");
+    boolean lacksLogin = Service.isInEcr(image.name()) && router.runningTasks() == 0;
+    settings.setInternal("FAILURE_ACTION", lacksLogin ? "pause" : "rollback");
     keepOptions(settings, router);
     if (router.runningTasks() > 0
+        && !Service.isInEcr(image.name())
         && !router.image().map(Image::name).equals(Optional.of(image.name()))) {
       swarm.registryError(image, "").ifPresent(it -> refuseIfMissing(settings, image, it));
     }
@@ -54,8 +59,23 @@ public record RouterStack() implements BundledStack {
     }
   }
 
+  /** The manager has no login with which it could ask Amazon ECR for an image. */
+  @Override
+  public void pullAhead(
+      Map<String, String> variables, StackState state, BiConsumer<Image, String> pullWhere) {
+    Image image = new Image(variables.getOrDefault(IMAGE, ""));
+    if (Service.isInEcr(image.name()) && DeployedService.in(state, SERVICE).runningTasks() > 0) {
+      pullWhere.accept(image, "node.labels." + LabelKeys.GROUP + " == " + variables.get(GROUP));
+    }
+  }
+
   /** HAProxy would not start with other values. */
   private static void keepOptions(Settings settings, DeployedService router) {
+    if (!settings
+        .keep("LEAVE_SECONDS", router.variable("LEAVE_SECONDS"))
+        .matches("[0-9]*\\.?[0-9]+[smhd]?")) {
+      throw new CommandException("LEAVE_SECONDS must be a number of seconds");
+    }
     for (String name : NUMBERS) {
       if (!settings.keep(name, router.variable(name)).matches("[0-9]*")) {
         throw new CommandException(name + " must be a whole number, without a unit");

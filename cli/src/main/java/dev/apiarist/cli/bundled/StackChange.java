@@ -18,10 +18,15 @@ record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
    */
   void apply(Settings settings, Optional<ClusterTemplate> template, Runnable write) {
     Rollout rollout = new Rollout(swarm, time, out);
-    StackState before = rollout.awaitRollbacks();
+    TrialPull trial = new TrialPull(swarm, time, out);
+    trial.cleanUp();
+    StackState before = rollout.awaitTurn();
     stack.choose(settings, before, swarm, template);
     keepDigestsWithoutRegistry(settings, before);
     settings.report().forEach(out::line);
+    stack.pullAhead(settings.variables(), before, trial::run);
+    // A node may have begun to leave meanwhile.
+    rollout.awaitTurn();
     write.run();
     printMovedTags(before);
     rollout.await(before);

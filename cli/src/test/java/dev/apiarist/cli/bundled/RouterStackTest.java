@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.change.Removal;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -57,11 +59,40 @@ class RouterStackTest {
     "INGRESS_GROUP=web, the load balancer would have no router",
     "HAPROXY_IMAGE=haproxy:missing, the registry does not have",
     "TIMEOUT_SERVER=90s, TIMEOUT_SERVER must be a whole number",
+    "HAPROXY_IMAGE=1.dkr.ecr.test/haproxy:missing, the nodes cannot start",
+    "LEAVE_SECONDS=long, LEAVE_SECONDS must be a number",
     "MAXCONN=many, MAXCONN must be a whole number",
     "BALANCE=least, BALANCE must be",
   })
   void refusesWhatWouldStopTheRouters(String variable, String reason) {
     assertRefused(reason, variable);
+  }
+
+  @Test
+  void acceptsTheUnitsOfSleep() {
+    stack.deploy("LEAVE_SECONDS=90s");
+
+    assertThat(stack.deploy()).contains("keeps LEAVE_SECONDS=90s");
+  }
+
+  @Test
+  void stopsNoRouterBeforeItsNodeHasTheImageFromEcr() {
+    stack.engine.registry.fail("1.dkr.ecr.test/haproxy");
+    var _ = stack.engine.time.repeat(Duration.ofMinutes(1), stack.engine.registry::recover);
+
+    assertThat(stack.deploy("HAPROXY_IMAGE=1.dkr.ecr.test/haproxy:1"))
+        .contains("0 of 2 nodes have it");
+    assertThat(stack.live("router").tasks()).noneMatch(Task::hasFailed);
+    assertThat(stack.engine.swarm.services()).map(Service::name).containsExactly("ingress_router");
+  }
+
+  @Test
+  void waitsForALeavingNode() {
+    Node node = stack.engine.swarm.node(stack.nodeOf("router"));
+    Removal removal = Removal.begin(node, Removal.Cause.UPGRADE, stack.engine.time.instant());
+    stack.engine.swarm.changeNode(node.id(), removal.change(Map.of()));
+
+    assertRefused("has left the swarm", "MAXCONN=100");
   }
 
   @Test

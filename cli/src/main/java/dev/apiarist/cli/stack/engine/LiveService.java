@@ -90,6 +90,11 @@ public final class LiveService {
     return tasks;
   }
 
+  /** Returns all nodes of the swarm. */
+  public List<Node> nodes() {
+    return nodes;
+  }
+
   public Workload workload() {
     return new Workload(service, tasks);
   }

@@ -54,7 +54,7 @@ public final class TaskTexts {
 
   static String advice(Task failed, Service service) {
     return failed.hasFailedToPull()
-        ? ". A private image needs --with-registry-auth"
+        ? ". A private image needs a login, as from stack deploy --with-registry-auth"
         : ifMeantToEnd(failed, service);
   }
 
