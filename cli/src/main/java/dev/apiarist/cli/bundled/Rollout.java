@@ -62,9 +62,12 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
     if (!live.isUpdateInProgress() || !(rollsBack || live.isReverted())) {
       return Optional.empty();
     }
-    String remedy = live.isReverted() ? "update --force " : "rollback ";
     return Optional.of(
-        "Swarm has not finished its update. If that hangs: docker service " + remedy + live.name());
+        live.isReverted()
+            ? "Swarm is rolling it back, which takes a few minutes. See docker service ps "
+                + live.name()
+            : "Swarm has not finished its update. To undo that: docker service rollback "
+                + live.name());
   }
 
   /**

@@ -49,24 +49,33 @@ public record RouterStack() implements BundledStack {
     boolean lacksLogin = Service.isInEcr(image.name()) && router.runningTasks() == 0;
     settings.setInternal("FAILURE_ACTION", lacksLogin ? "pause" : "rollback");
     keepOptions(settings, router);
-    if (router.runningTasks() > 0
-        && !Service.isInEcr(image.name())
-        && !router.image().map(Image::name).equals(Optional.of(image.name()))) {
+    if (router.runningTasks() > 0 && !Service.isInEcr(image.name()) && isNew(image, router)) {
       swarm.registryError(image, "").ifPresent(it -> refuseIfMissing(settings, image, it));
     }
     if (router.runningTasks() == 1) {
       settings.warn("there is only one router. If it must restart, requests fail meanwhile");
+    } else if (router.runningTasks() > 1) {
+      settings.note(
+          "Routers that change restart one at a time, for about two minutes each. Do not run docker node update meanwhile: they could stop together");
     }
   }
 
-  /** The manager has no login with which it could ask Amazon ECR for an image. */
+  /** Swarm stops a router before it tries the next. Without a login to ECR, any pull would fail. */
   @Override
   public void pullAhead(
       Map<String, String> variables, StackState state, BiConsumer<Image, String> pullWhere) {
     Image image = new Image(variables.getOrDefault(IMAGE, ""));
-    if (Service.isInEcr(image.name()) && DeployedService.in(state, SERVICE).runningTasks() > 0) {
+    DeployedService router = DeployedService.in(state, SERVICE);
+    if (router.runningTasks() > 0 && (Service.isInEcr(image.name()) || isNew(image, router))) {
       pullWhere.accept(image, "node.labels." + LabelKeys.GROUP + " == " + variables.get(GROUP));
     }
+  }
+
+  private static boolean isNew(Image image, DeployedService router) {
+    return router
+        .image()
+        .filter(it -> it.equals(image) || it.name().equals(image.reference()))
+        .isEmpty();
   }
 
   /** HAProxy would not start with other values. */

@@ -135,6 +135,10 @@ public final class Settings {
     }
   }
 
+  void note(String text) {
+    lines.add(text);
+  }
+
   void warn(String text) {
     lines.add("warning: " + text);
   }

@@ -8,6 +8,8 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.watch.Waiter;
+import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.json.Json;
@@ -16,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets nodes pull an image for a temporary service. A node that has an image starts it without a
- * login, so the update that follows cannot fail for that.
+ * Lets nodes try an image of HAProxy in a temporary service. A node that has an image starts it
+ * without a login, so the update that follows cannot fail for that.
  */
 record TrialPull(Swarm swarm, Time time, Terminal out) {
   /** The controller provides the login to Amazon ECR within a minute of the first failure. */
@@ -34,7 +36,7 @@ record TrialPull(Swarm swarm, Time time, Terminal out) {
       await(image);
     } catch (CommandException failed) {
       throw new CommandException(
-          "the nodes cannot start %s, so nothing has changed. Check the image's name. The attempt %s"
+          "the nodes cannot start %s, so nothing has changed. Check the image. The attempt %s"
               .formatted(image.reference(), failed.getMessage()));
     } finally {
       cleanUp();
@@ -54,15 +56,21 @@ record TrialPull(Swarm swarm, Time time, Terminal out) {
               .read(swarm::state)
               .find(name())
               .orElseThrow(() -> new CommandException("was ended by another command"));
+      live.tasks().stream().filter(Task::hasFailed).forEach(it -> requireRetry(it, image));
       long running = live.tasks().stream().filter(Task::isRunning).count();
       if (running >= live.neededTasks()) {
         return;
       }
       waiter.waitFor(
-          image.reference(),
-          "%d of %d nodes have it. The login to Amazon ECR may take a minute"
-              .formatted(running, live.neededTasks()));
+          image.reference(), "%d of %d nodes have it".formatted(running, live.neededTasks()));
       waiter.pause();
+    }
+  }
+
+  /** Only a missing login to Amazon ECR goes away by itself. */
+  private static void requireRetry(Task failed, Image image) {
+    if (!failed.hasFailedToPull() || !Service.isInEcr(image.name())) {
+      throw new CommandException("failed: " + Excerpt.printable(failed.error()));
     }
   }
 
@@ -80,7 +88,11 @@ record TrialPull(Swarm swarm, Time time, Terminal out) {
             "StopSignal",
             "SIGKILL",
             "Healthcheck",
-            Json.object("Test", List.of("NONE")));
+            Json.object(
+                "Test",
+                List.of("CMD", "haproxy", "-v"),
+                "Interval",
+                Duration.ofSeconds(1).toNanos()));
     var template =
         Json.object(
             "ContainerSpec",

@@ -42,6 +42,8 @@ final class BundledTestStack {
   /** What the last command has passed to Docker. */
   Map<String, String> variables = Map.of();
 
+  Runnable beforeWrite = () -> {};
+
   private final BundledStack stack;
   private final Swarm swarm;
 
@@ -81,6 +83,7 @@ final class BundledTestStack {
 
   /** Stands in for Docker's command. */
   void write(Map<String, String> chosen) {
+    beforeWrite.run();
     variables = chosen;
     for (Spec spec : StackFileSpecs.of(stack, variables)) {
       engine.services.put(spec.withImage(resolve(spec)).json());

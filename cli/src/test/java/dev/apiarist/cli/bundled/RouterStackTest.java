@@ -142,8 +142,23 @@ class RouterStackTest {
   }
 
   @Test
-  void returnsToItsSettingsIfANewRouterFails() {
+  void refusesAnImageThatTheNodesCannotStart() {
     stack.engine.registry.fail("private");
+
+    assertRefused("No such image", "HAPROXY_IMAGE=private:1");
+  }
+
+  private void loseAfterTheTrial(String... images) {
+    stack.beforeWrite =
+        () -> {
+          List.of(images).forEach(stack.engine.registry::fail);
+          stack.engine.containers.forgetImages();
+        };
+  }
+
+  @Test
+  void returnsToItsSettingsIfANewRouterFails() {
+    loseAfterTheTrial("private");
 
     assertThatThrownBy(() -> stack.deploy("HAPROXY_IMAGE=private:1"))
         .hasMessageContainingAll("No such image", "restored the earlier settings");
@@ -153,9 +168,7 @@ class RouterStackTest {
 
   @Test
   void reportsNoRestorationIfTheRollbackFailsToo() {
-    stack.engine.registry.fail("private");
-    stack.engine.registry.fail("haproxy");
-    stack.engine.containers.forgetImages();
+    loseAfterTheTrial("private", "haproxy");
 
     assertThatThrownBy(() -> stack.deploy("HAPROXY_IMAGE=private:1"))
         .hasMessageNotContaining("restored")
