@@ -15,6 +15,7 @@ jobs:
           - {test: machines, arguments: --machines}
           - {test: week, arguments: --week}
           - {test: update, arguments: --week UpdateIT}
+          - {test: recovery, arguments: --week RecoveryIT}
     runs-on: ubuntu-24.04
     timeout-minutes: 150
     steps:

@@ -60,13 +60,12 @@ class SwarmRestoreTest {
       lost.forEach(manager -> cloud.cloud().services().ec2().terminate(manager));
       assertThat(containers(cloud)).isEqualTo(containers);
       Instant start = Instant.now();
-      await(
-          cloud,
-          "the restored manager",
-          () -> RestoreCommand.run(cloud.forCommands(), "", List.of()));
+      FutureTask<Void> command = start(() -> new RestoreCommand().run(cloud.forCommands()));
+      cloud.await("the restored manager", () -> !managerWithTwoAddresses(cloud).isEmpty());
       String restored = managerWithTwoAddresses(cloud);
       Polling.pause(LONGER_THAN_SWARM_WAITS);
       cloud.engine().exec(late, "iptables -D OUTPUT -p tcp --dport 2377 -j DROP");
+      command.get();
       cloud.await("all tasks", () -> cloud.cluster().runningCount("web") == 4);
 
       assertThat(Duration.between(start, Instant.now()).minus(LONGER_THAN_SWARM_WAITS))

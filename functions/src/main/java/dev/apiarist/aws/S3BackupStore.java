@@ -3,6 +3,7 @@ package dev.apiarist.aws;
 import dev.apiarist.cluster.port.BackupStore;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,10 @@ record S3BackupStore(AwsEnvironment environment, AwsRetryClient aws) implements 
   private static final AwsV4HttpSigner SIGNER = AwsV4HttpSigner.create();
 
   @Override
-  public List<Backup> list(String bucket) {
+  public List<Backup> list(String bucket, Instant since) {
     List<Backup> backups = new ArrayList<>();
     XmlElement page;
-    String last = "";
+    String last = Backup.prefix(since);
     do {
       Map<String, String> query = Map.of("list-type", "2", "start-after", last);
       page =

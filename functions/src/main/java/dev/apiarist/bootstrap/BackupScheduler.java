@@ -1,10 +1,11 @@
 package dev.apiarist.bootstrap;
 
+import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.port.BackupStore;
 import dev.apiarist.cluster.port.BackupStore.Backup;
-import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.LeaseKeys;
@@ -13,7 +14,9 @@ import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Decides when a manager backs up the swarm's state. The leader does it only if it is the only
@@ -25,10 +28,16 @@ import java.util.Optional;
  */
 public record BackupScheduler(ClusterClients clients) {
   private static final Duration INTERVAL = Duration.ofHours(6);
-  private static final Duration LONGEST = Duration.ofMinutes(15);
+
+  /** A backup that takes longer counts as failed. */
+  public static final Duration LONGEST = Duration.ofMinutes(15);
+
   private static final Duration RETRY_AFTER_FAILURE = Duration.ofMinutes(10);
   private static final Duration REPORT_INTERVAL = Duration.ofDays(1);
   private static final Duration RETRY = Duration.ofSeconds(30);
+
+  /** Begins the owner of the lease while a backup runs or waits for its next attempt. */
+  private static final String UNFINISHED = "unfinished-";
 
   /** Makes a backup due now, also for a swarm without services. */
   public static void request(LeaseStore leases, Instant now) {
@@ -41,6 +50,48 @@ public record BackupScheduler(ClusterClients clients) {
     leases.renew(LeaseKeys.BACKUPS_BEGUN, "cluster", now, Duration.ofDays(365));
   }
 
+  /** Ends the wait for the regular backup if the swarm has changed. */
+  void lookForChanges() {
+    Optional<String> holder = clients.leases().holder(LeaseKeys.BACKUP, clients.now());
+    if (holder.isEmpty()) {
+      return;
+    }
+    BackupChanges changes = changes();
+    Optional<SwarmInventory> present = observe(clients.directory().open(), changes);
+    if (!holder.get().startsWith(UNFINISHED) && present.filter(changes::needBackup).isPresent()) {
+      clients.leases().release(LeaseKeys.BACKUP, holder.get());
+    }
+  }
+
+  /** Empty after a failure, which must not prevent the regular backup. */
+  private Optional<SwarmInventory> observe(SwarmView swarm, BackupChanges changes) {
+    try {
+      SwarmInventory present = SwarmInventory.read(swarm, clients.now());
+      changes.record(present);
+      return Optional.of(present);
+    } catch (DependencyException failed) {
+      changes
+          .journal()
+          .recordOnce(
+              Subject.CLUSTER,
+              Outcome.WAITING,
+              "its changes cannot be read: " + failed.reason(),
+              Map.of());
+      return Optional.empty();
+    }
+  }
+
+  private BackupChanges changes() {
+    return new BackupChanges(
+        clients.memory(), clients.journalWriter(DecisionKind.BACKUP), clients.now());
+  }
+
+  private boolean claimUnfinished(Duration time) {
+    return clients
+        .leases()
+        .renew(LeaseKeys.BACKUP, UNFINISHED + UUID.randomUUID(), clients.now(), time);
+  }
+
   boolean isDue() {
     return clients.leases().claimedUntil(LeaseKeys.BACKUP, clients.now()).isEmpty();
   }
@@ -48,9 +99,9 @@ public record BackupScheduler(ClusterClients clients) {
   /** Returns the URL for a backup, unless another manager makes it. */
   EnrollResponse begin(JoiningInstance instance) {
     Instant now = clients.now();
-    SwarmClient swarm = clients.swarm();
+    SwarmView swarm = clients.directory().open();
     if (clients.leases().claimedUntil(LeaseKeys.BACKUPS_BEGUN, now).isEmpty()
-        && swarm.services().isEmpty()) {
+        && swarm.api().services().isEmpty()) {
       return new EnrollResponse.Wait(RETRY, "the swarm has had no service yet");
     }
     List<Node> managers =
@@ -62,12 +113,15 @@ public record BackupScheduler(ClusterClients clients) {
             .filter(node -> node.isBoundTo(instance.id()))
             .filter(node -> managers.size() == 1 || !node.manager().orElseThrow().leader())
             .findFirst();
-    if (own.isEmpty() || !clients.leases().claim(LeaseKeys.BACKUP, now, LONGEST)) {
+    BackupChanges changes = changes();
+    Optional<SwarmInventory> present = observe(swarm, changes);
+    if (own.isEmpty() || !claimUnfinished(LONGEST)) {
       return new EnrollResponse.Wait(RETRY, "another manager makes the backup");
     }
     keepGoing(clients.leases(), now);
+    present.ifPresent(changes::save);
     String address = own.get().address();
-    Backup backup = new Backup(now, instance.instance().network().subnet(), address);
+    Backup backup = new Backup(clients.now(), instance.instance().network().subnet(), address);
     return new EnrollResponse.Text(
         clients.backups().uploadUrl(BackupStore.bucket(instance.group()), backup).toString());
   }
@@ -82,9 +136,11 @@ public record BackupScheduler(ClusterClients clients) {
     // If the managers have changed meanwhile, the next backup is due already.
     if (!isDue()) {
       clients.leases().forget(LeaseKeys.BACKUP);
-      clients
-          .leases()
-          .claim(LeaseKeys.BACKUP, clients.now(), stored ? INTERVAL : RETRY_AFTER_FAILURE);
+      if (stored) {
+        clients.leases().claim(LeaseKeys.BACKUP, clients.now(), INTERVAL);
+      } else {
+        claimUnfinished(RETRY_AFTER_FAILURE);
+      }
     }
     String reason = stored ? "it backed up the swarm's state" : "the backup failed: " + result;
     clients

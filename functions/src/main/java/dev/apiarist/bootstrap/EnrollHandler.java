@@ -167,6 +167,7 @@ public final class EnrollHandler {
           ifIdentified(caller, instance -> recordFailure(instance, request.text("reason")));
       case "wake" -> wake();
       case "backup" -> backup(caller, request);
+      case "restored" -> ifAuthorized(caller, new RestoreCleanup(clients)::run);
       case "stopping" -> stopping(caller);
       case "volume" ->
           request.isTrue("released") ? release(caller, request) : mount(caller, request);
@@ -174,7 +175,7 @@ public final class EnrollHandler {
           new EnrollResponse.Refused(
               Refusal.MALFORMED,
               "phase must be configure, certificate, images, join, initialised, joined, leave,"
-                  + " wake, backup, volume, stopping, roles or failed");
+                  + " wake, backup, restored, volume, stopping, roles or failed");
     };
   }
 
@@ -235,7 +236,7 @@ public final class EnrollHandler {
             "the request does not prove that this instance has released the volume");
   }
 
-  /** Managers ask every few minutes, so the cheapest check comes first. */
+  /** Managers ask every few minutes, so they are identified only when a backup is due. */
   private EnrollResponse backup(CallerIdentity caller, EnrollRequest request) {
     String result = request.text("result");
     if (!result.isEmpty()) {
@@ -250,6 +251,7 @@ public final class EnrollHandler {
               caller.instance().value(),
               new MemoryUse(memoryUsed, clients.now()));
     }
+    backups.lookForChanges();
     return backups.isDue()
         ? ifAuthorized(caller, backups::begin)
         : new EnrollResponse.Wait(RETRY_LATER, "no backup is due");

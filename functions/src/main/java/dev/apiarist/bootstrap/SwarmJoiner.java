@@ -13,10 +13,12 @@ import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.FormerManagers;
 import dev.apiarist.pass.ManagerChange;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.pass.PendingLifecycleAction;
 import dev.apiarist.pass.Quorum;
+import dev.apiarist.pass.SwarmKeySettings;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -139,10 +141,23 @@ public final class SwarmJoiner {
     if (!instance.instance().network().addresses().contains(backup.address())) {
       return new EnrollResponse.Wait(SHORT_RETRY, "EC2 does not show its new address yet");
     }
+    // Its last start would throw out a manager that has joined after the first.
+    Optional<String> otherChange = managerChange.begin(instance.id());
+    if (otherChange.isPresent()) {
+      return new EnrollResponse.Wait(SHORT_RETRY, otherChange.get());
+    }
+    new RestoreCleanup(clients).prepare(backup.name());
+    long rotations = SwarmKeySettings.lastKnown(clients.memory()).rotations();
     record(instance, Outcome.WAITING, "it restores the swarm from " + backup.name());
     return new EnrollResponse.Text(
         "text/plain",
-        Map.of("apiarist-action", "restore", "apiarist-address", backup.address()),
+        Map.of(
+            "apiarist-action",
+            "restore",
+            "apiarist-address",
+            backup.address(),
+            "apiarist-rotations",
+            Long.toString(rotations)),
         clients.backups().downloadUrl(BackupStore.bucket(instance.group()), backup).toString());
   }
 
@@ -353,8 +368,8 @@ public final class SwarmJoiner {
 
   private void alarm(List<String> tried) {
     String reason =
-        "no manager answers at %s. Apiarist does not create a second swarm: see docs/recovery.md"
-            .formatted(tried);
+        "no manager answers at %s. Apiarist does not create a second swarm. %s: see docs/recovery.md"
+            .formatted(tried, FormerManagers.ADVICE);
     clients
         .journals()
         .writer(DecisionKind.ALARM, REPORT_INTERVAL)

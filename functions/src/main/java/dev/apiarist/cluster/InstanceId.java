@@ -1,5 +1,8 @@
 package dev.apiarist.cluster;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The ID of an EC2 instance, such as {@code i-0123456789abcdef0}. AWS never reuses an ID. */
 public record InstanceId(String value) {
   public InstanceId {
@@ -22,5 +25,10 @@ public record InstanceId(String value) {
   @Override
   public String toString() {
     return value;
+  }
+
+  /** Lists instances in order, for a message. */
+  public static String join(Stream<InstanceId> instances, String separator) {
+    return instances.map(InstanceId::value).sorted().collect(Collectors.joining(separator));
   }
 }

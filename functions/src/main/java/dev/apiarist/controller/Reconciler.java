@@ -23,6 +23,7 @@ import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,6 +79,7 @@ public final class Reconciler {
     try {
       state = new ClusterState(clients, known, readsTasks);
       state.settings(settings);
+      state.until(until);
       state.plannedAt(plannedAt);
       if (!GroupCapacity.areCurrent(state.groups(), state.memory())) {
         return new Result(
@@ -90,7 +92,7 @@ public final class Reconciler {
       Phases.recordWaiting(clients, failed.reason());
       return new Result(Map.of(ControllerMemory.CLUSTER, failed.reason()), true, List.of());
     }
-    Pass pass = new Pass(state, until);
+    Pass pass = new Pass(state);
     pass.run(Rhythm.PASS);
     if (readsTasks && !pass.succeeded.contains(GroupAutoscaler.NAME)) {
       // Without a plan it is unknown which nodes are needed, so their unneeded time restarts.
@@ -124,13 +126,11 @@ public final class Reconciler {
 
   private final class Pass {
     private final ClusterState state;
-    private final Instant until;
     private final List<RuntimeException> faults = new ArrayList<>();
     private final List<String> succeeded = new ArrayList<>();
 
-    Pass(ClusterState state, Instant until) {
+    Pass(ClusterState state) {
       this.state = state;
-      this.until = until;
     }
 
     void run(Rhythm rhythm) {
@@ -204,7 +204,7 @@ public final class Reconciler {
     }
 
     boolean isLate() {
-      return !clients.now().isBefore(until);
+      return !state.hasTimeFor(Duration.ZERO);
     }
   }
 }

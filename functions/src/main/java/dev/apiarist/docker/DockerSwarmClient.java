@@ -58,6 +58,20 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
     return managers.call(SwarmStateReader::stackLocks);
   }
 
+  @Override
+  public Keys keys() {
+    Object swarm = swarm();
+    return new Keys(
+        Json.textAt(swarm, "", "TLSInfo", "TrustRoot"),
+        Json.longAt(swarm, 0, "Spec", "CAConfig", "ForceRotate"),
+        managers.call(SwarmStateReader::secrets));
+  }
+
+  @Override
+  public Map<ServiceId, String> specHashes() {
+    return managers.call(SpecHashes::read);
+  }
+
   private Map<String, @Nullable Object> swarm() {
     return managers.call(engine -> engine.whole("/swarm"));
   }

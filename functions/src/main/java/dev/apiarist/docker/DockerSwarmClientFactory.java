@@ -1,6 +1,7 @@
 package dev.apiarist.docker;
 
 import com.github.dockerjava.transport.DockerHttpClient;
+import dev.apiarist.cluster.port.ManagerEngine;
 import dev.apiarist.cluster.port.SwarmClient;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -43,6 +44,22 @@ public record DockerSwarmClientFactory(Function<String, DockerHttpClient> transp
             .stream().map(address -> new EngineClient(address, transport)).toList();
     return new DockerSwarmClient(
         new ManagerPool(engines, limits.total(), System::nanoTime), limits.conflicts());
+  }
+
+  @Override
+  public ManagerEngine engine(String address) {
+    return new DockerManagerEngine(
+        address,
+        new EngineClient(address, transport),
+        new EngineClient(address, this::patientTransport));
+  }
+
+  /** Other transports have no time limit of ours. */
+  private DockerHttpClient patientTransport(String address) {
+    DockerHttpClient usual = transport.apply(address);
+    return usual instanceof MutualTlsDockerHttpClient tls
+        ? new MutualTlsDockerHttpClient(address, tls.sockets(), limits.patient())
+        : usual;
   }
 
   /** Managers and invocations share one socket factory, so connections are reused. */
@@ -102,5 +119,11 @@ public record DockerSwarmClientFactory(Function<String, DockerHttpClient> transp
     public static final Limits STANDARD =
         new Limits(
             Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(20), 96L << 20, 5);
+
+    /** A restart waits for such a blocked request, and then up to 15 seconds for the manager. */
+    Limits patient() {
+      Duration restart = Duration.ofSeconds(45);
+      return new Limits(connect, restart, restart, answerBytes, conflicts);
+    }
   }
 }

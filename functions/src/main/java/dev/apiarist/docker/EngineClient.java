@@ -113,6 +113,10 @@ final class EngineClient {
     return Json.objectAt(exchange("POST", path, tree, headers));
   }
 
+  void ping() {
+    send("GET", "/_ping", null, Map.of(), EngineClient::text);
+  }
+
   String log(String path) {
     return send("GET", pinned(path), null, Map.of(), LogStream::read);
   }
@@ -153,7 +157,7 @@ final class EngineClient {
 
   private String pinned(String path) {
     if (engineVersion == 0) {
-      send("GET", "/_ping", null, Map.of(), EngineClient::text);
+      ping();
     }
     return "/v1." + Math.min(PINNED, engineVersion) + path;
   }

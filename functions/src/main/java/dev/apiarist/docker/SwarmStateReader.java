@@ -72,6 +72,13 @@ final class SwarmStateReader {
     return lists.read(tasks(Map.of("service", List.of(service.value()))), "tasks").tasks();
   }
 
+  static Map<String, String> secrets(EngineClient engine) {
+    Map<String, String> ids = new HashMap<>();
+    engine.each(
+        "/secrets", it -> ids.put(Json.textAt(it, "", "Spec", "Name"), Json.textAt(it, "", "ID")));
+    return ids;
+  }
+
   static Map<String, Instant> stackLocks(EngineClient engine) {
     Map<String, Instant> locks = new HashMap<>();
     engine.each(

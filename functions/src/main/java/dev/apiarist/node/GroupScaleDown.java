@@ -17,6 +17,7 @@ import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.pass.SwarmMemory;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.settings.UsePolicy;
+import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Subject;
 import java.time.Instant;
 import java.util.HashMap;
@@ -52,7 +53,8 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
           pool, count, obstacle.orElse("the group is at its minimum of " + pool.min()), List.of());
     }
     SwarmView view = clients.directory().open();
-    SwarmState swarm = SwarmMemory.complete(view.api().state(), clients.memory(), clients.now());
+    ControllerMemory memory = clients.memory();
+    SwarmState swarm = SwarmMemory.complete(view.api().state(), memory, clients.now());
     Map<InstanceId, Size> sizes = new HashMap<>();
     for (Group each : pool.hasSizes() ? pool.sizes() : List.<Group>of()) {
       Size size = new Size(each.min(), new AtomicInteger(aboveMinimum(each, swarm.nodes())));
@@ -86,6 +88,7 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
                     .filter(Blocker::holdsAgainstRequests)
                     .or(() -> it.node().flatMap(check::longJob))
                     .map(Blocker::why)
+                    .or(() -> new MissingNodes(memory).whyStay(it))
                     .or(() -> minimumOfSize.apply(it.instance())),
             (it, _) -> {
               boolean leaves = it.fitting() || !mustFit;

@@ -101,6 +101,7 @@ public final class ClusterState {
   private CapacitySettings settings = CapacitySettings.DEFAULT;
   private boolean nodesTrusted;
   private Instant plannedAt = Instant.EPOCH;
+  private Instant until = Instant.MAX;
 
   /**
    * Reads the groups.
@@ -154,6 +155,15 @@ public final class ClusterState {
 
   public void plannedAt(Instant time) {
     plannedAt = time;
+  }
+
+  /** Sets the time after which no step starts. */
+  public void until(Instant time) {
+    until = time;
+  }
+
+  public boolean hasTimeFor(Duration step) {
+    return clients.now().plus(step).isBefore(until);
   }
 
   public boolean areNodesTrusted() {

@@ -94,6 +94,13 @@ public record ManagerDirectory(ClusterClients clients) {
     return !stored.isEmpty() && !stored.equals("[]");
   }
 
+  /** Returns the managers that were reachable last, the leader first. */
+  public static List<InstanceId> lastKnown(ParameterStore parameters) {
+    return entries(storedText(parameters)).stream()
+        .map(it -> new InstanceId(Json.textAt(it, "", "instance")))
+        .toList();
+  }
+
   /** The private addresses to try, best first. Some may belong to terminated instances. */
   public List<String> candidates() {
     Set<String> addresses = addresses(storedText());

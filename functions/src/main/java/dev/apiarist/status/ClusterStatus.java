@@ -34,6 +34,7 @@ import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.FormerManagers;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.ServiceRole;
@@ -377,16 +378,20 @@ public record ClusterStatus(
         groups.stream()
             .filter(group -> group.role() == Node.Role.MANAGER)
             .flatMap(group -> group.members().stream())
-            .filter(member -> !member.isLaunching() && !member.isTerminating())
+            .filter(member -> !member.isLaunching())
             .map(member -> member.instance() + " (" + member.lifecycleState() + ")")
             .collect(Collectors.joining(", "));
+    if (instances.isEmpty()) {
+      return Problem.see(
+          "managers",
+          failed.reason(),
+          "wait if the cluster is new. Otherwise ./apiarist restore brings the swarm back; ",
+          "docs/recovery.md#all-managers-are-lost");
+    }
     return Problem.see(
         "managers",
         failed.reason(),
-        (instances.isEmpty()
-                ? "wait if the cluster is new. Otherwise ./apiarist restore brings the swarm back"
-                : "start or reboot " + instances)
-            + "; ",
-        "docs/recovery.md#all-managers-are-lost");
+        "their group still has " + instances + ". " + FormerManagers.ADVICE + "; ",
+        "docs/recovery.md#most-managers-are-lost");
   }
 }

@@ -73,6 +73,7 @@ final class ProblemDetector {
           HealthAlarms.TASKS,
           HealthAlarms.NODE_DOWN,
           HealthAlarms.NODE_HOT,
+          HealthAlarms.NO_NODE,
           ServiceAutoscaler.NO_DATA);
 
   /** The subject of the problem that the controller does not run. */
@@ -286,8 +287,10 @@ final class ProblemDetector {
     }
     for (Group group : observation.snapshot().groups()) {
       if (group.role() == Node.Role.MANAGER
-          && clients.backups().list(BackupStore.bucket(group)).stream()
-              .noneMatch(backup -> backup.createdAt().plus(WITHOUT_BACKUP).isAfter(now))) {
+          && clients
+              .backups()
+              .list(BackupStore.bucket(group), now.minus(WITHOUT_BACKUP))
+              .isEmpty()) {
         add(
             "managers",
             "there is no backup from the last 26 hours",
@@ -325,7 +328,7 @@ final class ProblemDetector {
           instance,
           "in service, but the swarm has no node for it"
               + reason(instance, decision -> decision.is(DecisionKind.ENROLL)),
-          "terminate it, and its group launches another. Its log says more: ",
+          "its containers may still run. Save any data in its local volumes, and terminate it: ",
           "docs/runbook.md#a-node-by-hand");
     } else if (member.isInService() && node.get().state() == Node.State.DOWN) {
       add(

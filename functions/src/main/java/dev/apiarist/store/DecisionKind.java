@@ -26,6 +26,7 @@ public enum DecisionKind {
   REMOVAL,
   REPLICATE,
   RESCHEDULE,
+  RESTORE,
   ROUTE,
   RULE,
   SCALE_DOWN,

@@ -31,6 +31,7 @@ join_once() {
   rm -f "$run/response"
   [[ $status == 200 ]] && return 0
   reason="swarm $action: HTTP $status $(printable <"$run/engine-response" 2>/dev/null || :)"
+  [[ $action != restore ]] || give_up "$reason" # it may still listen on another port
   log "$reason"
   return 1
 }

@@ -319,7 +319,7 @@ class EnrollHandlerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"join", "certificate", "leave", "failed", "backup"})
+    @ValueSource(strings = {"join", "certificate", "leave", "failed", "backup", "restored"})
     void withoutAProofGetNothingThatGivesAccess(String phase) {
       EnrollTestCluster.assertRefused(
           cluster.ask(manager, Node.Role.MANAGER, phase), Refusal.FOREIGN);

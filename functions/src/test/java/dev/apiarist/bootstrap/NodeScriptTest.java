@@ -606,19 +606,18 @@ class NodeScriptTest {
           .contains("docker swarm update --dispatcher-heartbeat 30s");
       Map<String, Object> start =
           Map.of(
-              "ListenAddr",
-              "0.0.0.0:2377",
               "AdvertiseAddr",
               old + ":2377",
               "DataPathAddr",
               restored.instance.privateAddress(),
               "ForceNewCluster",
               true);
-      assertThat(restored.engine.entries).hasSize(2).first().isEqualTo(start);
-      assertThat(restored.engine.entries.getLast())
-          .hasSize(start.size() + 1)
-          .containsAllEntriesOf(start)
-          .containsEntry("Spec", Map.of("Dispatcher", Map.of("HeartbeatPeriod", 5000000000L)));
+      assertThat(restored.engine.entries)
+          .allSatisfy(it -> assertThat(it).hasSize(start.size() + 2).containsAllEntriesOf(start))
+          .map(
+              it ->
+                  it.get("ListenAddr") + " " + Json.at(it, "Spec", "Dispatcher", "HeartbeatPeriod"))
+          .containsExactly("0.0.0.0:2378 0", "0.0.0.0:2378 0", "0.0.0.0:2377 5000000000");
     }
 
     @Test

@@ -56,7 +56,21 @@ class SavedFactsTest {
   }
 
   /** The JSON of facts that no saved table has yet, as first written, by the name of their kind. */
-  private static final Map<String, @Nullable Object> ADDED = Json.parseObject("{}");
+  private static final Map<String, @Nullable Object> ADDED =
+      Json.parseObject(
+          """
+          {
+            "INVENTORY": {"service shop_web": "0a1b2c3d4e5f"},
+            "KEY_SETTINGS": {"rotations": 1, "autolocked": false},
+            "LAST_BACKUP": {"hash": "0a1b2c3d4e5f", "at": "2027-01-02T04:00:00Z", "number": 1},
+            "LAST_VOLUMES": {"us-east-1a/shop_data": "shop_db"},
+            "LEADERLESS": {"since": "2027-01-02T04:00:00Z"},
+            "SURVIVOR": {"instance": "i-0123456789abcdef0", "address": "10.0.0.1", "advertised": "10.0.0.2", "heartbeat": "PT5S"},
+            "SURVIVOR_ANSWER": {"outcome": "REFUSED", "text": "no manager is left"},
+            "SURVIVOR_ORDER": {"id": "1", "lost": ["existing"], "dryRun": false},
+            "UNSAVED": {"since": "2027-01-02T04:00:00Z"}
+          }
+          """);
 
   /** Facts that only a deleted rule needed. They expire unread within a day. */
   private static final Set<String> RETIRED = Set.of("FOR_RELIEF");

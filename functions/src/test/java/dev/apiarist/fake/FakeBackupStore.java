@@ -2,6 +2,7 @@ package dev.apiarist.fake;
 
 import dev.apiarist.cluster.port.BackupStore;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -22,8 +23,10 @@ public final class FakeBackupStore implements BackupStore {
   }
 
   @Override
-  public List<Backup> list(String bucket) {
-    return names.stream().flatMap(name -> Backup.of(name).stream()).toList();
+  public List<Backup> list(String bucket, Instant since) {
+    return names.tailSet(Backup.prefix(since)).stream()
+        .flatMap(name -> Backup.of(name).stream())
+        .toList();
   }
 
   @Override

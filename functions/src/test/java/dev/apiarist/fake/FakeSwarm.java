@@ -19,11 +19,13 @@ import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.port.ContainerInspection;
+import dev.apiarist.cluster.port.ManagerEngine;
 import dev.apiarist.cluster.port.RegistryLogin;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.snapshot.SwarmReader;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -82,6 +84,13 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   private Optional<Consumer<BiConsumer<String, @Nullable Object>>> shown = Optional.empty();
   private final Map<Node.Role, Integer> rotations = new EnumMap<>(Node.Role.class);
   private final Set<ServiceId> unchangeable = new HashSet<>();
+  public final Map<String, String> secrets = new HashMap<>();
+  public String authority = "first CA";
+  public Duration heartbeat = Duration.ofSeconds(5);
+
+  /** The heartbeat with which each forced start of a manager has begun. */
+  public final List<Duration> forcedStarts = new ArrayList<>();
+
   private Agent agent = Agent.INSTANT;
   private int joined;
   private String engineVersion = "28.5.2";
@@ -110,6 +119,23 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   @Override
   public SwarmClient connect(List<String> addresses) {
     return new FakeSwarmAt(this, List.copyOf(addresses));
+  }
+
+  @Override
+  public ManagerEngine engine(String address) {
+    return new FakeManagerEngine(this, address);
+  }
+
+  @Override
+  public Keys keys() {
+    failIfRequested();
+    return new Keys(authority, 0, Map.copyOf(secrets));
+  }
+
+  @Override
+  public Map<ServiceId, String> specHashes() {
+    return services().stream()
+        .collect(Collectors.toMap(Service::id, it -> it.specs().current().toString()));
   }
 
   /** Whether one of these addresses belongs to a live manager. */
@@ -880,7 +906,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
 
   private void applyRole(FakeNode node) {
     boolean isManager = node.role == Node.Role.MANAGER;
-    if (node.member != isManager && (isManager || hasQuorumWithout(node))) {
+    if (node.member != isManager && (isManager ? node.reachable : hasQuorumWithout(node))) {
       node.member = isManager;
       touch(node);
       if (node.leader) {

@@ -184,6 +184,16 @@ record FakeSwarmAt(FakeSwarm swarm, List<String> addresses) implements SwarmClie
     return connected().stackLocks();
   }
 
+  @Override
+  public Keys keys() {
+    return connected().keys();
+  }
+
+  @Override
+  public Map<ServiceId, String> specHashes() {
+    return connected().specHashes();
+  }
+
   private SwarmClient connected() {
     if (!swarm.answersAt(addresses)) {
       throw new DependencyException(

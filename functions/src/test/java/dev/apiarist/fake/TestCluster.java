@@ -22,6 +22,7 @@ import dev.apiarist.cluster.group.TagLabelMapping;
 import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.cluster.port.Instances;
 import dev.apiarist.cluster.port.LoadSources;
+import dev.apiarist.cluster.port.ManagerEngine;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.cluster.use.UsageReports;
@@ -371,7 +372,7 @@ public class TestCluster {
             ? Optional.of(wrapper.wrap(UsageReports.class, usageReports))
             : Optional.empty(),
         wrapper.wrap(LoadSources.class, loads),
-        addresses -> wrapper.wrap(SwarmClient.class, swarm.connect(addresses)),
+        new WrappedManagers(swarm, wrapper),
         wrapper.wrap(ParameterStore.class, parameters),
         backups,
         wrappedJournal,
@@ -379,6 +380,18 @@ public class TestCluster {
         wrapper.wrap(Locks.class, locks),
         clock,
         new JournalWriter.Factory(wrappedJournal, wrappedLeases, clock));
+  }
+
+  private record WrappedManagers(FakeSwarm swarm, Wrapper wrapper) implements SwarmClient.Factory {
+    @Override
+    public SwarmClient connect(List<String> addresses) {
+      return wrapper.wrap(SwarmClient.class, swarm.connect(addresses));
+    }
+
+    @Override
+    public ManagerEngine engine(String address) {
+      return wrapper.wrap(ManagerEngine.class, swarm.engine(address));
+    }
   }
 
   private static <T> T unchanged(Class<T> port, T target) {

@@ -181,7 +181,7 @@ class ClusterStatusTest {
   void noManagerAnswers() {
     cluster.swarm.setUnresponsive(true);
 
-    assertProblem("managers", "SWARM_UNREACHABLE", "start or reboot i-");
+    assertProblem("managers", "SWARM_UNREACHABLE", "--from-survivor");
   }
 
   @Test

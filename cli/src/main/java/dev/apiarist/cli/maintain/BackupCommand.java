@@ -7,7 +7,6 @@ import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.BackupStore;
-import dev.apiarist.cluster.port.BackupStore.Backup;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
 import java.time.Duration;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Mixin;
     description = {
       "A backup contains the swarm's services, networks, secrets and configs. It does"
           + " not contain volumes or images. Once the swarm has a service, the managers also"
-          + " create a backup every six hours.",
+          + " create a backup after each change, and every six hours.",
       "See docs/recovery.md#backups."
     })
 public final class BackupCommand implements Callable<Integer> {
@@ -48,8 +47,7 @@ public final class BackupCommand implements Callable<Integer> {
     Instant started = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     System.out.println("waiting for a manager, up to two minutes");
     BackupScheduler.request(aws.leases(table), started);
-    List<Backup> backups = aws.backups().list(bucket);
-    while (backups.isEmpty() || backups.getLast().createdAt().isBefore(started)) {
+    while (aws.backups().list(bucket, started).isEmpty()) {
       refuseIfFailed(aws.journal(table).recent(20), started);
       if (started.plus(TIMEOUT).isBefore(Instant.now())) {
         throw new CommandException(
@@ -58,9 +56,8 @@ public final class BackupCommand implements Callable<Integer> {
                 + cluster.name());
       }
       Thread.sleep(PAUSE);
-      backups = aws.backups().list(bucket);
     }
-    backups.forEach(backup -> System.out.println(backup.name()));
+    aws.backups().list(bucket).forEach(backup -> System.out.println(backup.name()));
   }
 
   /** Returns the cluster's bucket, which clusters of the first versions do not have. */

@@ -8,11 +8,7 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.store.FirstManagerLease;
 import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,11 +37,7 @@ public final class NewSwarmCommand implements Callable<Integer> {
     State state =
         new State(
             LostManagers.of(cluster), cluster.aws().firstManagerLease(cluster.names().table()));
-    run(
-        cluster.name(),
-        state,
-        new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())),
-        System.out);
+    run(cluster.name(), state, Prompt.standard().in(), System.out);
     return 0;
   }
 
@@ -67,11 +59,7 @@ public final class NewSwarmCommand implements Callable<Integer> {
           ./apiarist restore %s\
         """
             .formatted(cluster, cluster));
-    out.print("Type the cluster's name to abandon the old swarm: ");
-    out.flush();
-    if (!cluster.equals(line(in))) {
-      throw new CommandException("this is not the cluster's name: nothing was changed");
-    }
+    new Prompt(in, out).requireName(cluster, "abandon the old swarm");
     managers.launchInAllSubnets();
     // Their bootstrap may have stopped trying to join.
     managers.group().members().stream()
@@ -97,14 +85,5 @@ public final class NewSwarmCommand implements Callable<Integer> {
       --preferences '{"ScaleInProtectedInstances": "Refresh", "MinHealthyPercentage": 100}'\
     """
         .formatted(group.name());
-  }
-
-  private static String line(BufferedReader in) {
-    try {
-      String line = in.readLine();
-      return line == null ? "" : line.strip();
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
-    }
   }
 }

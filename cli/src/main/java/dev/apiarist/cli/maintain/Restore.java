@@ -51,7 +51,8 @@ final class Restore {
     Map<InstanceId, Instance> instances =
         InstanceDescriptions.read(managers.instances(), members).found();
     ControllerMemory memory = new ControllerMemory(leases, now);
-    Optional<Instance> restored = instances.values().stream().filter(this::hasAddress).findFirst();
+    Optional<Instance> restored =
+        instances.values().stream().filter(it -> hasAddress(it) && !it.isTerminating()).findFirst();
     if (restored.isPresent() && isInService(members, restored.get())) {
       return true;
     }
@@ -59,7 +60,7 @@ final class Restore {
         members.stream()
             .filter(Group.Member::isLaunching)
             .flatMap(member -> Optional.ofNullable(instances.get(member.instance())).stream())
-            .filter(instance -> instance.state().equals("running"))
+            .filter(instance -> !instance.state().equals("pending"))
             .filter(instance -> !replace(instance, memory, now))
             .toList();
     launching.stream()
@@ -93,23 +94,28 @@ final class Restore {
         .anyMatch(member -> member.instance().equals(instance.id()) && member.isInService());
   }
 
-  /** Replaces a manager whose bootstrap has failed, or may have stopped trying to join. */
+  /** Replaces a new manager that will not join. */
   private boolean replace(Instance instance, ControllerMemory memory, Instant now) {
+    Optional<String> fault = fault(instance, memory, now);
+    if (fault.isPresent()) {
+      say("replacing the new manager %s, because it %s".formatted(instance.id(), fault.get()));
+      managers.abandon(instance.id());
+    }
+    return fault.isPresent();
+  }
+
+  private Optional<String> fault(Instance instance, ControllerMemory memory, Instant now) {
+    if (!instance.state().equals("running")) {
+      return Optional.of("is " + instance.state());
+    }
     Optional<String> failure =
         memory.get(PendingLifecycleAction.BOOTSTRAP_FAILED, instance.id().value());
-    boolean late = !hasAddress(instance) && instance.launchedAt().plus(TRYING).isBefore(now);
-    if (failure.isEmpty() && !late) {
-      return false;
+    if (failure.isEmpty()
+        && !hasAddress(instance)
+        && instance.launchedAt().plus(TRYING).isBefore(now)) {
+      return Optional.of("has waited for the swarm for too long");
     }
-    say(
-        "replacing the new manager %s, because it %s"
-            .formatted(
-                instance.id(),
-                failure
-                    .map(reason -> "failed: " + reason)
-                    .orElse("has waited for the swarm for too long")));
-    managers.abandon(instance.id());
-    return true;
+    return failure.map("failed: "::concat);
   }
 
   private void order(Instance instance, ControllerMemory memory) {

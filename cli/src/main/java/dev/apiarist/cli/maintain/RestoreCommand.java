@@ -1,36 +1,48 @@
 package dev.apiarist.cli.maintain;
 
+import dev.apiarist.aws.AwsClients;
 import dev.apiarist.bootstrap.SwarmJoiner;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.access.WebhookClient;
 import dev.apiarist.cluster.port.BackupStore;
 import dev.apiarist.cluster.port.BackupStore.Backup;
-import dev.apiarist.store.ControllerMemory;
-import dev.apiarist.store.LeaseStore;
+import dev.apiarist.controller.recovery.SurvivorOrder;
+import dev.apiarist.pass.FormerManagers;
+import dev.apiarist.store.Decision;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Journal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Restores a swarm that has lost all managers. */
+/** Restores a swarm that has lost all managers, or its quorum. */
 @Command(
     name = "restore",
-    header = "Restore a swarm that has lost all managers.",
+    header = "Restore a swarm that has lost all or most managers.",
     description = {
       "Restores the swarm's services, networks, secrets and configs from a backup."
-          + " Workers rejoin automatically.",
+          + " It first lists the changes that the backup lacks, and asks at a terminal if there are any. It then waits for the workers.",
       "The command refuses to run while any instance may still have the swarm's"
-          + " state. You can run the command again at any time.",
+          + " state. If a manager is left, use `--from-survivor`. You can run the command again at any time.",
       "See docs/recovery.md#all-managers-are-lost."
     })
 public final class RestoreCommand implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final int DECISIONS = 1000;
 
   @Mixin private ClusterOptions.RequiredName options = new ClusterOptions.RequiredName();
 
@@ -52,47 +64,130 @@ public final class RestoreCommand implements Callable<Integer> {
               + " `existing` to name all managers that Apiarist did not launch.")
   private List<String> lost = List.of();
 
+  @Option(
+      names = "--from-survivor",
+      description =
+          "Recover from the last manager that runs, instead of a backup. All others must be stopped, terminated or `--lost`.")
+  private boolean fromSurvivor;
+
+  @Option(names = "--dry-run", description = "Only show what would happen.")
+  private boolean isDryRun;
+
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
+  private boolean isConfirmed;
+
   @Override
-  public Integer call() throws InterruptedException {
-    run(options.unambiguousCluster(), name, lost);
+  public Integer call() {
+    if (fromSurvivor && !name.isEmpty()) {
+      throw new CommandException("--from-survivor uses no backup: leave out " + name);
+    }
+    run(options.unambiguousCluster());
     return 0;
   }
 
-  /**
-   * Restores a cluster's swarm.
-   *
-   * @param name the name of a backup; empty for the newest one
-   * @param lost old managers that will never run again, although EC2 does not say so
-   */
-  public static void run(Cluster cluster, String name, List<String> lost)
-      throws InterruptedException {
+  /** Runs the command for a cluster that is already chosen. */
+  public void run(Cluster cluster) {
     LostManagers managers = LostManagers.of(cluster);
-    LeaseStore leases = cluster.leases();
-    managers.requireNone(
-        new ControllerMemory(leases, Instant.now()).subjects(SwarmJoiner.RESTORE), lost);
+    if (fromSurvivor) {
+      useSurvivor(cluster, managers);
+    } else {
+      useBackup(cluster, managers);
+    }
+  }
+
+  private void useSurvivor(Cluster cluster, LostManagers managers) {
+    var _ = managers.group(); // refuses an unknown cluster
+    if (!isDryRun && !isConfirmed) {
+      System.out.println(
+          "One manager will go on alone, and the others are replaced. Changes that had not reached it are lost. In a script, pass --yes.");
+      Prompt.standard().requireName(cluster.name(), "recover from its last manager");
+    }
+    new SurvivorWait(managers.leases(), InstantSource.system(), RestoreCommand::pause, System.out)
+        .run(new SurvivorOrder(UUID.randomUUID().toString(), lost, isDryRun));
+    if (!isDryRun) {
+      awaitWorkers(cluster, managers.workers());
+    }
+  }
+
+  private void useBackup(Cluster cluster, LostManagers managers) {
     Backup backup =
         choose(cluster.aws().backups().list(BackupStore.bucket(managers.group())), name);
+    checkManagers(managers);
+    Journal journal = cluster.aws().journal(cluster.names().table());
+    LaterChanges changes = LaterChanges.read(journal, backup, managers.workers());
+    System.out.println("The backup " + backup.name() + " is from " + backup.createdAt() + ".");
+    changes.describe().forEach(System.out::println);
+    if (isDryRun) {
+      return;
+    }
+    if (changes.exist() && !isConfirmed && Terminal.isAttached()) {
+      Prompt.standard().requireYes("Restore this backup?");
+      checkManagers(managers);
+    }
+    // The operator may have terminated some while the question was open.
+    Workers workers = managers.workers();
+    Instant start = Instant.now();
+
+    restoreManager(managers, backup);
+    printNextSteps(journal.recent(DECISIONS, start), changes);
+    awaitWorkers(cluster, workers);
+  }
+
+  /** A dry run is also useful while the swarm works. */
+  private void checkManagers(LostManagers managers) {
+    try {
+      managers.requireNone(managers.memory().subjects(SwarmJoiner.RESTORE), lost);
+    } catch (CommandException refused) {
+      if (!isDryRun) {
+        throw refused;
+      }
+      System.out.println(
+          "warning: a restore would be refused now, because " + refused.getMessage());
+    }
+  }
+
+  private static void restoreManager(LostManagers managers, Backup backup) {
     System.out.println("restoring " + backup.name());
     managers.launchInAllSubnets();
-    Restore restore = new Restore(managers, leases, backup, System.out);
+    Restore restore = new Restore(managers, managers.leases(), backup, System.out);
     Instant end = Instant.now().plus(TIMEOUT);
     while (!restore.step(Instant.now())) {
       if (Instant.now().isAfter(end)) {
         throw new CommandException("the swarm was not restored within 15 minutes: try again");
       }
-      Thread.sleep(PAUSE);
+      pause();
     }
     System.out.println(
-        "The swarm is restored. The other managers join now, and then replace the restored one.");
-    String unknown = managers.workersLaunchedAfter(backup.createdAt());
-    if (!unknown.isEmpty()) {
+        "The swarm is restored on one manager. The other managers join now, and then replace the restored one.");
+  }
+
+  private static void printNextSteps(List<Decision> decisions, LaterChanges changes) {
+    decisions.stream()
+        .filter(it -> it.is(DecisionKind.RESTORE))
+        .forEach(it -> System.out.println(it.subject().name() + ": " + it.reason()));
+    List<String> stacks = new ArrayList<>(changes.stacks());
+    changes.doubt().ifPresent(_ -> stacks.add("any that you have changed since the backup"));
+    if (!stacks.isEmpty()) {
       System.out.println(
-          """
-          These workers are newer than the backup, so the swarm does not know them. Replace them:
-            aws ec2 terminate-instances --instance-ids %s\
-          """
-              .formatted(unknown));
+          "Deploy these stacks again when the workers are back: " + String.join(", ", stacks));
+      System.out.println(
+          "Use ./apiarist stack deploy --no-rollback, because their restored releases may no longer work. After \"Address already in use\", deploy once more.");
     }
+  }
+
+  private static void awaitWorkers(Cluster cluster, Workers workers) {
+    new WorkerReturn(() -> status(cluster), InstantSource.system(), Terminal::pause, System.out)
+        .await(workers);
+  }
+
+  private static Map<String, @Nullable Object> status(Cluster cluster) {
+    try (WebhookClient webhook = cluster.webhook()) {
+      return webhook.status();
+    }
+  }
+
+  private static void pause() {
+    AwsClients.sleep(PAUSE);
   }
 
   static Backup choose(List<Backup> backups, String name) {
@@ -103,7 +198,7 @@ public final class RestoreCommand implements Callable<Integer> {
             () ->
                 new CommandException(
                     backups.isEmpty()
-                        ? "there is no backup"
+                        ? "there is no backup. " + FormerManagers.ADVICE
                         : "there is no backup %s. These exist:\n  %s"
                             .formatted(
                                 name,

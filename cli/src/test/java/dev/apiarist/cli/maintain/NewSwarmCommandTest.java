@@ -45,7 +45,7 @@ class NewSwarmCommandTest {
 
     assertThatThrownBy(() -> run("demo"))
         .isInstanceOf(CommandException.class)
-        .hasMessageContaining("terminate-instances --instance-ids " + manager);
+        .hasMessageContaining("may still have the swarm's state: " + manager);
     assertUnchanged();
   }
 

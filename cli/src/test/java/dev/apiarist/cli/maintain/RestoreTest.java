@@ -8,7 +8,6 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
-import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.cluster.port.BackupStore.Backup;
 import dev.apiarist.fake.FakeAutoScalingGroups;
@@ -70,7 +69,8 @@ class RestoreTest {
 
     assertThatThrownBy(() -> managers.requireNone(List.of(), List.of(lost.id().value())))
         .isInstanceOf(CommandException.class)
-        .hasMessageContaining("terminate-instances --instance-ids " + lost.id());
+        .hasMessageContainingAll(lost.id().value(), "--from-survivor")
+        .hasMessageNotContaining("terminate-instances");
   }
 
   @Test
@@ -97,17 +97,13 @@ class RestoreTest {
   }
 
   @Test
-  void namesTheWorkersThatAreNewerThanTheBackup() {
-    groups.setDesiredCapacity(groups.create("web", Node.Role.WORKER, 0, 3, Map.of()), 1);
-    groups.tick().forEach(this::enterService);
-    clock.advance(Duration.ofMinutes(1));
-    Instant backup = clock.instant();
-    clock.advance(Duration.ofMinutes(1));
-    groups.setDesiredCapacity(new GroupName("apiarist-demo-web"), 2);
-    List<InstanceId> newer = groups.tick();
-    newer.forEach(this::enterService);
+  void doesNotWaitForNewManagersThatWereTerminated() {
+    List<InstanceId> waiting = loseManagers();
+    waiting.forEach(instances::terminate);
 
-    assertThat(managers.workersLaunchedAfter(backup)).isEqualTo(newer.getFirst().value());
+    restore.step(clock.instant());
+
+    assertThat(waiting).allMatch(it -> groups.openHook(it).isEmpty());
   }
 
   @Test

@@ -27,6 +27,10 @@ public record Instance(
     return network.addresses().isEmpty() ? "" : network.addresses().getFirst();
   }
 
+  public boolean isStopped() {
+    return state.equals("stopped");
+  }
+
   public boolean isTerminating() {
     return state.equals("terminated") || state.equals("shutting-down");
   }

@@ -23,7 +23,12 @@ public interface BackupStore {
   }
 
   /** Returns all backups in a bucket, the oldest first. */
-  List<Backup> list(String bucket);
+  default List<Backup> list(String bucket) {
+    return list(bucket, Instant.EPOCH);
+  }
+
+  /** Returns only the backups since a time, which takes fewer requests. */
+  List<Backup> list(String bucket, Instant since);
 
   /** Returns a URL that accepts a backup by PUT for some minutes. Never log it. */
   URI uploadUrl(String bucket, Backup backup);
@@ -48,7 +53,12 @@ public interface BackupStore {
 
     /** The name in the bucket. Names are in the order of time. */
     public String name() {
-      return "%s_%s_%s.tgz".formatted(TIME.format(createdAt), subnet, address);
+      return "%s_%s_%s.tgz".formatted(prefix(createdAt), subnet, address);
+    }
+
+    /** Returns how the names of this second's backups begin. */
+    public static String prefix(Instant time) {
+      return TIME.format(time);
     }
 
     /** Reads {@link #name()} back; empty when a backup cannot have this name. */

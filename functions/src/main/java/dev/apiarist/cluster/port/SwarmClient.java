@@ -50,6 +50,11 @@ public interface SwarmClient {
    */
   Map<String, Instant> stackLocks();
 
+  Keys keys();
+
+  /** Returns a hash of each specification, without its replicas, restarts and Apiarist's notes. */
+  Map<ServiceId, String> specHashes();
+
   List<Node> nodes();
 
   Node node(NodeId id);
@@ -212,10 +217,22 @@ public interface SwarmClient {
     OptionalInt replicas(Service now);
   }
 
+  /**
+   * What identifies the swarm's keys. None of it is secret.
+   *
+   * @param authority the certificate of the swarm's CA
+   * @param rotations how often an operator has rotated it
+   * @param secrets the ID of each secret by its name
+   */
+  record Keys(String authority, long rotations, Map<String, String> secrets) {}
+
   record Network(String id, String name, boolean encrypted) {}
 
   interface Factory {
     /** Creates a client for these managers without connecting to them. It prefers the leader. */
     SwarmClient connect(List<String> addresses);
+
+    /** Creates a client for one engine, which need not have a leader. */
+    ManagerEngine engine(String address);
   }
 }

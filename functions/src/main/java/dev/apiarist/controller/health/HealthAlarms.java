@@ -4,7 +4,9 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.use.Usage;
+import dev.apiarist.node.MissingNodes;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.FormerManagers;
 import dev.apiarist.settings.UsePolicy.Relieve;
 import dev.apiarist.store.Alarms;
 import dev.apiarist.store.JournalWriter;
@@ -26,6 +28,10 @@ public record HealthAlarms(JournalWriter.Factory journals, InstantSource clock) 
   public static final String NODE_DOWN = "node-down";
   public static final String NODE_HOT = "node-hot";
   public static final String NO_MANAGER = "no-manager";
+  public static final String NO_NODE = "no-node";
+
+  /** Auto Scaling may still list an instance whose node has just been removed. */
+  private static final Duration MISSING_FOR = Duration.ofMinutes(3);
 
   /** Longer than a first manager takes to start, or a Down node to be replaced by default. */
   private static final Duration DOWN_FOR = Duration.ofMinutes(15);
@@ -54,7 +60,9 @@ public record HealthAlarms(JournalWriter.Factory journals, InstantSource clock) 
                 .anyMatch(it -> it.role() == Node.Role.MANAGER && it.desired() > 0);
     Map<Subject, String> causes =
         areMissing
-            ? Map.of(Subject.other("managers"), "nothing is repaired or scaled: " + outage(state))
+            ? Map.of(
+                Subject.other("managers"),
+                "nothing is repaired or scaled: " + outage(state) + ". " + FormerManagers.ADVICE)
             : Map.of();
     alarms(state).report(NO_MANAGER, causes, DOWN_FOR);
   }
@@ -80,6 +88,14 @@ public record HealthAlarms(JournalWriter.Factory journals, InstantSource clock) 
       }
     }
     alarms(state).report(NODE_DOWN, causes, DOWN_FOR);
+  }
+
+  /** A swarm that was restored from a backup lacks the nodes that had joined after it. */
+  public void checkMissingNodes(ClusterState state) {
+    Map<Subject, String> causes = new HashMap<>();
+    MissingNodes.find(state.groups(), state.nodes())
+        .forEach(it -> causes.put(Subject.of(it), MissingNodes.WHY_STAY));
+    alarms(state).report(NO_NODE, causes, MISSING_FOR);
   }
 
   private static String zone(Node node) {

@@ -1,5 +1,6 @@
 package dev.apiarist.controller.volume;
 
+import dev.apiarist.cluster.BlockVolumes.Mount;
 import dev.apiarist.json.Json;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
@@ -79,6 +80,12 @@ public record VolumeNote(
   /** Returns the subject of the note about a volume. Each zone has its own volumes. */
   public static String subject(String zone, String name) {
     return zone + "/" + name;
+  }
+
+  /** Whether a mount can stand for the volume of a subject. */
+  public static boolean isMeant(String subject, Mount mount) {
+    VolumeUse use = VolumeUse.withoutService(subject);
+    return mount.canMean(use.mount().zone(), use.name());
   }
 
   public static VolumeNote read(Map<String, @Nullable Object> tree) {

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +124,20 @@ public record VolumeReconciler(
                             .run(volumes.getOrDefault(use.subject(), List.of()))));
     // This comes last, because Parameter Store throttles after a few writes a second.
     history.update(uses, all, guard);
+  }
+
+  /**
+   * Returns the service of each volume by its subject, except for idle ones that await a detach.
+   */
+  public static Map<String, String> lastUsers(ControllerMemory memory) {
+    Map<String, String> services = new TreeMap<>();
+    for (String subject : memory.subjects(VolumeNote.VOLUME)) {
+      memory
+          .get(VolumeNote.VOLUME, subject)
+          .filter(it -> !it.volume().isEmpty() && !memory.has(VOLUME_IDLE, it.volume()))
+          .ifPresent(it -> services.put(subject, it.service()));
+    }
+    return services;
   }
 
   /** Whether EC2 may not list a volume yet. */

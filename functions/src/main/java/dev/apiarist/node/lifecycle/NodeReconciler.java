@@ -8,19 +8,18 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.node.GroupScaleDown;
+import dev.apiarist.node.MissingNodes;
 import dev.apiarist.node.NodeLabels;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.pass.Quorum;
-import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,9 +41,6 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
 
   /** The removal or rollback that has paused a node for other tasks usually ends the pause. */
   private static final Duration PAUSE_TIMEOUT = Duration.ofMinutes(15);
-
-  /** When an instance in service was first seen without a node. */
-  private static final Kind<Instant> MISSING_NODE = Kind.since("MISSING_NODE", Duration.ofDays(2));
 
   public void reconcile(ClusterState state, Guard guard) {
     NodeRepair repair = new NodeRepair(clients, policy, state);
@@ -75,7 +71,7 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
     if (!node.isReady()) {
       return;
     }
-    state.memory().forget(MISSING_NODE, instance.id().value());
+    state.memory().forget(MissingNodes.SINCE, instance.id().value());
     boolean bound = node.isBoundTo(instance.id());
     Optional<NodeChange> change =
         NodeLabels.change(
@@ -145,7 +141,7 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
             .findFirst();
     Duration since =
         down.map(node -> state.memory().age(NodeGarbageCollector.DOWN, node.id().value()))
-            .orElseGet(() -> state.memory().age(MISSING_NODE, instance.id().value()));
+            .orElseGet(() -> state.memory().age(MissingNodes.SINCE, instance.id().value()));
     if (since.compareTo(policy.downGrace()) >= 0) {
       report(
           instance,

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterClients;
@@ -105,6 +106,13 @@ public record TerminationHandler(
       if (termination.isManager() && entry.manager().isEmpty()) {
         clients.managerChange().end(termination.instance());
       }
+      if (isLeftOutByRecovery(state, termination, entry)) {
+        return completeHook(
+            state,
+            termination,
+            true,
+            List.of("it is stopped, and no longer a member of the quorum"));
+      }
       if (!terminated && awaitsSuccessor(state, termination, entry)) {
         return waitFor(termination, "it stays a manager until its successor has joined");
       }
@@ -127,6 +135,18 @@ public record TerminationHandler(
       remarks.add("no node of the swarm belongs to it");
     }
     return completeHook(state, termination, forced, remarks);
+  }
+
+  /**
+   * Swarm cannot demote such a manager. Its node must stay until its instance is gone: if it starts
+   * again, only a known node is told that it has been removed from Raft, and two that are not told
+   * form a second swarm (moby/swarmkit {@code manager/state/raft}: ProcessRaftMessage).
+   */
+  private static boolean isLeftOutByRecovery(
+      ClusterState state, PendingLifecycleAction termination, Node node) {
+    return node.role() == Node.Role.MANAGER
+        && node.manager().isEmpty()
+        && state.instance(termination.instance()).filter(Instance::isStopped).isPresent();
   }
 
   /**

@@ -15,6 +15,7 @@ import dev.apiarist.cluster.change.Removal.Cause;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.node.GroupScaleDown;
+import dev.apiarist.node.MissingNodes;
 import dev.apiarist.node.RemovalOrder;
 import dev.apiarist.node.RemovalOrder.Candidate;
 import dev.apiarist.node.ScaleDownJournal;
@@ -245,7 +246,8 @@ public record WorkerChooser(ClusterClients clients) {
                 it.node()
                     .flatMap(
                         cause.addsNodes() ? check::blockerAfterRuns : check::blockerWithoutNewNodes)
-                    .map(RemovalCheck.Blocker::why),
+                    .map(RemovalCheck.Blocker::why)
+                    .or(() -> new MissingNodes(state.memory()).whyStay(it)),
             (it, check) ->
                 (cause.addsNodes() || fits(it, check)) && it.node().filter(mustWait).isEmpty());
     List<Candidate> chosen = choice.chosen();

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * EC2: launch templates, instances and volumes. Each instance runs on a machine from {@link
@@ -151,7 +152,8 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
       case "DescribeInstanceTypes" -> DescribeInstances.types(request, machines.size());
       case "AssignPrivateIpAddresses" -> assignAddress(request);
       case "RebootInstances" -> reboot(request);
-      case "TerminateInstances" -> terminate(request);
+      case "TerminateInstances" -> changeEach(request, this::terminate);
+      case "StopInstances" -> changeEach(request, this::stop);
       default -> volumes.handle(request);
     };
   }
@@ -183,9 +185,9 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
     return id;
   }
 
-  private AwsResponse terminate(AwsRequest request) {
+  private static AwsResponse changeEach(AwsRequest request, Consumer<String> change) {
     XmlWriter xml =
-        new XmlWriter("TerminateInstancesResponse", DescribeInstances.NAMESPACE)
+        new XmlWriter(request.operation() + "Response", DescribeInstances.NAMESPACE)
             .open("instancesSet");
     new TreeMap<>(request.form())
         .forEach(
@@ -194,7 +196,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
                 throw AwsException.unsupported(
                     "parameter %s of %s".formatted(field, request.name()));
               }
-              terminate(id);
+              change.accept(id);
               xml.open("item").text("instanceId", id).close();
             });
     return AwsResponse.xml(xml.end());

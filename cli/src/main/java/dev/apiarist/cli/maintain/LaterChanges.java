@@ -1,0 +1,168 @@
+package dev.apiarist.cli.maintain;
+
+import dev.apiarist.bootstrap.BackupChanges;
+import dev.apiarist.bootstrap.BackupScheduler;
+import dev.apiarist.bootstrap.SwarmInventory;
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.port.BackupStore.Backup;
+import dev.apiarist.store.Decision;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Journal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What has happened since a backup, as far as the journal knows.
+ *
+ * @param decisions the oldest first
+ * @param doubt why the journal may lack changes
+ */
+record LaterChanges(
+    Backup backup, List<Decision> decisions, Optional<String> doubt, Workers workers) {
+  private static final int MOST_DECISIONS = 20_000;
+
+  static LaterChanges read(Journal journal, Backup backup, Workers workers) {
+    try {
+      List<Decision> all = journal.recent(MOST_DECISIONS, backup.createdAt()).reversed();
+      // The name of a backup has whole seconds.
+      Instant copied = backup.createdAt().plusSeconds(1);
+      return new LaterChanges(
+          backup,
+          all.stream().filter(it -> !it.at().isBefore(copied)).toList(),
+          doubt(all, backup),
+          workers);
+    } catch (DependencyException failed) {
+      return new LaterChanges(backup, List.of(), Optional.of(failed.reason()), workers);
+    }
+  }
+
+  /** A journal that has the backup itself has neither expired nor been lost since. */
+  private static Optional<String> doubt(List<Decision> all, Backup backup) {
+    if (all.size() == MOST_DECISIONS) {
+      return Optional.of("it has too many entries since then");
+    }
+    Instant stored = backup.createdAt().plus(BackupScheduler.LONGEST);
+    return all.stream()
+            .anyMatch(
+                it ->
+                    it.is(DecisionKind.BACKUP)
+                        && it.outcome() == Outcome.DONE
+                        && it.at().isBefore(stored))
+        ? Optional.empty()
+        : Optional.of("it does not reach back to this backup");
+  }
+
+  /** Unknown changes count too. */
+  boolean exist() {
+    return doubt.isPresent() || !list().isEmpty();
+  }
+
+  /** Says what a restore will undo, and what it puts at risk. */
+  List<String> describe() {
+    List<String> lines = new ArrayList<>();
+    doubt.ifPresent(
+        it -> lines.add("The journal cannot tell all that has changed since then: " + it + "."));
+    if (!list().isEmpty()) {
+      lines.add("The backup lacks these changes:");
+      list().forEach((what, how) -> lines.add(Excerpt.printable("  " + what + ": " + how)));
+    } else if (doubt.isEmpty()) {
+      lines.add(
+          "The journal has no change since then. It may lack those of the managers' last two minutes.");
+    }
+    lines.addAll(warnings());
+    return lines;
+  }
+
+  private Map<String, String> list() {
+    Map<String, String> changes = new TreeMap<>();
+    changed()
+        .filter(it -> !it.startsWith(SwarmInventory.STACK))
+        .forEach(it -> changes.put(it, "added, changed or removed"));
+    of(DecisionKind.UPDATE)
+        .forEach(it -> changes.put("service " + it.subject().name(), it.reason()));
+    done(DecisionKind.VOLUME)
+        .forEach(it -> changes.put("volume " + it.subject().name(), it.reason()));
+    done(DecisionKind.LEAVE).forEach(it -> changes.put("node " + it.subject().name(), it.reason()));
+    newerWorkers().instances().forEach(it -> changes.put("node " + it.id(), "it has joined"));
+    return changes;
+  }
+
+  private List<String> warnings() {
+    List<String> lines = new ArrayList<>();
+    if (!stacks().isEmpty()) {
+      lines.add(
+          "warning: earlier releases may fail with today's data and passwords, until you deploy again: "
+              + String.join(", ", stacks()));
+    }
+    volumes()
+        .forEach(
+            (volume, service) ->
+                lines.add(
+                    "warning: %s now uses %s. If it has another volume in the backup, it is not restored, so that its data does not split"
+                        .formatted(service, volume)));
+    if (changed().anyMatch(SwarmInventory.AUTHORITY::equals)) {
+      lines.add(
+          "warning: the workers do not trust the backup's CA, so none can return. Choose a later backup if there is one");
+    }
+    Workers newer = newerWorkers();
+    if (!newer.isEmpty()) {
+      lines.add(
+          "warning: these workers cannot return. Their containers keep running, so each service on them may run twice. Without a manager, only those with block volumes are known:");
+      lines.add(newer.describe());
+      lines.add("To prevent that, terminate them before you restore.");
+      lines.add(newer.howToReplace());
+    }
+    return lines;
+  }
+
+  /** Returns the stacks to deploy again. */
+  List<String> stacks() {
+    return Stream.concat(
+            of(DecisionKind.UPDATE).flatMap(it -> Stream.ofNullable(it.inputs().get("stack"))),
+            changed()
+                .filter(it -> it.startsWith(SwarmInventory.STACK))
+                .map(it -> it.substring(SwarmInventory.STACK.length())))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the volumes that an updated service has got, with its name. */
+  private Map<String, String> volumes() {
+    Map<String, String> services = new TreeMap<>();
+    for (String subject : done(DecisionKind.VOLUME).map(it -> it.subject().name()).toList()) {
+      Optional.ofNullable(workers.volumes().get(subject))
+          .filter(note -> of(DecisionKind.UPDATE).anyMatch(it -> it.isAbout(note.service())))
+          .ifPresent(it -> services.put(subject, it.service()));
+    }
+    return services;
+  }
+
+  private Workers newerWorkers() {
+    Set<String> joined =
+        done(DecisionKind.JOIN).map(it -> it.subject().name()).collect(Collectors.toSet());
+    return workers.only(
+        it -> it.launchedAt().isAfter(backup.createdAt()) || joined.contains(it.id().value()));
+  }
+
+  private Stream<String> changed() {
+    return decisions.stream().flatMap(it -> BackupChanges.in(it).stream());
+  }
+
+  private Stream<Decision> of(DecisionKind kind) {
+    return decisions.stream().filter(it -> it.is(kind));
+  }
+
+  private Stream<Decision> done(DecisionKind kind) {
+    return of(kind).filter(it -> it.outcome() == Outcome.DONE);
+  }
+}

@@ -1,0 +1,40 @@
+package dev.apiarist.cli.maintain;
+
+import dev.apiarist.cli.access.CommandException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+
+/** Asks the operator before a step that cannot be undone. */
+record Prompt(BufferedReader in, PrintStream out) {
+  static Prompt standard() {
+    return new Prompt(
+        new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())), System.out);
+  }
+
+  void requireName(String cluster, String purpose) {
+    if (!ask("Type the cluster's name to " + purpose + ": ").equals(cluster)) {
+      throw new CommandException("this is not the cluster's name: nothing was changed");
+    }
+  }
+
+  void requireYes(String question) {
+    if (!ask(question + " [y/N] ").matches("(?i)y|yes")) {
+      throw new CommandException("nothing was changed");
+    }
+  }
+
+  private String ask(String question) {
+    out.print(question);
+    out.flush();
+    try {
+      String line = in.readLine();
+      return line == null ? "" : line.strip();
+    } catch (IOException broken) {
+      throw new UncheckedIOException(broken);
+    }
+  }
+}

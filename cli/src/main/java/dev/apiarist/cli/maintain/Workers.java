@@ -1,0 +1,76 @@
+package dev.apiarist.cli.maintain;
+
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.port.AutoScalingGroups;
+import dev.apiarist.cluster.port.InstanceDescriptions;
+import dev.apiarist.cluster.port.Instances;
+import dev.apiarist.controller.volume.VolumeNote;
+import dev.apiarist.store.ControllerMemory;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The running workers in service, as known without a manager.
+ *
+ * @param volumes the attached block volumes, by {@link VolumeNote#subject}
+ */
+record Workers(List<Instance> instances, Map<String, VolumeNote> volumes) {
+  static Workers read(AutoScalingGroups groups, Instances ec2, ControllerMemory memory) {
+    List<Group.Member> members =
+        groups.groups().stream()
+            .filter(it -> it.role() == Node.Role.WORKER)
+            .flatMap(it -> it.members().stream())
+            .filter(Group.Member::isInService)
+            .toList();
+    Map<String, VolumeNote> volumes = new TreeMap<>();
+    for (String subject : memory.subjects(VolumeNote.VOLUME)) {
+      memory
+          .get(VolumeNote.VOLUME, subject)
+          .filter(it -> !it.instance().isEmpty())
+          .ifPresent(it -> volumes.put(subject, it));
+    }
+    return new Workers(
+        InstanceDescriptions.read(ec2, members).found().values().stream()
+            .filter(it -> it.state().equals("running"))
+            .sorted(Comparator.comparing(it -> it.id().value()))
+            .toList(),
+        volumes);
+  }
+
+  Workers only(Predicate<Instance> which) {
+    return new Workers(instances.stream().filter(which).toList(), volumes);
+  }
+
+  boolean isEmpty() {
+    return instances.isEmpty();
+  }
+
+  /** Returns a line for each worker, with its block volumes and their services. */
+  String describe() {
+    return instances.stream().map(this::describe).collect(Collectors.joining("\n"));
+  }
+
+  private String describe(Instance worker) {
+    return "  "
+        + worker.id()
+        + volumes.entrySet().stream()
+            .filter(it -> it.getValue().instance().equals(worker.id().value()))
+            .map(it -> ", with the volume %s of %s".formatted(it.getKey(), it.getValue().service()))
+            .collect(Collectors.joining());
+  }
+
+  String howToReplace() {
+    return """
+        Their block volumes stay, but save any data in their local volumes first. Their groups replace them:
+          aws ec2 terminate-instances --instance-ids %s\
+        """
+        .formatted(InstanceId.join(instances.stream().map(Instance::id), " "));
+  }
+}

@@ -1,0 +1,148 @@
+package dev.apiarist.cli.maintain;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.port.BackupStore.Backup;
+import dev.apiarist.controller.volume.VolumeNote;
+import dev.apiarist.fake.FakeInstances;
+import dev.apiarist.fake.InMemoryJournal;
+import dev.apiarist.fake.MutableClock;
+import dev.apiarist.json.Json;
+import dev.apiarist.store.Decision;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Subject;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** What {@code restore} says before and after it acts. */
+class RestoreReportTest {
+  private static final String VOLUME = "eu-west-1a/data";
+
+  private final MutableClock clock = new MutableClock();
+  private final FakeInstances ec2 = new FakeInstances();
+  private final Instance old = ec2.launch("eu-west-1a", clock.instant().minusSeconds(600));
+  private final Instance newer = ec2.launch("eu-west-1a", clock.instant().plusSeconds(600));
+  private final Workers workers =
+      new Workers(
+          List.of(old, newer),
+          Map.of(
+              VOLUME, new VolumeNote("vol-1", newer.id().value(), "", false, false, "shop_db", 1)));
+
+  @Nested
+  class Before {
+    private final InMemoryJournal journal = new InMemoryJournal();
+    private final Backup backup = new Backup(clock.instant(), "subnet-1", "10.0.0.1");
+
+    private void record(DecisionKind kind, String subject, Map<String, String> inputs) {
+      journal.record(
+          new Decision(
+              clock.instant(),
+              kind,
+              Subject.other(subject),
+              Outcome.DONE,
+              "it has changed",
+              inputs));
+      clock.advance(Duration.ofMinutes(1));
+    }
+
+    private LaterChanges withOldWorker() {
+      return LaterChanges.read(journal, backup, workers.only(old::equals));
+    }
+
+    @Test
+    void aLostJournalIsNoProofThatNothingHasChanged() {
+      assertThat(withOldWorker().exist()).isTrue();
+      assertThat(withOldWorker().describe()).singleElement().asString().contains("cannot tell");
+    }
+
+    @Test
+    void theChangeThatHasCausedTheBackupIsInIt() {
+      record(DecisionKind.BACKUP, "cluster", Map.of("changed", "secret key"));
+
+      assertThat(withOldWorker().exist()).isFalse();
+    }
+
+    @Test
+    void everyLaterChangeIsNamed() {
+      record(DecisionKind.BACKUP, "manager", Map.of());
+      record(DecisionKind.UPDATE, "shop_db", Map.of("stack", "shop"));
+      record(DecisionKind.VOLUME, VOLUME, Map.of());
+      record(
+          DecisionKind.BACKUP,
+          "cluster",
+          Map.of("changed", "secret key, stack ledger, the swarm's CA"));
+
+      LaterChanges changes = LaterChanges.read(journal, backup, workers);
+
+      assertThat(changes.stacks()).containsExactly("ledger", "shop");
+
+      assertThat(String.join("\n", changes.describe()))
+          .contains(
+              "service shop_db",
+              "volume " + VOLUME,
+              "secret key",
+              "none can return",
+              "shop_db now uses")
+          .containsSubsequence("may run twice", "shop_db", "--instance-ids " + newer.id())
+          .doesNotContain(old.id().value());
+    }
+  }
+
+  @Nested
+  class Afterwards {
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    private String await(Supplier<String> stateOfOld) {
+      new WorkerReturn(
+              () ->
+                  Json.object(
+                      "nodes",
+                      List.of(
+                          Json.object("instance", old.id().value(), "state", stateOfOld.get()))),
+              clock,
+              () -> clock.advance(Duration.ofSeconds(5)),
+              new PrintStream(out, true, UTF_8))
+          .await(workers);
+      return out.toString(UTF_8);
+    }
+
+    @Test
+    void onlyKnownWorkersAreAwaited() {
+      Instant back = clock.instant().plusSeconds(60);
+
+      assertThat(await(() -> clock.instant().isBefore(back) ? "unknown" : "ready"))
+          .contains("1 of 2 workers", newer.id() + ", with the volume " + VOLUME);
+      assertThat(clock.instant()).isEqualTo(back);
+    }
+
+    @Test
+    void itFailsIfNoneReturns() {
+      assertThatThrownBy(() -> await(() -> "down"))
+          .hasMessageContaining("the managers are restored, but no worker");
+      assertThat(out.toString(UTF_8)).contains(old.id().value());
+    }
+
+    @Test
+    void nothingIsClaimedWithoutTheStatus() {
+      assertThatThrownBy(
+              () ->
+                  await(
+                      () -> {
+                        throw new CommandException("no permission");
+                      }))
+          .hasMessageContainingAll("it is unknown", "no permission");
+    }
+  }
+}

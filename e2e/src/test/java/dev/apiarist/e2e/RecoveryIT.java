@@ -1,0 +1,272 @@
+package dev.apiarist.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.port.BackupStore;
+import dev.apiarist.local.ec2.Ec2;
+import dev.apiarist.local.engine.DjangoImage;
+import dev.apiarist.program.ShellWord;
+import dev.apiarist.store.Decision;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Loses the managers of a shop under steady writes, and follows docs/recovery.md. {@code ./apiarist
+ * test --week RecoveryIT} runs this class.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RecoveryIT {
+  private static final Path FILES = Path.of("src/test/resources/dev/apiarist/e2e").toAbsolutePath();
+  private static final String RESTORE = "./apiarist restore --local small ";
+  private static final String CONFIGURATION =
+      """
+      cluster: small
+      managers: {count: 3}
+      groups:
+        web: {min: 1, max: 2}
+        data: {min: 1, max: 2, zone: 1}
+      ingress: {group: web, ports: [80]}
+      storage: {volumes: true}
+      """;
+
+  private SmallCloud cloud;
+  private OperatorShell shell;
+  private ShopLoad load;
+  private String images = "";
+  private int firstWrite;
+
+  @BeforeAll
+  void openTheShop(@TempDir Path home, @TempDir Path folder) throws IOException {
+    cloud = SmallCloud.start(home, CONFIGURATION);
+    images =
+        "SHOP_IMAGE=%s POSTGRES_IMAGE=%s"
+            .formatted(DjangoImage.publishShop(cloud.images().registry()), cloud.publishPostgres());
+    awaitNodes();
+    shell = OperatorShell.open(cloud, folder);
+    shell.succeed(
+        "INGRESS_GROUP=web HAPROXY_IMAGE=%s sh '%s'"
+            .formatted(
+                cloud.images().publishRouter(),
+                Path.of("../stacks/ingress/deploy.sh").toAbsolutePath()));
+    deploy("TAG=first");
+    load =
+        new ShopLoad(
+            URI.create(shell.variables().getOrDefault("LOAD_BALANCER", "")), Optional.empty());
+  }
+
+  @BeforeEach
+  void awaitAHealthyCluster() throws IOException {
+    awaitNodes();
+    shell = OperatorShell.open(cloud, shell.folder());
+    awaitWrites();
+    firstWrite = load.count();
+  }
+
+  @AfterAll
+  void removeTheCloud() throws IOException {
+    try (SmallCloud _ = cloud;
+        ShopLoad _ = load) {
+      Progress.say("removing the cloud");
+    }
+  }
+
+  @Test
+  @Order(1)
+  void twoManagersAreTerminated() {
+    List<String> before = containers();
+    managers().subList(0, 2).forEach(ec2()::terminate);
+
+    assertThat(shell.succeed(RESTORE + "--from-survivor --yes"))
+        .contains("leads the swarm", "2 of 2 workers");
+
+    assertUndisturbed(before);
+  }
+
+  /**
+   * Started again, the two have a majority of the old swarm. They can leave only after rejoining.
+   */
+  @Test
+  @Order(2)
+  void twoManagersGoSilentAreStoppedAndStartAgain() {
+    List<String> before = containers();
+    List<String> silent = managers().subList(0, 2);
+    String survivor = managers().getLast();
+    silent.forEach(
+        it ->
+            cloud
+                .engine()
+                .exec(it, "iptables -I INPUT -i eth0 -j DROP; iptables -I OUTPUT -o eth0 -j DROP"));
+    cloud.await("the loss of the leader", () -> !hasLeader(survivor));
+    assertThat(shell.run(RESTORE + "--from-survivor --yes 2>&1").output())
+        .contains("stop-instances")
+        .contains(silent);
+
+    silent.forEach(ec2()::stop);
+    var command =
+        CompletableFuture.supplyAsync(
+            () -> shell.succeed(RESTORE + "--from-survivor --yes"), Thread::startVirtualThread);
+    cloud.await("the recovery", () -> command.isDone() || hasLeader(survivor));
+    silent.forEach(ec2()::start);
+
+    assertThat(command.join()).contains("2 of 2 workers");
+    assertUndisturbed(before);
+    for (String manager : silent) {
+      assertThat(cloud.journal("leave", manager, Decision.Outcome.DONE))
+          .map(Decision::reason)
+          .anyMatch(it -> it.startsWith("its node is drained and removed"));
+    }
+  }
+
+  @Test
+  @Order(3)
+  void allManagersAreLostAfterARelease() {
+    query("create role second superuser login password 'new'");
+    deploy("TAG=new-column LOGIN=second:new");
+    query("alter role postgres password 'closed'");
+    awaitBackup();
+    List<String> before = containers();
+    managers().forEach(ec2()::terminate);
+
+    assertThat(shell.succeed(RESTORE)).contains("2 of 2 workers");
+
+    assertUndisturbed(before);
+    assertThat(load.since(firstWrite).getLast().answer()).isEqualTo("new-column");
+  }
+
+  @Test
+  @Order(4)
+  void anOlderBackupIsChosen() throws IOException {
+    cloud.deploy("migration", 1, "--label apiarist.migration=true");
+    String backup = awaitBackup();
+    shell.succeed("docker service rm migration");
+    String newer = cloud.addWorker();
+    String release = "TAG=new-column VOLUME=second";
+    deploy(release);
+    cloud.awaitInService(newer);
+    awaitWrites();
+    firstWrite = load.count();
+    managers().forEach(ec2()::terminate);
+
+    assertThat(shell.succeed(RESTORE + backup + " --dry-run"))
+        .contains(
+            "service shop_db",
+            "shop_db now uses us-east-1a/second",
+            "terminate-instances --instance-ids " + newer);
+    ec2().terminate(newer);
+    assertThat(shell.succeed(RESTORE + backup))
+        .contains("migration: it is not restored", "shop_db: it is not restored", "--no-rollback");
+    awaitNodes();
+    shell = OperatorShell.open(cloud, shell.folder());
+    deploy(release);
+
+    awaitWrites();
+    assertNoRowIsLost();
+  }
+
+  private void assertUndisturbed(List<String> before) {
+    awaitNodes();
+    awaitWrites();
+    assertThat(load.since(firstWrite)).noneMatch(ShopLoad.Write::hasFailed);
+    assertThat(containers()).isEqualTo(before);
+    assertThat(cloud.engine().exec(cloud.manager(), "docker info")).contains("Heartbeat Period: 5");
+    assertNoRowIsLost();
+  }
+
+  private void assertNoRowIsLost() {
+    List<ShopLoad.Write> writes = load.since(firstWrite);
+    List<String> rows =
+        writes.stream().filter(it -> !it.hasFailed()).map(ShopLoad.Write::row).toList();
+    assertThat(rows)
+        .doesNotHaveDuplicates()
+        .isSubsetOf(query("select id from shop_row").lines().toList());
+    Progress.say(rows.size() + " of " + writes.size() + " writes have succeeded");
+  }
+
+  private String awaitBackup() {
+    Instant since = Instant.now();
+    String bucket = BackupStore.bucket(cloud.group("managers").own());
+    Progress.await(
+        "a backup",
+        Duration.ofMinutes(5),
+        Duration.ofSeconds(1),
+        () -> !cloud.aws().backups().list(bucket, since).isEmpty());
+    return cloud.aws().backups().list(bucket, since).getLast().name();
+  }
+
+  /** Also waits until a restored manager is replaced. */
+  private void awaitNodes() {
+    Progress.say("waiting for all nodes");
+    cloud.await(
+        "all nodes",
+        () ->
+            cloud.forCommands().groups().groups().stream().allMatch(ProductionShop::isComplete)
+                && managers().stream()
+                    .allMatch(
+                        it -> cloud.nodesOf(it).getFirst().address().equals(cloud.address(it))));
+  }
+
+  private void awaitWrites() {
+    int count = load.count();
+    ProductionShop.await("writes", () -> load.isSteadySince(count));
+  }
+
+  private boolean hasLeader(String manager) {
+    return cloud.engine().tryExec(manager, "docker node ls").succeeded();
+  }
+
+  private List<String> containers() {
+    return Stream.of("web", "data")
+        .flatMap(it -> cloud.members(it).stream())
+        .map(
+            it ->
+                cloud
+                    .engine()
+                    .exec(
+                        it.instance().value(),
+                        "docker ps -q -f name=shop_web -f name=shop_db -f name=ingress"))
+        .toList();
+  }
+
+  private void deploy(String variables) {
+    shell.succeed(
+        "%s %s ./apiarist stack deploy --no-rollback --watch 5s --timeout 5m -c '%s' -c '%s' shop"
+            .formatted(
+                images,
+                variables,
+                FILES.resolve("update/shop.yml"),
+                FILES.resolve("recovery/changes.yml")));
+  }
+
+  private String query(String sql) {
+    return cloud
+        .engine()
+        .exec(
+            cloud.members("data").getFirst().instance().value(),
+            "docker exec $(docker ps -q -f name=shop_db) psql -Atc " + ShellWord.quote(sql));
+  }
+
+  private List<String> managers() {
+    return cloud.members("managers").stream().map(it -> it.instance().value()).toList();
+  }
+
+  private Ec2 ec2() {
+    return cloud.cloud().services().ec2();
+  }
+}

@@ -1,0 +1,172 @@
+package dev.apiarist.controller.recovery;
+
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.port.InstanceDescriptions;
+import dev.apiarist.cluster.port.ManagerEngine.Membership;
+import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.FormerManagers;
+import dev.apiarist.pass.SwarmKeySettings;
+import dev.apiarist.store.ControllerMemory;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the one manager that is left. Any other that runs could lead a second swarm, even if nobody
+ * can reach it.
+ *
+ * @param lost as in {@link FormerManagers}
+ * @param mayHaveForeign whether the swarm may have managers that Apiarist did not launch
+ */
+record SurvivorSearch(
+    ClusterClients clients, ClusterState state, List<String> lost, boolean mayHaveForeign) {
+  private static final String COMMAND = "./apiarist restore CLUSTER --from-survivor";
+
+  sealed interface Result {}
+
+  record Found(Survivor survivor) implements Result {}
+
+  record Refused(String why) implements Result {}
+
+  record NotYet(String why) implements Result {}
+
+  Result run() {
+    Set<InstanceId> candidates = FormerManagers.candidates(clients.parameters(), state.groups());
+    FormerManagers former = FormerManagers.describe(clients.instances(), candidates, lost);
+    Optional<String> doubt = former.doubt(COMMAND);
+    if (doubt.isPresent()) {
+      return new Refused(doubt.get());
+    }
+    String refusal = noSurvivor(former.existing());
+    for (Instance instance : former.existing()) {
+      Optional<Membership> membership = ask(instance);
+      // A start that has failed leaves the engine outside the swarm, but with its state.
+      if (membership.filter(it -> it.isManager() || saved(instance).isPresent()).isPresent()) {
+        return check(instance, membership.get(), former.existing());
+      }
+      if (membership.isPresent()) {
+        refusal =
+            instance.id()
+                + " answers, but not as a manager. Reboot it, and run this command again. If that does not help, see docs/runbook.md#a-node-by-hand";
+      }
+    }
+    return new Refused(refusal);
+  }
+
+  private Optional<Membership> ask(Instance instance) {
+    if (!instance.state().equals("running")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(clients.managers().engine(instance.privateAddress()).membership());
+    } catch (DependencyException failed) {
+      if (!failed.code().managersUnreachable()) {
+        throw failed;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Survivor> saved(Instance instance) {
+    return state
+        .memory()
+        .get(Survivor.SAVED, ControllerMemory.CLUSTER)
+        .filter(it -> it.instance().equals(instance.id()));
+  }
+
+  private Result check(Instance survivor, Membership membership, List<Instance> former) {
+    if (membership.hasLeader()) {
+      return new Refused(
+          survivor.id() + " has a leader, so the swarm has its quorum. See ./apiarist doctor");
+    }
+    if (SwarmKeySettings.lastKnown(state.memory()).isAutolocked()) {
+      return new Refused(
+          "the swarm has --autolock, so Docker would lock "
+              + survivor.id()
+              + " out. Bring another manager back instead");
+    }
+    List<Instance> others =
+        Stream.concat(former.stream(), instancesAt(membership.peers()))
+            .filter(it -> !it.id().equals(survivor.id()))
+            .distinct()
+            .toList();
+    List<Instance> running = others.stream().filter(it -> !it.isStopped()).toList();
+    if (!running.isEmpty()) {
+      return stillRunning(survivor, running);
+    }
+    List<String> unknown = new ArrayList<>(membership.peers());
+    others.forEach(it -> unknown.removeAll(it.network().addresses()));
+    if (mayRun(unknown) && !lost.contains(FormerManagers.FOREIGN)) {
+      return new Refused(
+          """
+          the managers at %s may be machines that Apiarist did not launch, so it cannot tell whether they run
+          Switch them off for good, and then run:
+            %s --lost %s\
+          """
+              .formatted(String.join(", ", unknown), COMMAND, FormerManagers.FOREIGN));
+    }
+    return new Found(
+        saved(survivor)
+            .orElse(
+                new Survivor(
+                    survivor.id(),
+                    survivor.privateAddress(),
+                    membership.address(),
+                    Optional.empty())));
+  }
+
+  /** A terminated instance has no address. One that has it may be in another VPC, or detached. */
+  private boolean mayRun(List<String> addresses) {
+    return !addresses.isEmpty() && (mayHaveForeign || !clients.instances().at(addresses).isEmpty());
+  }
+
+  /** Finds a manager that is still launching, or a worker that someone has promoted. */
+  private Stream<Instance> instancesAt(List<String> addresses) {
+    List<Group.Member> members =
+        state.groups().stream().flatMap(it -> it.members().stream()).toList();
+    return InstanceDescriptions.read(clients.instances(), members).found().values().stream()
+        .filter(
+            it ->
+                !it.isTerminating() && !Collections.disjoint(it.network().addresses(), addresses));
+  }
+
+  private static Result stillRunning(Instance survivor, List<Instance> running) {
+    if (running.stream().allMatch(it -> it.state().equals("stopping"))) {
+      return new NotYet(
+          "waiting for "
+              + ids(running)
+              + " to stop. If that hangs, repeat stop-instances with --force");
+    }
+    return new Refused(
+        """
+        the swarm can go on with %s, but other managers still run, and could form a second swarm
+        Stop them, and run this command again. Their group then replaces them, and their local volumes are lost:
+          aws ec2 stop-instances --instance-ids %s\
+        """
+            .formatted(survivor.id(), ids(running)));
+  }
+
+  private static String noSurvivor(List<Instance> silent) {
+    if (silent.isEmpty()) {
+      return "none of the cluster's managers is left. Restore a backup: ./apiarist restore CLUSTER";
+    }
+    return """
+        no manager answers. Start or reboot %1$s, and run this command again
+        Only if none of them comes back, give up their state and local volumes, and restore a backup:
+          aws ec2 terminate-instances --instance-ids %1$s
+          ./apiarist restore CLUSTER\
+        """
+        .formatted(ids(silent));
+  }
+
+  private static String ids(List<Instance> instances) {
+    return InstanceId.join(instances.stream().map(Instance::id), " ");
+  }
+}

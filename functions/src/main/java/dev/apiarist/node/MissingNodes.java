@@ -1,0 +1,46 @@
+package dev.apiarist.node;
+
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.ControllerMemory.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The instances in service that the swarm lacks, as after a restore. Apiarist does not remove them:
+ * one may run the only current database.
+ */
+public record MissingNodes(ControllerMemory memory) {
+  public static final String WHY_STAY =
+      "the swarm has no node for it, so its containers and data are unknown. Check them, and terminate it";
+
+  /** When an instance in service was first seen without a node. */
+  public static final Kind<Instant> SINCE = Kind.since("MISSING_NODE", Duration.ofDays(2));
+
+  public static List<InstanceId> find(List<Group> groups, List<Node> nodes) {
+    Set<InstanceId> known =
+        nodes.stream().flatMap(it -> it.instance().stream()).collect(Collectors.toSet());
+    return groups.stream()
+        .flatMap(it -> it.members().stream())
+        .filter(it -> it.isInService() && !known.contains(it.instance()))
+        .map(Group.Member::instance)
+        .toList();
+  }
+
+  /** Protects them before the controller trusts the new leader, and notes them itself. */
+  public void noteAll(List<Group> groups, List<Node> nodes) {
+    find(groups, nodes).forEach(it -> memory.restart(SINCE, it.value()));
+  }
+
+  public Optional<String> whyStay(RemovalOrder.Candidate candidate) {
+    return candidate.node().isEmpty() && memory.has(SINCE, candidate.instance().value())
+        ? Optional.of(WHY_STAY)
+        : Optional.empty();
+  }
+}

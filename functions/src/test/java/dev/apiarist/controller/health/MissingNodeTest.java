@@ -1,0 +1,28 @@
+package dev.apiarist.controller.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.store.Alarms;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class MissingNodeTest {
+  private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
+
+  @Test
+  void raisesAnAlarmAndKeepsItsInstance() {
+    InstanceId unknown = cluster.oldWorkers(2).getFirst();
+    cluster.swarm.removeNode(cluster.node(unknown).id(), true);
+    cluster.step();
+
+    cluster.shrink(1);
+    cluster.run(Duration.ofMinutes(30));
+
+    assertThat(cluster.state(unknown)).isEqualTo("InService");
+    assertThat(Alarms.raised(cluster.clients().memory()))
+        .map(it -> it.topic() + " " + it.subject().name())
+        .containsExactly("no-node " + unknown);
+  }
+}

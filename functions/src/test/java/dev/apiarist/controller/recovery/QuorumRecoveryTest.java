@@ -1,0 +1,214 @@
+package dev.apiarist.controller.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.controller.recovery.SurvivorOrder.Answer;
+import dev.apiarist.fake.Interruptions;
+import dev.apiarist.pass.Quorum;
+import dev.apiarist.pass.SwarmKeySettings;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.DecisionKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class QuorumRecoveryTest {
+  private static final Duration USUAL = Duration.ofSeconds(5);
+  private static final Duration LONG = Duration.ofSeconds(30);
+
+  private LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
+  private List<InstanceId> managers = inService();
+  private int orders;
+
+  private List<InstanceId> inService() {
+    return cluster.asg.view(cluster.managers).members().stream()
+        .filter(Group.Member::isInService)
+        .map(Group.Member::instance)
+        .toList();
+  }
+
+  private void lose(int count, String state) {
+    for (InstanceId manager : managers.subList(0, count)) {
+      cluster.swarm.kill(cluster.node(manager).id());
+      switch (state) {
+        case "terminated" -> cluster.asg.kill(manager);
+        case "stopped" -> {
+          cluster.asg.terminate(manager);
+          cluster.instances.state(manager, state);
+        }
+        default -> cluster.instances.state(manager, state);
+      }
+    }
+  }
+
+  private SurvivorOrder order(String... lost) {
+    return new SurvivorOrder("order-" + ++orders, List.of(lost), false);
+  }
+
+  private Answer await(SurvivorOrder order, int seconds) {
+    for (int i = 0; i < seconds / 5; i++) {
+      order.renew(cluster.clients().memory());
+      cluster.step();
+    }
+    return order.answer(cluster.clients().memory()).orElseThrow();
+  }
+
+  private void assertRefused(String text) {
+    Answer answer = await(order(), 150);
+    assertThat(answer.outcome()).isEqualTo(Outcome.REFUSED);
+    assertThat(answer.text()).contains(text);
+    assertThat(cluster.swarm.forcedStarts).isEmpty();
+  }
+
+  private void assertRecovers(SurvivorOrder order) {
+    assertThat(await(order, 150).outcome()).isEqualTo(Outcome.DONE);
+    assertThat(cluster.swarm.forcedStarts).startsWith(USUAL).endsWith(LONG);
+    assertThat(cluster.swarm.heartbeat).isEqualTo(USUAL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"terminated", "stopped"})
+  void replacesTheLostManagers(String state) {
+    lose(2, state);
+
+    assertRecovers(order());
+    cluster.run(Duration.ofMinutes(5));
+
+    assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(3, 3));
+    assertThat(cluster.swarm.nodes()).hasSize(3);
+    assertThat(inService()).hasSize(3).contains(managers.getLast());
+  }
+
+  @Test
+  void onlyAdvisesWithoutAnOrder() {
+    lose(2, "terminated");
+    cluster.run(Duration.ofMinutes(17));
+
+    assertThat(cluster.swarm.forcedStarts).isEmpty();
+    assertThat(cluster.journal.decisions(DecisionKind.ALARM))
+        .isNotEmpty()
+        .allMatch(it -> it.reason().contains("--from-survivor"));
+  }
+
+  @Test
+  void dropsTheOrderOfAnInterruptedCommand() {
+    lose(2, "terminated");
+    assertThat(await(order(), 80).text()).contains("within two minutes");
+    cluster.run(Duration.ofMinutes(5));
+
+    assertThat(cluster.swarm.forcedStarts).isEmpty();
+  }
+
+  @Test
+  void changesNothingInADryRun() {
+    lose(2, "terminated");
+
+    assertThat(await(new SurvivorOrder("dry", List.of(), true), 150).text())
+        .startsWith(managers.getLast() + " would");
+    assertThat(cluster.swarm.forcedStarts).isEmpty();
+  }
+
+  @Test
+  void leavesASwarmWithALeaderAlone() {
+    lose(1, "terminated");
+
+    assertThat(await(order(), 150).text()).contains("has a leader");
+    assertThat(cluster.swarm.forcedStarts).isEmpty();
+  }
+
+  @Test
+  void refusesWhileSilentManagersRun() {
+    lose(2, "running");
+
+    assertRefused("stop-instances --instance-ids " + managers.get(0) + " " + managers.get(1));
+  }
+
+  @Test
+  void refusesAnAutolockedSwarm() {
+    new SwarmKeySettings(0, true).save(cluster.clients().memory());
+    lose(2, "terminated");
+
+    assertRefused("--autolock");
+  }
+
+  @Test
+  void reportsOtherManagersThatLeadAfterAnInterruption() {
+    lose(1, "running");
+    cluster
+        .clients()
+        .memory()
+        .put(
+            Survivor.SAVED,
+            ControllerMemory.CLUSTER,
+            new Survivor(managers.getFirst(), "", "", Optional.empty()));
+
+    assertRefused("two swarms");
+    cluster.asg.kill(managers.getFirst());
+    assertThat(await(order(), 10).outcome()).isEqualTo(Outcome.DONE);
+  }
+
+  @Test
+  void refusesTwoSurvivorsOfFive() {
+    cluster.asg.resize(cluster.managers, 5, 5);
+    cluster.runUntilIdle();
+    managers = inService();
+    lose(3, "terminated");
+
+    assertRefused("stop-instances --instance-ids " + managers.getLast());
+  }
+
+  @Test
+  void advisesABackupOnlyIfNoManagerAnswers() {
+    lose(3, "running");
+
+    assertRefused("no manager answers");
+  }
+
+  @Test
+  void needsTheOperatorsWordForAManagerInALostZone() {
+    lose(2, "terminated");
+    cluster.instances.disrupt(cluster.instances.get(managers.getFirst()).zone());
+
+    assertRefused("--lost " + managers.getFirst());
+    assertRecovers(order(managers.getFirst().value()));
+  }
+
+  @Test
+  void needsTheOperatorsWordForAForeignManager() {
+    cluster.swarm.join(
+        "foreign", "10.9.0.1", Node.Role.MANAGER, Node.Availability.ACTIVE, Map.of());
+    cluster.step();
+    lose(2, "terminated");
+
+    assertRefused("10.9.0.1");
+    assertRecovers(order("existing"));
+  }
+
+  @Test
+  @Tag("simulation")
+  void survivesAKillAtAnyCall() {
+    int call = 0;
+    do {
+      cluster = LifecycleTestCluster.withThreeManagers();
+      lose(2, "terminated");
+      SurvivorOrder order = order();
+      await(order, 120);
+      cluster.interruptions.killBeforeCall(call++);
+      await(order, 5);
+      cluster.interruptions.killBeforeCall(Interruptions.NEVER);
+
+      assertRecovers(order);
+    } while (cluster.kills > 0);
+    assertThat(call).isGreaterThan(10);
+  }
+}
