@@ -38,6 +38,15 @@ record GuestDisks(Path folder, Function<String, Guest> guests) implements Disks 
     }
   }
 
+  @Override
+  public void copy(String sourceId, String targetId) {
+    throw new UnsupportedOperationException("the disks of guests have no snapshots");
+  }
+
+  /** The file stays until the end of the test. */
+  @Override
+  public void delete(String id) {}
+
   /** {@link GuestMachines#close} removes the files. */
   @Override
   public void close() {}

@@ -42,6 +42,7 @@ final class ShortPages {
           Map.entry("DescribeInstances", Paging.ec2("reservationSet")),
           Map.entry("DescribeInstanceTypes", Paging.ec2("instanceTypeSet")),
           Map.entry("DescribeVolumes", Paging.ec2("volumeSet")),
+          Map.entry("DescribeSnapshots", Paging.ec2("snapshotSet")),
           Map.entry("DescribeAutoScalingGroups", Paging.standard("AutoScalingGroups")),
           Map.entry("DescribeScalingActivities", Paging.standard("Activities")),
           Map.entry("DescribeInstanceRefreshes", Paging.standard("InstanceRefreshes")),

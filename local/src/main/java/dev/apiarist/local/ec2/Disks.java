@@ -20,6 +20,12 @@ public interface Disks extends AutoCloseable {
   /** Enlarges a disk. */
   void enlarge(String volumeId, int gibibytes);
 
+  /** Copies the disk of a volume or snapshot as it is at one moment, even if it is mounted. */
+  void copy(String sourceId, String targetId);
+
+  /** Removes the disk of a snapshot or of a detached volume. */
+  void delete(String id);
+
   /** Removes all disks. */
   @Override
   void close();

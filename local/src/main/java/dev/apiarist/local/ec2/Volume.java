@@ -20,6 +20,7 @@ final class Volume {
   boolean isForced;
   String instance = "";
   String device = "";
+  String snapshot = "";
 
   Volume(
       String id,

@@ -34,6 +34,7 @@ final class Volumes {
 
   private final Map<String, Ec2Instance> instances;
   private final Disks disks;
+  private final Snapshots snapshots;
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Volume> volumes = new LinkedHashMap<>();
@@ -45,6 +46,7 @@ final class Volumes {
   Volumes(Map<String, Ec2Instance> instances, Disks disks, InstantSource clock) {
     this.instances = instances;
     this.disks = disks;
+    this.snapshots = new Snapshots(disks, clock);
     this.clock = clock;
   }
 
@@ -56,12 +58,17 @@ final class Volumes {
           case "AttachVolume" -> attach(request);
           case "DetachVolume" -> detach(request);
           case "ModifyVolume" -> modify(request);
+          case "DeleteVolume" -> delete(request);
+          case "CreateSnapshot" ->
+              snapshots.create(request, find(required(request.form(), "VolumeId")));
+          case "DescribeSnapshots" -> snapshots.describe(request);
+          case "DeleteSnapshot" -> snapshots.delete(request);
           case "DeleteTags" -> deleteTag(request);
           default -> throw request.unsupported();
         });
   }
 
-  private static XmlWriter response(AwsRequest request) {
+  static XmlWriter response(AwsRequest request) {
     return new XmlWriter(request.operation() + "Response", DescribeInstances.NAMESPACE);
   }
 
@@ -76,11 +83,7 @@ final class Volumes {
         Volume named = find(value);
         filters.add(volume -> named.equals(volume));
       } else if (name.matches("Filter\\.\\d+\\.Name") && value.startsWith("tag:")) {
-        List<String> wanted =
-            form.keySet().stream()
-                .filter(each -> each.startsWith(name.replace("Name", "Value.")))
-                .map(each -> form.getOrDefault(each, ""))
-                .toList();
+        List<String> wanted = values(form, name.replace("Name", "Value"));
         filters.add(volume -> wanted.contains(volume.tags.getOrDefault(value.substring(4), "\0")));
       } else if (!name.matches("Filter\\.\\d+\\.Value\\.\\d+|NextToken")
           || (name.equals("NextToken") && !value.isEmpty())) {
@@ -98,6 +101,7 @@ final class Volumes {
   private static XmlWriter write(XmlWriter xml, Volume volume) {
     xml.text("volumeId", volume.id)
         .text("size", volume.gibibytes)
+        .text("snapshotId", volume.snapshot)
         .text("availabilityZone", volume.zone)
         .text("status", volume.attachment == Attachment.NONE ? "available" : "in-use")
         .text("createTime", volume.created)
@@ -105,10 +109,7 @@ final class Volumes {
     if (!volume.iops.isEmpty()) {
       xml.text("iops", volume.iops);
     }
-    xml.open("tagSet");
-    volume.tags.forEach(
-        (key, value) -> xml.open("item").text("key", key).text("value", value).close());
-    xml.close().open("attachmentSet");
+    writeTags(xml, volume.tags).open("attachmentSet");
     if (volume.attachment != Attachment.NONE) {
       writeAttachment(xml.open("item"), volume).close();
     }
@@ -149,30 +150,20 @@ final class Volumes {
 
   private String create(AwsRequest request) {
     Map<String, String> form = request.form();
-    Map<String, String> tags = new HashMap<>();
-    for (Map.Entry<String, String> field : form.entrySet()) {
-      String name = field.getKey();
-      if (name.matches("TagSpecification\\.1\\.Tag\\.\\d+\\.Key")) {
-        tags.put(field.getValue(), form.getOrDefault(name.replace("Key", "Value"), ""));
-      } else if (!name.startsWith("TagSpecification.1.")
-          && !Set.of(
-                  "AvailabilityZone",
-                  "ClientToken",
-                  "Encrypted",
-                  "Iops",
-                  "Size",
-                  "SnapshotId",
-                  "VolumeType")
-              .contains(name)) {
-        throw AwsException.unsupported("parameter %s of %s".formatted(name, request.name()));
-      }
-    }
+    Map<String, String> tags =
+        readTags(
+            request,
+            Set.of(
+                "AvailabilityZone",
+                "ClientToken",
+                "Encrypted",
+                "Iops",
+                "Size",
+                "SnapshotId",
+                "VolumeType"));
     String zone = required(form, "AvailabilityZone");
     String snapshot = form.getOrDefault("SnapshotId", "");
-    if (!snapshot.isEmpty()) {
-      throw error("InvalidSnapshot.NotFound", "The snapshot '%s' does not exist.", snapshot);
-    }
-    int size = size(required(form, "Size"));
+    int size = snapshot.isEmpty() ? size(required(form, "Size")) : restoredSize(snapshot, form);
     String token = form.getOrDefault("ClientToken", "");
     Created earlier = created.get(token);
     if (earlier != null && !earlier.form().equals(form)) {
@@ -192,7 +183,13 @@ final class Volumes {
               form.getOrDefault("Iops", ""),
               tags,
               clock.instant());
-      disks.create(volume.id, size);
+      volume.snapshot = snapshot;
+      if (snapshot.isEmpty()) {
+        disks.create(volume.id, size);
+      } else {
+        disks.copy(snapshot, volume.id);
+        disks.enlarge(volume.id, size);
+      }
       volumes.put(volume.id, volume);
       if (!token.isEmpty()) {
         created.put(token, new Created(form, volume));
@@ -201,6 +198,27 @@ final class Volumes {
       volume = earlier.volume();
     }
     return write(response(request), volume).end();
+  }
+
+  private int restoredSize(String snapshot, Map<String, String> form) {
+    int least = snapshots.sizeOfCompleted(snapshot);
+    int size = size(form.getOrDefault("Size", Integer.toString(least)));
+    if (size < least) {
+      throw error("InvalidParameterValue", "The volume is smaller than snapshot '%s'", snapshot);
+    }
+    return size;
+  }
+
+  private String delete(AwsRequest request) {
+    Volume volume = find(required(request.form(Set.of("VolumeId")), "VolumeId"));
+    advance(volume);
+    if (volume.attachment != Attachment.NONE) {
+      throw error(
+          "VolumeInUse", "Volume %s is currently attached to %s", volume.id, volume.instance);
+    }
+    disks.delete(volume.id);
+    volumes.remove(volume.id);
+    return response(request).end();
   }
 
   private String attach(AwsRequest request) {
@@ -321,7 +339,36 @@ final class Volumes {
     return Integer.parseInt(text);
   }
 
-  private static String required(Map<String, String> form, String name) {
+  /** Returns the tags for a new resource. The request may have only these other parameters. */
+  static Map<String, String> readTags(AwsRequest request, Set<String> others) {
+    Map<String, String> form = request.form();
+    Map<String, String> tags = new HashMap<>();
+    for (Map.Entry<String, String> field : form.entrySet()) {
+      String name = field.getKey();
+      if (name.matches("TagSpecification\\.1\\.Tag\\.\\d+\\.Key")) {
+        tags.put(field.getValue(), form.getOrDefault(name.replace("Key", "Value"), ""));
+      } else if (!name.startsWith("TagSpecification.1.") && !others.contains(name)) {
+        throw AwsException.unsupported("parameter %s of %s".formatted(name, request.name()));
+      }
+    }
+    return tags;
+  }
+
+  static XmlWriter writeTags(XmlWriter xml, Map<String, String> tags) {
+    xml.open("tagSet");
+    tags.forEach((key, value) -> xml.open("item").text("key", key).text("value", value).close());
+    return xml.close();
+  }
+
+  /** Returns the values of a numbered parameter. */
+  static List<String> values(Map<String, String> form, String name) {
+    return form.entrySet().stream()
+        .filter(it -> it.getKey().startsWith(name + "."))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  static String required(Map<String, String> form, String name) {
     String value = form.getOrDefault(name, "");
     if (value.isEmpty()) {
       throw error("MissingParameter", "The request must contain the parameter %s", name);
@@ -329,7 +376,7 @@ final class Volumes {
     return value;
   }
 
-  private static AwsException error(String code, String message, String... values) {
+  static AwsException error(String code, String message, String... values) {
     return new AwsException(400, code, message.formatted((Object[]) values));
   }
 }

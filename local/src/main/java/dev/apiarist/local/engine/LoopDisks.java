@@ -77,6 +77,16 @@ record LoopDisks(Docker docker, Installation installation) implements Disks {
   }
 
   @Override
+  public void copy(String sourceId, String targetId) {
+    run("clone", sourceId, targetId);
+  }
+
+  @Override
+  public void delete(String id) {
+    run("delete", id);
+  }
+
+  @Override
   public void close() {
     remove(docker, installation);
   }

@@ -4,6 +4,8 @@
 #        disks.sh attach <volume>            prints the device
 #        disks.sh detach <volume>            fails while the disk is mounted
 #        disks.sh copy <volume>              detaches a disk whose machine may still write to it
+#        disks.sh clone <disk> <new disk>    copies a volume to a snapshot, or a snapshot to a volume
+#        disks.sh delete <disk>
 #        disks.sh clear                      detaches all disks
 #        disks.sh connect <volume> <device>  on a node: creates the device, and the link that udev creates on EC2
 #        disks.sh disconnect <volume>        on a node: removes them
@@ -47,6 +49,18 @@ case "$command" in
     detach "$disk"
     mv "$disk.new" "$disk"
     ;;
+  clone)
+    loop="$(device "$disk")"
+    # A snapshot is of one moment, so writes wait during the copy. A second mount shares the node's file system.
+    if [[ -n "$loop" && -d "/sys/fs/ext4/${loop##*/}" ]]; then
+      folder="$(mktemp -d)"
+      mount -t ext4 "$loop" "$folder"
+      trap 'fsfreeze --unfreeze "$folder" || true; umount "$folder"' EXIT
+      fsfreeze --freeze "$folder"
+    fi
+    cp --sparse=always "$disk" "/disks/$3"
+    ;;
+  delete) rm "$disk" ;;
   clear) for disk in /disks/*; do detach "$disk"; done ;;
   connect)
     mkdir -p "${link%/*}"

@@ -12,6 +12,9 @@ public final class FakeDisks implements Disks {
   /** The disks that their machine has mounted. */
   public final Set<String> mounted = ConcurrentHashMap.newKeySet();
 
+  /** The source of each copy. */
+  public final Map<String, String> copies = new ConcurrentHashMap<>();
+
   @Override
   public void create(String volumeId, int gibibytes) {}
 
@@ -32,6 +35,16 @@ public final class FakeDisks implements Disks {
 
   @Override
   public void enlarge(String volumeId, int gibibytes) {}
+
+  @Override
+  public void copy(String sourceId, String targetId) {
+    copies.put(targetId, sourceId);
+  }
+
+  @Override
+  public void delete(String id) {
+    copies.remove(id);
+  }
 
   @Override
   public void close() {

@@ -13,6 +13,7 @@ import dev.apiarist.local.iam.RolePolicies;
 import dev.apiarist.program.Polling;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -233,5 +234,72 @@ class VolumesTest {
     assertError(
         "InvalidParameterValue", () -> ec2.modifyVolume(of -> of.volumeId(volume).size(23)));
     ec2.modifyVolume(of -> of.volumeId(volume).size(25));
+  }
+
+  /** https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_CreateSnapshot.html */
+  @Nested
+  class ASnapshot {
+    private final String volume = create(ZONE, "first");
+    private final String snapshot =
+        ec2.createSnapshot(
+                of ->
+                    of.volumeId(volume)
+                        .tagSpecifications(
+                            TagSpecification.builder()
+                                .resourceType("snapshot")
+                                .tags(Tag.builder().key("kept").value("yes").build())
+                                .build()))
+            .snapshotId();
+
+    @Test
+    void becomesAVolumeInAnyZoneOnceItIsComplete() {
+      assertError("IncorrectState", this::restore);
+      clock.advance(Duration.ofMinutes(1));
+
+      Volume restored = describe(restore());
+
+      assertThat(restored.size()).isEqualTo(20);
+      assertThat(restored.snapshotId()).isEqualTo(snapshot);
+      assertThat(machines.disks().copies)
+          .isEqualTo(Map.of(snapshot, volume, restored.volumeId(), snapshot));
+      assertError(
+          "InvalidParameterValue",
+          () -> ec2.createVolume(of -> of.availabilityZone(ZONE).snapshotId(snapshot).size(19)));
+    }
+
+    @Test
+    void hasOnlyItsOwnTags() {
+      assertThat(find("tag:kept", "yes")).containsExactly(snapshot);
+      assertThat(find("tag:owner", "first")).isEmpty();
+    }
+
+    @Test
+    void outlivesItsVolume() {
+      attach(volume, first);
+      assertError("VolumeInUse", () -> ec2.deleteVolume(of -> of.volumeId(volume)));
+      detach(volume, false);
+      ec2.deleteVolume(of -> of.volumeId(volume));
+      assertError("InvalidVolume.NotFound", () -> describe(volume));
+      assertThat(find("volume-id", volume)).containsExactly(snapshot);
+
+      ec2.deleteSnapshot(of -> of.snapshotId(snapshot));
+      assertError("InvalidSnapshot.NotFound", this::restore);
+    }
+
+    private String restore() {
+      return ec2.createVolume(of -> of.availabilityZone("us-east-1a").snapshotId(snapshot))
+          .volumeId();
+    }
+
+    private List<String> find(String filter, String value) {
+      return ec2
+          .describeSnapshotsPaginator(
+              of ->
+                  of.ownerIds("self").filters(Filter.builder().name(filter).values(value).build()))
+          .snapshots()
+          .stream()
+          .map(it -> it.snapshotId())
+          .toList();
+    }
   }
 }
