@@ -1,6 +1,7 @@
 package dev.apiarist.simulation;
 
 import dev.apiarist.cluster.BlockVolumes;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -227,7 +228,9 @@ final class Workload {
         requirements(ties.constrain()),
         Set.of(),
         line.number("perNode", 0),
-        List.of(),
+        line.has("overZones")
+            ? List.of(new TaskTemplate.SpreadPreference(false, LabelKeys.ZONE))
+            : List.of(),
         List.of(),
         hasVolume
             ? List.of(

@@ -44,8 +44,8 @@ import java.util.stream.Collectors;
  *
  * <p>Usually additional tasks are started first. When they run, as many are stopped on the busiest
  * nodes ({@link SurgeCleanup}), so the service always has its desired number of running tasks.
- * Services that use their task slots as names or have placement preferences are updated with their
- * own update settings instead.
+ * Services that use their task slots as names or are spread by placement preferences are updated
+ * with their own update settings instead.
  */
 public final class ServiceRebalancer {
   private static final Duration REPEAT_AFTER = Duration.ofHours(2);
@@ -105,7 +105,8 @@ public final class ServiceRebalancer {
       if (isBeingDeployed(state, service, now)) {
         return new Unsettled("its stack is being deployed");
       }
-      String rolled = service.hasPlacementPreferences() ? "it has placement preferences" : "";
+      String rolled =
+          needsUpdateForPreferences(state, service) ? "it has placement preferences" : "";
       return new Move(taskDistribution, service.surgeRefusal().orElse(rolled));
     }
   }
@@ -139,6 +140,24 @@ public final class ServiceRebalancer {
         .filter(it -> it.isOn("reschedule", false))
         .sorted(Comparator.comparing(Service::name))
         .toList();
+  }
+
+  /**
+   * The end of a surge ignores placement preferences, so it could undo a spread. If all tasks share
+   * a zone, there is none to undo. A start-first update could then move them all to the new node,
+   * because Swarm counts the old tasks when it places their replacements.
+   */
+  private static boolean needsUpdateForPreferences(ClusterState state, Service service) {
+    if (!service.allowsAdditionalTasks()) {
+      return service.hasPlacementPreferences();
+    }
+    List<Node> used =
+        state.tasksOf(service).stream()
+            .filter(Task::isRunning)
+            .flatMap(task -> task.node().flatMap(state::node).stream())
+            .toList();
+    return service.currentRevision().template().preferences().stream()
+        .anyMatch(it -> used.stream().map(it::value).distinct().count() > 1);
   }
 
   private static boolean isBeingDeployed(ClusterState state, Service service, Instant now) {

@@ -193,14 +193,15 @@ class ServiceRebalancerTest {
     }
 
     @Test
-    void isUpdatedWithItsOwnSettingsWhenItHasPlacementPreferences() {
+    void isUpdatedWithItsOwnSettingsWhenPlacementPreferencesHaveSpreadIt() {
+      cluster.workers(1);
       ServiceId service = spread(6, OPTED_IN, List.of());
       cluster.swarm.change(
           service,
           it ->
               it.template(
                   withPreferences(
-                      Resources.NONE, new TaskTemplate.SpreadPreference(false, "zone"))));
+                      Resources.NONE, new TaskTemplate.SpreadPreference(false, "apiarist.zone"))));
       join();
 
       assertThat(cluster.swarm.forcedUpdates()).containsExactly(service);
