@@ -186,6 +186,11 @@ public record Node(
     return state == State.READY;
   }
 
+  /** Returns its Availability Zone; empty text if that is unknown. */
+  public String zone() {
+    return nodeLabels.getOrDefault(LabelKeys.ZONE, "");
+  }
+
   public boolean isSchedulable() {
     return isReady() && availability == Availability.ACTIVE;
   }

@@ -1,6 +1,5 @@
 package dev.apiarist.scheduler;
 
-import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -35,7 +34,7 @@ public final class ReplicaSpread {
             .filter(Task::isRunning)
             .collect(Collectors.groupingBy(Task::service));
     for (Node node : swarm.nodes()) {
-      zones.put(node.id(), node.nodeLabels().getOrDefault(LabelKeys.ZONE, ""));
+      zones.put(node.id(), node.zone());
     }
   }
 

@@ -84,6 +84,7 @@ final class ProblemDetector {
   private final ClusterObserver.Observation observation;
   private final SwarmProblemDetector swarm;
   private final NodeProblemDetector nodes;
+  private final DownNodes down;
   private final List<Alarms.Alarm> alarms;
   private final Instant now;
 
@@ -99,6 +100,7 @@ final class ProblemDetector {
     this.observation = observation;
     this.swarm = new SwarmProblemDetector(managers, observation.snapshot(), plan, problems);
     this.nodes = new NodeProblemDetector(swarm);
+    this.down = new DownNodes(observation.snapshot(), observation.memory());
     this.now = observation.snapshot().takenAt();
     this.journal = journal;
     this.alarms = Alarms.raised(observation.memory());
@@ -112,7 +114,11 @@ final class ProblemDetector {
   /** Finds the problems, the most urgent ones first. */
   void detect() {
     checkController();
-    checkManagers();
+    List<LostZone> zones = LostZone.find(down);
+    zones.forEach(it -> swarm.problems().add(it.describe(nodes)));
+    if (zones.stream().noneMatch(LostZone::hasManager)) {
+      checkManagers();
+    }
     checkMemory();
     for (Group group : observation.snapshot().groups()) {
       checkProcesses(group);
@@ -125,6 +131,7 @@ final class ProblemDetector {
         new ServiceProblemDetector(swarm, IncompleteServices.read(observation.memory()));
     services.detectMissingTasks();
     checkAlarms();
+    zones.forEach(it -> swarm.removeProblemsOf(it.subjects()));
     swarm.state().nodes().forEach(this::checkDisk);
     services.detectOthers();
     nodes.detect();
@@ -194,6 +201,10 @@ final class ProblemDetector {
   }
 
   private String adviceForDown(Node node) {
+    Optional<String> wait = down.whyReplacementWaits(node);
+    if (wait.isPresent()) {
+      return wait.get() + ". Check the network, or reboot it";
+    }
     return hasAlarm(HealthAlarms.NODE_DOWN, node)
         ? "it has not been replaced so far. Reboot it, or see docs/runbook.md#a-zone-is-impaired"
         : "it is replaced after some minutes. To keep it, reboot it";

@@ -253,11 +253,13 @@ record ServiceProblemDetector(
     if (!isStarting && healthy.size() >= desired) {
       return;
     }
+    List<Task> pending = incomplete.isPresent() ? withoutNode(current) : List.of();
     List<Task> failed =
         ended.stream()
             .filter(
                 task ->
                     task.hasFailed() && healthy.stream().noneMatch(it -> hasSamePlace(it, task)))
+            .filter(task -> pending.stream().noneMatch(it -> hasSamePlace(it, task)))
             .toList();
     if (!RolloutMonitor.errors(failed).isEmpty()) {
       reportFailures(service, failed);
@@ -415,8 +417,14 @@ record ServiceProblemDetector(
         .anyMatch(it -> it.about() == About.WORK && it.subject().equals(service.name()));
   }
 
+  /** The lack of a node matters more than the errors of earlier tasks. */
+  private static List<Task> withoutNode(List<Task> tasks) {
+    return tasks.stream().filter(it -> it.isDesired() && it.hasNoSuitableNode()).toList();
+  }
+
   private static String reason(Service service, List<Task> all) {
-    String errors = RolloutMonitor.errors(all);
+    List<Task> pending = withoutNode(all);
+    String errors = RolloutMonitor.errors(pending.isEmpty() ? all : pending);
     if (!errors.isEmpty()) {
       return ": " + errors;
     }

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the problems that any swarm can have, also one that Apiarist does not run.
@@ -62,6 +63,10 @@ record SwarmProblemDetector(
 
   void add(String subject, String what, String action) {
     problems.add(new Problem(subject, what, action));
+  }
+
+  void removeProblemsOf(Set<String> subjects) {
+    problems.removeIf(it -> subjects.contains(it.subject()));
   }
 
   /** Adds a problem as {@link Problem#see} describes it. */

@@ -2,6 +2,7 @@ package dev.apiarist.simulation;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.settings.UsePolicy;
+import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.store.Alarms;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Checks that an alarm and {@code doctor} name each harm that lasts. */
 final class SilenceChecks {
@@ -125,9 +127,16 @@ final class SilenceChecks {
     if (!hasAlarm(harm)) {
       report(harm, "alarm");
     }
-    if (world.functions.doctor().stream().noneMatch(it -> harm.names.contains(it.subject()))) {
+    if (world.functions.doctor().stream().noneMatch(it -> names(it, harm))) {
       report(harm, "doctor");
     }
+  }
+
+  /** The problem of a lost zone names its instances and the services with volumes there. */
+  private static boolean names(ClusterStatus.Problem problem, Harm harm) {
+    return harm.names.contains(problem.subject())
+        || (problem.subject().startsWith("zone ")
+            && Stream.of(problem.what().split("[ ,()]")).anyMatch(harm.names::contains));
   }
 
   /** An alarm counts until the journal says that its problem has ended. */

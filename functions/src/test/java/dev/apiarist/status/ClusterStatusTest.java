@@ -2,6 +2,7 @@ package dev.apiarist.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
@@ -17,6 +18,7 @@ import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.capacity.MemoryUse;
+import dev.apiarist.fake.TaskTemplates;
 import dev.apiarist.json.Json;
 import dev.apiarist.replicas.ReplicaWindow;
 import dev.apiarist.request.ScalingRecord;
@@ -581,5 +583,52 @@ class ClusterStatusTest {
 
   private List<Node> managers() {
     return cluster.swarm.nodes().stream().filter(node -> node.manager().isPresent()).toList();
+  }
+
+  @Test
+  void aLostZoneIsOneProblem() {
+    cluster.workers(2);
+    ServiceId database = cluster.swarm.createService("db", 1, Map.of(), List.of());
+    cluster.swarm.change(
+        database,
+        it ->
+            it.template(
+                    TaskTemplates.withVolumes(
+                        new BlockVolumes.Mount("eu-west-1a", "data", Map.of())))
+                .constraints(List.of("node.labels.apiarist.zone == eu-west-1a")));
+    cluster.swarm.changeLeader(
+        cluster.swarm.nodes().stream()
+            .filter(it -> it.isReachableManager() && !it.zone().equals("eu-west-1a"))
+            .findFirst()
+            .orElseThrow()
+            .id());
+    cluster.swarm.nodes().forEach(it -> cluster.swarm.state(it.id(), Node.State.READY));
+    cluster.run(Duration.ofMinutes(3));
+    Instant lost = cluster.clock.instant();
+    cluster.swarm.nodes().stream()
+        .filter(it -> it.zone().equals("eu-west-1a"))
+        .forEach(it -> cluster.swarm.kill(it.id()));
+
+    // Before and after the alarms.
+    for (int minutes : List.of(3, 15)) {
+      cluster.run(Duration.ofMinutes(minutes));
+      assertProblem(
+          "zone eu-west-1a", "db cannot run without volume data", "restore the volumes' snapshots");
+      assertThat(problems().getFirst().what())
+          .contains(
+              "since " + lost,
+              "2 of 3 managers",
+              "none of them before " + lost.plus(Duration.ofHours(1)));
+    }
+  }
+
+  @Test
+  void promisesNoEarlyReplacementOfNodesThatFailTogether() {
+    workers.forEach(it -> cluster.swarm.kill(cluster.node(it).id()));
+    cluster.run(Duration.ofMinutes(3));
+
+    assertThat(problems())
+        .hasSize(2)
+        .allMatch(it -> it.action().contains("replaces none of them before"));
   }
 }

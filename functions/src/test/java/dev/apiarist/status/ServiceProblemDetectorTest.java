@@ -84,6 +84,26 @@ class ServiceProblemDetectorTest {
   }
 
   @Test
+  void theLackOfANodeHidesEarlierErrors() {
+    failed(revision, 250, 240);
+    task(
+        revision,
+        Task.State.PENDING,
+        Task.State.RUNNING,
+        180,
+        180,
+        "no suitable node (2 nodes not available for new tasks)");
+    incompleteSince =
+        Map.of(revision.service().value(), cluster.clock.instant().minusSeconds(180).toString());
+
+    assertThat(problems())
+        .singleElement()
+        .asString()
+        .contains("no suitable node")
+        .doesNotContain("exit code");
+  }
+
+  @Test
   void rejectionsAreOverWhenATaskRuns() {
     task(revision, Task.State.REJECTED, Task.State.SHUTDOWN, 8, 7, "No such image");
     running(revision, 2);

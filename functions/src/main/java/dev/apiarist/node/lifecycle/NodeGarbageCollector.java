@@ -1,7 +1,6 @@
 package dev.apiarist.node.lifecycle;
 
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.group.Instance;
@@ -71,8 +70,7 @@ public record NodeGarbageCollector(
       return;
     }
     Map<InstanceId, String> zones = new HashMap<>();
-    candidates.forEach(
-        (node, id) -> zones.put(id, node.nodeLabels().getOrDefault(LabelKeys.ZONE, "")));
+    candidates.forEach((node, id) -> zones.put(id, node.zone()));
     InstanceDescriptions instances = InstanceDescriptions.read(clients.instances(), zones);
     candidates.values().removeAll(instances.unreadable());
     candidates.forEach(

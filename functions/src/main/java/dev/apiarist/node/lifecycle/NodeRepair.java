@@ -34,23 +34,15 @@ final class NodeRepair {
   /** How long after the grace period an instance is replaced. Longer than a reboot takes. */
   private static final Duration REBOOT_TIME = Duration.ofMinutes(10);
 
-  /** Nodes that fail further apart than this have different causes. */
-  private static final Duration SAME_OUTAGE = Duration.ofMinutes(10);
-
-  private static final Duration OUTAGE_TIMEOUT = Duration.ofHours(1);
-
   private final ClusterClients clients;
   private final NodeLifecyclePolicy policy;
   private final ClusterState state;
-  private final Outages outages;
+  private final DownTimes outages;
 
   /** The groups of this pass do not show the terminations that it has requested. */
   private final Set<GroupName> repaired = new HashSet<>();
 
   private @Nullable RemovalCheck check;
-
-  /** How many nodes the groups have, and for how long each of the failed ones has been Down. */
-  private record Outages(int members, List<Duration> downTimes) {}
 
   NodeRepair(ClusterClients clients, NodeLifecyclePolicy policy, ClusterState state) {
     this.clients = clients;
@@ -89,29 +81,21 @@ final class NodeRepair {
   /**
    * Starts the time of every Down node, also of those in a lost zone, which EC2 cannot describe.
    */
-  private Outages observeOutages() {
+  private DownTimes observeOutages() {
     List<Node> members =
         state.nodes().stream()
             .filter(it -> it.instance().filter(state::isMember).isPresent())
             .toList();
-    return new Outages(
-        members.size(),
-        members.stream().filter(it -> it.state() == Node.State.DOWN).map(this::downTime).toList());
+    return DownTimes.of(members, this::downTime);
   }
 
   private Optional<String> outage(Group group, Duration down) {
-    int members = outages.members;
-    Duration shortest = down.minus(SAME_OUTAGE);
-    Duration longest = down.plus(SAME_OUTAGE);
-    long failed =
-        outages.downTimes.stream()
-            .filter(it -> it.compareTo(shortest) > 0 && it.compareTo(longest) < 0)
-            .count();
-    if (failed <= 1 || 5 * failed <= members) {
-      return Optional.empty();
+    Optional<String> outage = outages.outage(down);
+    if (outage.isEmpty()) {
+      return outage;
     }
-    String what = "%d of %d nodes are Down".formatted(failed, members);
-    if (down.compareTo(OUTAGE_TIMEOUT) < 0) {
+    String what = outage.get();
+    if (down.compareTo(DownTimes.OUTAGE_TIMEOUT) < 0) {
       return Optional.of(what + ", so the network or the managers may be at fault");
     }
     return isReplacing(group)
