@@ -82,7 +82,8 @@ while kill -0 "$proxy"; do
       ;;
     1)
       earlier=$responses
-      responses=$(sample backend 44,49) # hrsp_5xx and req_tot
+      # hrsp_5xx, req_tot and act: the servers that pass their check. cut cannot change the order of columns.
+      responses=$(sample backend 20,44,49 | sed 's|=\([0-9]*\)/\([^,]*\)|=\2/\1|g')
       report=$(header X-Apiarist-Responses "$earlier" "$responses")
       ;;
     *) report= ;;

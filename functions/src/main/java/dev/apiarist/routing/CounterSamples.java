@@ -47,10 +47,35 @@ record CounterSamples(String router, double seconds, String first, String last) 
       Long to = after.get(backend);
       // A counter that has fallen was reset. Its service is left out, even with other ports.
       double increase = from == null || to == null || to < from ? Double.NaN : (double) (to - from);
-      increases.merge(backend.replaceFirst("\\.\\d+$", ""), increase, Double::sum);
+      increases.merge(service(backend), increase, Double::sum);
     }
     increases.values().removeIf(increase -> increase.isNaN());
     return increases;
+  }
+
+  /**
+   * Returns a gauge by the name of the service: the highest value of its ports. A service is left
+   * out if its samples differ.
+   */
+  Map<String, Long> steadyValues(List<String> backends, int position) {
+    Map<String, Long> values = highest(backends, counters(last, position));
+    values.entrySet().retainAll(highest(backends, counters(first, position)).entrySet());
+    return values;
+  }
+
+  private static Map<String, Long> highest(List<String> backends, Map<String, Long> sample) {
+    Map<String, Long> values = new TreeMap<>();
+    for (String backend : backends) {
+      Long value = sample.get(backend);
+      if (value != null) {
+        values.merge(service(backend), value, Math::max);
+      }
+    }
+    return values;
+  }
+
+  private static String service(String backend) {
+    return backend.replaceFirst("\\.\\d+$", "");
   }
 
   /** Returns the backends that HAProxy's configuration names after this beginning of a line. */

@@ -8,12 +8,15 @@ import java.util.TreeMap;
 
 /**
  * A router's report about all services. In its {@link CounterSamples}, each backend has the
- * responses with a status 5xx, and the requests that have ended. Routers of 0.4 do not send it.
+ * responses with a status 5xx, the requests that have ended, and the tasks that accept connections.
+ * Routers of 0.4 do not send it, and those of 0.5 leave out the tasks.
  *
  * @param router the short ID of its container
  * @param responses by the name of the service
+ * @param reachable how many tasks of a service the router has reached in both samples
  */
-public record ResponseCounters(String router, Map<String, Responses> responses) {
+public record ResponseCounters(
+    String router, Map<String, Responses> responses, Map<String, Long> reachable) {
   public static final String HEADER = "x-apiarist-responses";
 
   /**
@@ -41,6 +44,8 @@ public record ResponseCounters(String router, Map<String, Responses> responses) 
             service.getKey(), new Responses(seconds, count, Math.min(count, failed.longValue())));
       }
     }
-    return new ResponseCounters(samples.router(), responses);
+    Map<String, Long> reachable = samples.steadyValues(backends, 2);
+    reachable.keySet().retainAll(responses.keySet());
+    return new ResponseCounters(samples.router(), responses, reachable);
   }
 }

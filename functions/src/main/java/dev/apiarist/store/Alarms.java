@@ -68,6 +68,14 @@ public record Alarms(JournalWriter.Factory journals, ControllerMemory memory, In
         .isPresent();
   }
 
+  /** Returns the cause of a raised alarm. Report it again while the problem's state is unknown. */
+  public Optional<String> raisedCause(String topic, Subject subject) {
+    return memory
+        .get(ALARM, keyOf(topic, subject))
+        .filter(it -> it.state() == State.RAISED)
+        .map(Alarm::cause);
+  }
+
   /** Returns the problems that have been announced and were in their topic's last report. */
   public static List<Alarm> raised(ControllerMemory memory) {
     return stored(memory).stream().filter(it -> it.state() == State.RAISED).toList();

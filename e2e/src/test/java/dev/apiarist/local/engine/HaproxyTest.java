@@ -382,6 +382,7 @@ class HaproxyTest {
         "slow", Map.of("com.df.servicePath", "/slow", "com.df.timeoutServer", "1"), serve(_ -> {}));
     service("shop", Map.of("com.df.servicePath", "/shop", "com.df.requests", "9/s"));
     assertThat(Polling.until(LIMIT, () -> reported("shop").seconds() > 0)).isTrue();
+    assertThat(Polling.until(LIMIT, () -> reaches("shop") > 0 && reaches("gone") == 0)).isTrue();
 
     assertThat(curl(port, "/shop")).endsWith("200");
     assertThat(curl(port, "/other")).endsWith("404");
@@ -429,6 +430,10 @@ class HaproxyTest {
 
   private long lines(String service) {
     return log.stream().filter(line -> line.contains("500 " + service)).count();
+  }
+
+  private long reaches(String service) {
+    return responses.getLast().reachable().getOrDefault(service, -1L);
   }
 
   private Responses reported(String service) {

@@ -53,34 +53,27 @@ public record ErrorAlarm(JournalWriter.Factory journals, InstantSource clock) {
         state.services().stream().filter(it -> percent(it).isPresent()).toList();
     List<RouterResponses> routers =
         services.isEmpty() ? List.of() : RouterResponses.ofRouters(state.tasks(), state.memory());
+    Alarms alarms = new Alarms(journals, state.memory(), clock.instant());
     Map<Subject, String> causes = new HashMap<>();
     for (Service service : services) {
-      cause(service, routers, state)
+      cause(service, routers, alarms)
           .ifPresent(why -> causes.put(Subject.service(service.name()), why));
     }
-    new Alarms(journals, state.memory(), clock.instant()).report(TOPIC, causes);
+    alarms.report(TOPIC, causes);
   }
 
   /** An alarm stays while it is unknown whether the service has recovered. */
-  private Optional<String> cause(
-      Service service, List<RouterResponses> routers, ClusterState state) {
+  private Optional<String> cause(Service service, List<RouterResponses> routers, Alarms alarms) {
     double percent = percent(service).orElseThrow();
     Optional<ServiceResponses> responses = ServiceResponses.of(service, routers, clock.instant());
     if (responses.filter(it -> it.isBelow(percent)).isPresent()) {
       return Optional.empty();
     }
     String limit = service.labelKey(LABEL) + "=" + LoadTarget.number(percent) + "%";
-    Optional<String> raised = raisedCause(service, state);
+    Optional<String> raised = alarms.raisedCause(TOPIC, Subject.of(service));
     return responses
         .filter(it -> raised.isPresent() ? it.isHigh(percent) : it.staysHigh(percent))
         .map(it -> "too many of its requests fail for %s: %s".formatted(limit, it.describe()))
         .or(() -> raised);
-  }
-
-  private static Optional<String> raisedCause(Service service, ClusterState state) {
-    return Alarms.raised(state.memory()).stream()
-        .filter(it -> it.topic().equals(TOPIC) && it.subject().name().equals(service.name()))
-        .map(Alarms.Alarm::cause)
-        .findFirst();
   }
 }

@@ -48,19 +48,20 @@ record RouterReports<T>(Kind<T> kind, Function<T, Instant> time, ControllerMemor
    * if one of its running tasks reports. Its other running tasks then must report too.
    */
   List<Optional<T>> ofRouters(List<Task> tasks) {
+    return routers(tasks).stream().map(this::last).toList();
+  }
+
+  List<Task> routers(List<Task> tasks) {
     List<Task> running = tasks.stream().filter(Task::isRunning).toList();
     Set<ServiceId> services =
         running.stream()
             .filter(task -> last(task).isPresent())
             .map(Task::service)
             .collect(Collectors.toSet());
-    return running.stream()
-        .filter(task -> services.contains(task.service()))
-        .map(this::last)
-        .toList();
+    return running.stream().filter(task -> services.contains(task.service())).toList();
   }
 
-  private Optional<T> last(Task router) {
+  Optional<T> last(Task router) {
     return router.container().flatMap(id -> memory.get(kind, UsageReports.shortId(id)));
   }
 }

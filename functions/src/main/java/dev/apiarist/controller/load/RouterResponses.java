@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * The responses that one router has reported in the last minutes.
  *
  * @param minutes by the name of the service, from the minute of {@code at} backwards
+ * @param reachable how many tasks of each service it reaches, if its last report says so
  */
-public record RouterResponses(Instant at, Map<String, List<Responses>> minutes) {
+public record RouterResponses(
+    Instant at, Map<String, List<Responses>> minutes, Map<String, Long> reachable) {
   /** Five whole minutes, and the one that has begun. */
   static final int MINUTES = 6;
 
@@ -34,7 +36,8 @@ public record RouterResponses(Instant at, Map<String, List<Responses>> minutes) 
               RouterResponses::tree)
           .in("responses");
 
-  private static final RouterResponses NONE = new RouterResponses(Instant.EPOCH, Map.of());
+  private static final RouterResponses NONE =
+      new RouterResponses(Instant.EPOCH, Map.of(), Map.of());
 
   /** Adds what a router has sent to the present minute. */
   public static void store(ResponseCounters counters, ControllerMemory memory, Instant now) {
@@ -48,7 +51,7 @@ public record RouterResponses(Instant at, Map<String, List<Responses>> minutes) 
       own.set(0, own.getFirst().plusLater(service.getValue()));
       sums.put(service.getKey(), own);
     }
-    return new RouterResponses(now, sums);
+    return new RouterResponses(now, sums, counters.reachable());
   }
 
   /** Returns the responses of each running router. They are empty if it has not reported. */
@@ -56,7 +59,7 @@ public record RouterResponses(Instant at, Map<String, List<Responses>> minutes) 
     return reports(memory).ofRouters(tasks).stream().map(it -> it.orElse(NONE)).toList();
   }
 
-  private static RouterReports<RouterResponses> reports(ControllerMemory memory) {
+  static RouterReports<RouterResponses> reports(ControllerMemory memory) {
     return new RouterReports<>(LAST, RouterResponses::at, memory);
   }
 
@@ -73,7 +76,11 @@ public record RouterResponses(Instant at, Map<String, List<Responses>> minutes) 
     Map<String, List<Responses>> minutes = new TreeMap<>();
     Json.texts(Json.objectAt(tree, "minutes"))
         .forEach((service, text) -> minutes.put(service, readMinutes(text)));
-    return new RouterResponses(Instant.parse(Json.textAt(tree, "", "at")), minutes);
+    Map<String, Long> reachable = new TreeMap<>();
+    for (String service : Json.objectAt(tree, "reachable").keySet()) {
+      reachable.put(service, Json.longAt(tree, 0, "reachable", service));
+    }
+    return new RouterResponses(Instant.parse(Json.textAt(tree, "", "at")), minutes, reachable);
   }
 
   private static List<Responses> readMinutes(String text) {
@@ -86,7 +93,7 @@ public record RouterResponses(Instant at, Map<String, List<Responses>> minutes) 
   private Map<String, @Nullable Object> tree() {
     Map<String, String> texts = new TreeMap<>();
     minutes.forEach((service, own) -> texts.put(service, writeMinutes(own)));
-    return Json.object("at", at.toString(), "minutes", texts);
+    return Json.object("at", at.toString(), "minutes", texts, "reachable", reachable);
   }
 
   /** The text is short, because DynamoDB charges each write by its size. */

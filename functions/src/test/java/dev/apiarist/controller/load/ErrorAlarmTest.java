@@ -80,7 +80,8 @@ class ErrorAlarmTest {
     for (int minute = 0; minute < minutes; minute++) {
       for (String router : ROUTERS.subList(0, routers)) {
         RouterResponses.store(
-            new ResponseCounters(router, Map.of("shop", new Responses(60, count, errors))),
+            new ResponseCounters(
+                router, Map.of("shop", new Responses(60, count, errors)), Map.of()),
             cluster.clients().memory(),
             cluster.clock.instant());
       }
