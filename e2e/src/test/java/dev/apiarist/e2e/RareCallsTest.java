@@ -195,6 +195,11 @@ class RareCallsTest {
   }
 
   @Test
+  void controllerListsSnapshots() {
+    assertThat(as("controller").blockVolumes("small").snapshots()).isEmpty();
+  }
+
+  @Test
   void controllerAddsAndRemovesACertificate() {
     LoadBalancer loadBalancer = CloudWithFakeMachines.loadBalancer(cloud);
     LoadBalancer.Listener https = listener(loadBalancer, LoadBalancer.Listener::isTls);

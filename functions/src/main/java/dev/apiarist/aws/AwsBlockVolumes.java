@@ -2,6 +2,7 @@ package dev.apiarist.aws;
 
 import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.InstanceId;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,33 @@ record AwsBlockVolumes(AwsRetryClient aws, String cluster) implements BlockVolum
         .toList();
   }
 
+  /** https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeSnapshots.html */
+  @Override
+  public List<Snapshot> snapshots() {
+    Map<String, String> own =
+        Map.of(
+            "Owner.1",
+            "self",
+            "Filter.1.Name",
+            "tag:" + CLUSTER_TAG,
+            "Filter.1.Value.1",
+            cluster,
+            "MaxResults",
+            "1000");
+    return aws
+        .list("ec2", AwsInstances.API_VERSION, "DescribeSnapshots", own, "snapshotSet")
+        .stream()
+        .filter(item -> item.text("status").matches("pending|completed"))
+        .map(
+            item ->
+                new Snapshot(
+                    item.text("snapshotId"),
+                    item.text("volumeId"),
+                    Instant.parse(item.text("startTime")),
+                    item.text("status").equals("completed")))
+        .toList();
+  }
+
   private static Volume read(XmlElement item) {
     XmlElement attachment = item.at("attachmentSet", "item");
     return new Volume(
@@ -44,7 +72,8 @@ record AwsBlockVolumes(AwsRetryClient aws, String cluster) implements BlockVolum
         Optional.of(attachment.text("instanceId")).filter(it -> !it.isEmpty()).map(InstanceId::new),
         attachment.text("device"),
         // Snapshots have the tags of their volume, and tools copy them to what they restore.
-        tag(item, BLANK_TAG).equals("true") && item.text("snapshotId").isEmpty());
+        tag(item, BLANK_TAG).equals("true") && item.text("snapshotId").isEmpty(),
+        Instant.parse(item.text("createTime")));
   }
 
   private static String tag(XmlElement volume, String key) {

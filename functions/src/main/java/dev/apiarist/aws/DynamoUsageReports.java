@@ -4,6 +4,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.use.Disk;
 import dev.apiarist.cluster.use.UsageReports;
+import dev.apiarist.cluster.use.VolumeSpace;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +27,8 @@ import software.amazon.awssdk.services.dynamodb.model.ScanResponse;
  *   <li>{@code use}: {@code <CPU> <memory>} of the node, then {@code ;<container> <CPU> <memory>
  *       <cache>} for each container and {@code ;<container> killed} for each kill. CPU is in
  *       thousandths, and memory in MiB. The disk is {@code ;disk <percent> <free MiB> <percent of
- *       inodes>}.
+ *       inodes>}. Each mounted block volume is {@code ;volume <name> <percent> <percent of inodes>
+ *       <size in MiB>}.
  * </ul>
  *
  * <p>Entries of another form are skipped, so that later versions can add some.
@@ -45,6 +47,8 @@ record DynamoUsageReports(SdkClients sdk, String table) implements UsageReports 
 
   private static final Pattern DISK =
       Pattern.compile(";disk (100|[0-9]{1,2}) ([0-9]{1,8}) (100|[0-9]{1,2})(?:;|$)");
+  private static final Pattern VOLUME =
+      Pattern.compile(";volume ([\\w.-]+) (100|[0-9]{1,2}) (100|[0-9]{1,2}) ([0-9]{1,8})(?=;|$)");
 
   @Override
   public Map<InstanceId, Report> read() {
@@ -102,7 +106,13 @@ record DynamoUsageReports(SdkClients sdk, String table) implements UsageReports 
       }
     }
     return Optional.of(
-        new Report(at, resources(node.group(1), node.group(2)), containers, killed, disk(use)));
+        new Report(
+            at,
+            resources(node.group(1), node.group(2)),
+            containers,
+            killed,
+            disk(use),
+            volumes(use)));
   }
 
   private static Optional<Disk> disk(String use) {
@@ -115,6 +125,20 @@ record DynamoUsageReports(SdkClients sdk, String table) implements UsageReports 
                     Integer.parseInt(it.group(1)),
                     Long.parseLong(it.group(2)),
                     Integer.parseInt(it.group(3))));
+  }
+
+  private static Map<String, VolumeSpace> volumes(String use) {
+    Map<String, VolumeSpace> volumes = new HashMap<>();
+    Matcher entry = VOLUME.matcher(use);
+    while (entry.find()) {
+      volumes.put(
+          entry.group(1),
+          new VolumeSpace(
+              Integer.parseInt(entry.group(2)),
+              Integer.parseInt(entry.group(3)),
+              Long.parseLong(entry.group(4))));
+    }
+    return volumes;
   }
 
   private static Resources resources(String milliCpus, String mebibytes) {

@@ -5,6 +5,9 @@ import static dev.apiarist.settings.Quantities.INTEGER;
 
 import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.settings.Section;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +34,9 @@ public interface BlockVolumes {
   String BLANK_TAG = "apiarist:blank";
 
   List<Volume> volumes();
+
+  /** Returns the snapshots with the cluster's tag that are complete or in progress. */
+  List<Snapshot> snapshots();
 
   /**
    * Creates a volume. Without a snapshot it is blank.
@@ -73,9 +79,24 @@ public interface BlockVolumes {
       State state,
       Optional<InstanceId> instance,
       String device,
-      boolean isBlank) {
+      boolean isBlank,
+      Instant createdAt) {
     public Volume with(State other) {
-      return new Volume(id, zone, name, options, other, instance, device, isBlank);
+      return new Volume(id, zone, name, options, other, instance, device, isBlank, createdAt);
+    }
+
+    /** Returns its newest complete snapshot. */
+    public Optional<Snapshot> newestOf(List<Snapshot> snapshots) {
+      return snapshots.stream()
+          .filter(it -> it.volume().equals(id) && it.isComplete())
+          .max(Comparator.comparing(Snapshot::startedAt));
+    }
+  }
+
+  /** A snapshot has the data that its volume had when it started. */
+  record Snapshot(String id, String volume, Instant startedAt, boolean isComplete) {
+    public String describe() {
+      return id + " of " + startedAt.truncatedTo(ChronoUnit.SECONDS);
     }
   }
 

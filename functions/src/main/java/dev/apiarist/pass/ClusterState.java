@@ -21,6 +21,7 @@ import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.cluster.port.InstanceDescriptions;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.cluster.use.Usage;
+import dev.apiarist.cluster.use.VolumeSpace;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.settings.CapacitySettings;
@@ -97,6 +98,7 @@ public final class ClusterState {
   private List<PendingLifecycleAction> pendingActions = List.of();
   private Function<Group, Optional<NodeTemplate>> nextNode = Group::template;
   private Usage usage = Usage.NONE;
+  private Map<InstanceId, Map<String, VolumeSpace>> mountedVolumes = Map.of();
   private boolean managersChanged;
   private CapacitySettings settings = CapacitySettings.DEFAULT;
   private boolean nodesTrusted;
@@ -417,6 +419,15 @@ public final class ClusterState {
 
   public void usage(Usage measured) {
     usage = measured;
+  }
+
+  /** Returns the block volumes in an instance's report at the last reading, by name. */
+  public Map<String, VolumeSpace> volumesOn(InstanceId instance) {
+    return mountedVolumes.getOrDefault(instance, Map.of());
+  }
+
+  public void mountedVolumes(Map<InstanceId, Map<String, VolumeSpace>> reported) {
+    mountedVolumes = reported;
   }
 
   public UsePolicy usePolicy() {

@@ -31,6 +31,7 @@ import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.controller.load.StoppedServices;
 import dev.apiarist.controller.upgrade.AutoUpgrade;
 import dev.apiarist.controller.volume.VolumeNote;
+import dev.apiarist.controller.volume.VolumeSpaceCheck;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -68,6 +69,7 @@ import java.util.stream.Collectors;
  * @param closedPorts why published ports are not open at the load balancer, by port such as {@code
  *     80/tcp}
  * @param volumes the block volumes of services, by {@link VolumeNote#subject}
+ * @param volumePercents how full the mounted ones are
  * @param spotOnly the names of the services that only Spot instances can run
  * @param fallbackGroups the pools with work that one of a higher priority could run
  * @param scaling why services that scale by their labels have their replicas
@@ -87,6 +89,7 @@ public record ClusterStatus(
     Map<String, GroupCost> costs,
     Map<String, String> closedPorts,
     Map<String, VolumeNote> volumes,
+    Map<String, Integer> volumePercents,
     List<Problem> problems,
     List<String> spotOnly,
     List<String> fallbackGroups,
@@ -172,7 +175,8 @@ public record ClusterStatus(
     Map<InstanceId, InstanceCost> instances = Map.of();
     Map<String, GroupCost> costs = Map.of();
     Map<String, String> closedPorts = Map.of();
-    Map<String, VolumeNote> volumes = new TreeMap<>();
+    Map<String, VolumeNote> volumes = Map.of();
+    Map<String, Integer> volumePercents = Map.of();
     List<Problem> problems = new ArrayList<>();
     List<String> spotOnly = List.of();
     List<String> fallbackGroups = List.of();
@@ -219,12 +223,8 @@ public record ClusterStatus(
                 .get(PublishedPorts.CLOSED_PORTS, ControllerMemory.CLUSTER)
                 .orElse(Map.of());
         if (clients.volumes().isPresent()) {
-          for (String subject : facts.memory().subjects(VolumeNote.VOLUME)) {
-            facts
-                .memory()
-                .get(VolumeNote.VOLUME, subject)
-                .ifPresent(it -> volumes.put(subject, it));
-          }
+          volumes = VolumeNote.all(facts.memory());
+          volumePercents = VolumeSpaceCheck.percents(facts.memory());
         }
         CapacityPlan plan =
             ConfirmedPlan.toShow(observation.snapshot(), swarm::history, SimulationRuns.DEFAULT);
@@ -271,6 +271,7 @@ public record ClusterStatus(
         costs,
         closedPorts,
         volumes,
+        volumePercents,
         problems,
         spotOnly,
         fallbackGroups,
@@ -340,6 +341,7 @@ public record ClusterStatus(
         snapshot.swarm(),
         snapshot.usage(),
         OutOfDateNodes.BY_TEMPLATE,
+        Map.of(),
         Map.of(),
         Map.of(),
         Map.of(),

@@ -86,7 +86,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
     report.put(
         "volumes",
         cluster.volumes().entrySet().stream()
-            .map(volume -> volume(volume.getKey(), volume.getValue(), cluster.swarm().nodes()))
+            .map(volume -> volume(volume.getKey(), volume.getValue(), cluster))
             .toList());
     if (!cluster.fallbackGroups().isEmpty()) {
       report.put("fallbackGroups", cluster.fallbackGroups());
@@ -113,13 +113,13 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
 
   /** Its state is {@code attached}, {@code detached}, {@code waiting} or {@code refused}. */
   private static Map<String, @Nullable Object> volume(
-      String subject, VolumeNote note, List<Node> nodes) {
+      String subject, VolumeNote note, ClusterStatus cluster) {
     String[] name = subject.split("/", 2);
     @Nullable String id = note.volume().isEmpty() ? null : note.volume();
     @Nullable String instance = note.instance().isEmpty() ? null : note.instance();
     String atRest = instance == null ? "detached" : "attached";
     Optional<String> node =
-        nodes.stream()
+        cluster.swarm().nodes().stream()
             .filter(it -> it.instance().filter(own -> own.value().equals(instance)).isPresent())
             .map(Node::hostname)
             .findFirst();
@@ -132,6 +132,8 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
         id,
         "gibibytes",
         note.gibibytes(),
+        "usedPercent",
+        cluster.volumePercents().get(subject),
         "service",
         note.service(),
         "state",

@@ -66,6 +66,16 @@ list_kills() {
   for lines in "${kills[@]}"; do report+=";${lines% *} killed"; done
 }
 
+# list_volumes: adds the block volumes to $report. Their folder for containers exists only while they are mounted.
+list_volumes() {
+  local blocks inodes size folder folders=("$root"/var/lib/apiarist/volumes/*/apiarist-data)
+  [[ ${folders[0]} != *'*'* ]] || return 0
+  while IFS=' %' read -r blocks inodes size folder; do
+    folder=${folder%/*}
+    [[ ! $blocks$inodes$size =~ ^[0-9]+$ ]] || report+=";volume ${folder##*/} $blocks $inodes $size"
+  done < <(df --block-size=1M --output=pcent,ipcent,size,file "${folders[@]}" 2>/dev/null)
+}
+
 # measure: sets $report to the use since the last call. Times are hundredths of a second.
 measure() {
   local now elapsed folder id cpu memory cache top=$cgroups maximum=memory.max all_cpu=0 all_memory=0
@@ -104,6 +114,7 @@ measure() {
   report="$((all_cpu > 0 ? all_cpu : 0)) $((all_memory >> 20))$report"
   list_kills "$now"
   disk=$(measure_disk) report+=${disk:+;disk $disk}
+  list_volumes
   before=()
   for id in "${!counters[@]}"; do before[$id]=${counters[$id]}; done
 }

@@ -2,10 +2,12 @@ package dev.apiarist.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.BlockVolumes.Options;
 import dev.apiarist.cluster.BlockVolumes.State;
 import dev.apiarist.cluster.BlockVolumes.Volume;
 import dev.apiarist.cluster.InstanceId;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -84,7 +86,8 @@ class AwsBlockVolumesTest {
                 State.ATTACHED,
                 Optional.of(INSTANCE),
                 "/dev/xvdba",
-                false));
+                false,
+                Instant.parse("2026-12-24T16:00:00Z")));
     assertThat(aws.received.getFirst().form())
         .containsEntry("Filter.1.Name", "tag:apiarist:volumes")
         .containsEntry("Filter.1.Value.1", "demo")
@@ -198,5 +201,27 @@ class AwsBlockVolumesTest {
         .containsEntry("Size", "50")
         .containsEntry("Iops", "4000")
         .doesNotContainKey("VolumeType");
+  }
+
+  @Test
+  void haveSnapshotsUnlessTheseFailed() {
+    String item =
+        "<item><snapshotId>snap-%s</snapshotId><volumeId>vol-1</volumeId><status>%s</status><startTime>2026-12-24T03:10:00.000Z</startTime></item>";
+    aws.answers(
+        200,
+        "<DescribeSnapshotsResponse><snapshotSet>"
+            + item.formatted(1, "completed")
+            + item.formatted(2, "pending")
+            + item.formatted(3, "error")
+            + "</snapshotSet></DescribeSnapshotsResponse>");
+    Instant start = Instant.parse("2026-12-24T03:10:00Z");
+
+    assertThat(volumes.snapshots())
+        .containsExactly(
+            new BlockVolumes.Snapshot("snap-1", "vol-1", start, true),
+            new BlockVolumes.Snapshot("snap-2", "vol-1", start, false));
+    assertThat(aws.received.getFirst().form())
+        .containsEntry("Owner.1", "self")
+        .containsEntry("Filter.1.Value.1", "demo");
   }
 }

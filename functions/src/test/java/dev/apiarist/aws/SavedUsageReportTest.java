@@ -8,6 +8,7 @@ import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.use.Disk;
 import dev.apiarist.cluster.use.UsageReports.Container;
 import dev.apiarist.cluster.use.UsageReports.Report;
+import dev.apiarist.cluster.use.VolumeSpace;
 import dev.apiarist.json.Json;
 import java.time.Instant;
 import java.util.List;
@@ -55,10 +56,24 @@ class SavedUsageReportTest {
     assertThat(disk("5 9;disk -3 900 7")).isEmpty();
   }
 
+  @Test
+  void mayAlsoHaveVolumes() {
+    Report report = report("5 9;volume disk 100 1 9;volume a_b-1.c 2 3 973;volume wrong 101 0 9");
+
+    assertThat(report.volumes())
+        .isEqualTo(
+            Map.of("disk", new VolumeSpace(100, 1, 9), "a_b-1.c", new VolumeSpace(2, 3, 973)));
+    assertThat(report.disk()).isEmpty();
+  }
+
   private static Optional<Disk> disk(String use) {
+    return report(use).disk();
+  }
+
+  private static Report report(String use) {
     var item = Json.objectAt(SavedFormats.V4.json("usage-request.json"), "Item");
     item.put("use", Map.of("S", use));
-    return readItem(item).values().iterator().next().disk();
+    return readItem(item).values().iterator().next();
   }
 
   private static Map<InstanceId, Report> read(SavedFormats version) {

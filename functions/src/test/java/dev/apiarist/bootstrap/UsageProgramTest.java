@@ -163,6 +163,18 @@ class UsageProgramTest {
   }
 
   @Test
+  void reportsOnlyTheMountedVolumes() throws IOException {
+    machine.program("df", "exec " + Machine.find("df") + " \"$@\"");
+    nextReading(100, 0);
+    write(".dockerenv", "");
+    write("var/lib/apiarist/volumes/shop_data/apiarist-data/rows", "");
+    Files.createDirectories(machine.root.resolve("var/lib/apiarist/volumes/unmounted"));
+    nextReading(130, 0);
+
+    assertThat(reports()).singleElement().asString().matches("0 1024;volume shop_data( [0-9]+){3}");
+  }
+
+  @Test
   void leavesOutAContainerUntilItHasTwoReadings() throws IOException {
     for (int seconds : List.of(-1, 9, 12, 1, -1)) {
       nextReading(130 + 30 * reading, 0);

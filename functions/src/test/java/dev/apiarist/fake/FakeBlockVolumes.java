@@ -7,11 +7,13 @@ import dev.apiarist.cluster.InstanceId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Block volumes in memory. As in EC2, changes take some seconds, and a volume has at most one
@@ -45,6 +47,9 @@ public final class FakeBlockVolumes implements BlockVolumes {
   /** Whether the list does not show yet that volumes are being attached or detached. */
   public boolean stale;
 
+  /** Returns the snapshots. By default, each volume has one from the start of the day. */
+  public Supplier<List<Snapshot>> snapshots = this::dailySnapshots;
+
   public FakeBlockVolumes(InstantSource clock) {
     this.clock = clock;
   }
@@ -53,6 +58,18 @@ public final class FakeBlockVolumes implements BlockVolumes {
   public List<Volume> volumes() {
     volumes.replaceAll((id, volume) -> settled(volume));
     return volumes.values().stream().map(it -> stale ? beforeItsChange(it) : it).toList();
+  }
+
+  @Override
+  public List<Snapshot> snapshots() {
+    return snapshots.get();
+  }
+
+  private List<Snapshot> dailySnapshots() {
+    Instant today = clock.instant().truncatedTo(ChronoUnit.DAYS);
+    return volumes.keySet().stream()
+        .map(id -> new Snapshot(id.replace("vol", "snap"), id, today, true))
+        .toList();
   }
 
   private static Volume beforeItsChange(Volume volume) {
@@ -101,7 +118,8 @@ public final class FakeBlockVolumes implements BlockVolumes {
         state,
         instance,
         device,
-        volume.isBlank());
+        volume.isBlank(),
+        volume.createdAt());
   }
 
   private void put(Volume volume, Duration time) {
@@ -138,7 +156,8 @@ public final class FakeBlockVolumes implements BlockVolumes {
                   State.CREATING,
                   Optional.empty(),
                   "",
-                  options.snapshot().isEmpty()),
+                  options.snapshot().isEmpty(),
+                  clock.instant()),
               TIME);
           changes.add("create " + id);
           return id;
@@ -164,7 +183,8 @@ public final class FakeBlockVolumes implements BlockVolumes {
             it.state(),
             it.instance(),
             it.device(),
-            isBlank));
+            isBlank,
+            it.createdAt()));
   }
 
   private void failIfAsked(String call) {
@@ -222,7 +242,8 @@ public final class FakeBlockVolumes implements BlockVolumes {
             found.state(),
             found.instance(),
             found.device(),
-            found.isBlank()));
+            found.isBlank(),
+            found.createdAt()));
     changes.add("modify " + volume + " " + options.gibibytes());
   }
 }

@@ -89,6 +89,7 @@ class StatusReportTest {
             Map.of(),
             Map.of(),
             Map.of(),
+            Map.of(),
             List.of(problems),
             List.of(),
             List.of(),

@@ -49,6 +49,7 @@ public final class StatusText {
         + groups(status)
         + nodes(status, machine, machineOf)
         + services(status, urlOf)
+        + VolumeText.table(status)
         + hooks(status)
         + JournalText.table(journal, NodeNames.read(status, journal))
         + failure(

@@ -2,21 +2,31 @@ package dev.apiarist.cli.report;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.WebhookClient;
+import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.BlockVolumes.Options;
+import dev.apiarist.cluster.BlockVolumes.Snapshot;
 import dev.apiarist.cluster.BlockVolumes.State;
 import dev.apiarist.cluster.BlockVolumes.Volume;
+import dev.apiarist.cluster.DependencyException;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Lists the block volumes of a cluster's services. */
 @Command(
     name = "volumes",
-    header = "List block volumes with their size, location and cost.",
+    header = "List block volumes with their size, cost, use and newest snapshot.",
     description = {
       "A volume is kept when its service, its node or the cluster is removed.",
       "See docs/data.md."
@@ -30,37 +40,70 @@ public final class VolumesCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Cluster cluster = options.cluster();
-    print(cluster.aws().blockVolumes(cluster.name()).volumes(), System.out);
+    BlockVolumes ec2 = cluster.aws().blockVolumes(cluster.name());
+    print(ec2.volumes(), () -> status(cluster), ec2::snapshots, System.out);
     return 0;
   }
 
-  static void print(List<Volume> volumes, PrintStream out) {
+  private static Map<String, @Nullable Object> status(Cluster cluster) {
+    try (WebhookClient webhook = cluster.webhook()) {
+      return webhook.status();
+    }
+  }
+
+  static void print(
+      List<Volume> volumes,
+      Supplier<Map<String, @Nullable Object>> statusReader,
+      Supplier<List<Snapshot>> snapshotReader,
+      PrintStream out) {
     if (volumes.isEmpty()) {
       out.println("There are no volumes. docs/data.md says how a service gets one.");
       return;
     }
-    out.print(
-        Table.of(
-            List.of("VOLUME", "ZONE", "GIB", "TYPE", "$ A MONTH", "ATTACHED TO", "ID"),
-            volumes.stream()
-                .sorted(Comparator.comparing(Volume::name).thenComparing(Volume::zone))
-                .map(
-                    it ->
-                        List.of(
-                            it.name(),
-                            it.zone(),
-                            String.valueOf(it.options().gibibytes()),
-                            it.options().type(),
-                            dollars(it.options()),
-                            place(it),
-                            it.id()))
-                .toList()));
+    Map<String, @Nullable Object> status =
+        volumes.stream().anyMatch(it -> it.instance().isPresent())
+            ? readIfPossible("how full the volumes are", statusReader).orElse(Map.of())
+            : Map.of();
+    Optional<List<Snapshot>> snapshots = readIfPossible("the snapshots", snapshotReader);
+    List<String> headings =
+        new ArrayList<>(
+            List.of("VOLUME", "ZONE", "GIB", "TYPE", "$ A MONTH", "ATTACHED TO", "ID", "USED"));
+    if (snapshots.isPresent()) {
+      headings.add("NEWEST SNAPSHOT");
+    }
+    List<List<String>> rows =
+        volumes.stream()
+            .sorted(Comparator.comparing(Volume::name).thenComparing(Volume::zone))
+            .map(
+                it ->
+                    List.of(
+                        it.name(),
+                        it.zone(),
+                        String.valueOf(it.options().gibibytes()),
+                        it.options().type(),
+                        dollars(it.options()),
+                        place(it),
+                        it.id(),
+                        VolumeText.used(status, it.id(), it.instance().isPresent()),
+                        snapshots.flatMap(it::newestOf).map(Snapshot::describe).orElse("none")))
+            .toList();
+    out.print(Table.of(headings, rows) + VolumeText.explainUnknown(rows));
     out.print(
         """
         Dollars: list prices of us-east-1, without snapshots. To delete a volume with its data:
           aws ec2 delete-volume --volume-id vol-…
         EC2 refuses this until the volume is detached, ten minutes after its last task.
         """);
+  }
+
+  /** The list is useful also without a permission, or while the cluster does not answer. */
+  private static <T> Optional<T> readIfPossible(String what, Supplier<T> reading) {
+    try {
+      return Optional.of(reading.get());
+    } catch (CommandException | DependencyException failed) {
+      System.err.println("apiarist: cannot read " + what + ": " + failed.getMessage());
+      return Optional.empty();
+    }
   }
 
   private static String place(Volume volume) {

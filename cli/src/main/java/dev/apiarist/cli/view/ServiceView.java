@@ -224,7 +224,8 @@ record ServiceView(
   private static String volume(JsonValue it) {
     return it.text("volume")
         + prefixed(" in ", it.text("zone"))
-        + prefixed(" on ", it.text("node"));
+        + prefixed(" on ", it.text("node"))
+        + when(it.has("usedPercent"), " (" + it.number("usedPercent") + "% full)");
   }
 
   private static String list(Stream<String> texts) {

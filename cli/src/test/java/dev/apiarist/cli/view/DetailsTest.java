@@ -304,7 +304,7 @@ class DetailsTest {
         read(
             """
             {"status": {"services": [{"service": "db", "running": 0, "desired": 1}], "volumes": [
-              {"volume": "data", "zone": "us-east-1a", "service": "db", "node": "ip-5", "state": "waiting", "reason": "it is used"},
+              {"volume": "data", "zone": "us-east-1a", "service": "db", "node": "ip-5", "usedPercent": 91, "state": "waiting", "reason": "it is used"},
               {"volume": "logs", "zone": "us-east-1a", "service": "db", "node": null, "state": "attached"}]}}
             """);
 
@@ -312,7 +312,7 @@ class DetailsTest {
     assertThat(says(cluster, "db"))
         .containsExactly("0 of 1 task is running.", "Volume data | it is used");
     assertThat(Subject.find(cluster, "db").facts())
-        .contains(new Note("volumes", "data in us-east-1a on ip-5, logs in us-east-1a"));
+        .contains(new Note("volumes", "data in us-east-1a on ip-5 (91% full), logs in us-east-1a"));
   }
 
   @Test

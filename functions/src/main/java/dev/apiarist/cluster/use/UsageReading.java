@@ -37,6 +37,7 @@ public final class UsageReading {
   final Map<ServiceId, List<Resources>> services = new HashMap<>();
   final Map<NodeId, Set<String>> killed = new HashMap<>();
   private final Map<NodeId, Disk> disks = new HashMap<>();
+  private final Map<InstanceId, Map<String, VolumeSpace>> volumes = new HashMap<>();
 
   /** What each node uses outside its tasks. It is unknown while a running task has no value. */
   final Map<NodeId, Resources> overhead = new HashMap<>();
@@ -75,6 +76,7 @@ public final class UsageReading {
   }
 
   private void read(Node node, Report report, List<Task> placed) {
+    node.instance().ifPresent(it -> volumes.put(it, report.volumes()));
     Resources sum = Resources.NONE;
     Map<String, TaskUse> values = new HashMap<>();
     boolean isComplete = true;
@@ -111,6 +113,11 @@ public final class UsageReading {
               Math.max(0, total.nanoCpus() - sum.nanoCpus()),
               Math.max(0, total.memoryBytes() - sum.memoryBytes())));
     }
+  }
+
+  /** Returns the block volumes that each instance has mounted, by name. */
+  public Map<InstanceId, Map<String, VolumeSpace>> volumes() {
+    return Map.copyOf(volumes);
   }
 
   /** Returns this reading alone, which then stands in for the peaks. */

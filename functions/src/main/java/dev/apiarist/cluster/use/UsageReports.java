@@ -47,16 +47,28 @@ public interface UsageReports {
    * @param killed the containers in which the kernel killed a process for lack of memory within the
    *     last ten minutes, by {@link #shortId}; most of them have ended
    * @param disk empty for the nodes of earlier versions and of the local cloud
+   * @param volumes the mounted block volumes by name; empty for the nodes of earlier versions
    */
   record Report(
       Instant at,
       Resources node,
       Map<String, Container> containers,
       Set<String> killed,
-      Optional<Disk> disk) {
+      Optional<Disk> disk,
+      Map<String, VolumeSpace> volumes) {
     public Report {
       containers = Map.copyOf(containers);
       killed = Set.copyOf(killed);
+      volumes = Map.copyOf(volumes);
+    }
+
+    public Report(
+        Instant at,
+        Resources node,
+        Map<String, Container> containers,
+        Set<String> killed,
+        Optional<Disk> disk) {
+      this(at, node, containers, killed, disk, Map.of());
     }
 
     public Report(

@@ -1,9 +1,11 @@
 package dev.apiarist.controller.capacity;
 
+import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.cluster.use.UsageHistory;
 import dev.apiarist.cluster.use.UsageReading;
 import dev.apiarist.cluster.use.UsageReports;
+import dev.apiarist.cluster.use.VolumeSpace;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.settings.UsePolicy;
@@ -25,6 +27,7 @@ public final class UsageRecorder {
   private UsageHistory stored = UsageHistory.EMPTY;
   private int readingsUntilWrite;
   private Usage usage = Usage.NONE;
+  private Map<InstanceId, Map<String, VolumeSpace>> volumes = Map.of();
   private Instant readAt = Instant.EPOCH;
 
   public UsageRecorder(
@@ -50,11 +53,13 @@ public final class UsageRecorder {
       }
     } finally {
       state.usage(usage);
+      state.mountedVolumes(volumes);
     }
   }
 
   private void record(ClusterState state, UsePolicy policy, Instant now) {
     usage = Usage.NONE;
+    volumes = Map.of();
     // Another instance of the function may have taken the reading in between.
     if (UsageHistory.isDue(readAt.plus(policy.interval().dividedBy(2)), now, policy)) {
       stored = store.history();
@@ -65,6 +70,7 @@ public final class UsageRecorder {
     usage = history.usage(new UsageReading(Map.of(), state.swarmState(), now), policy);
     readAt = now;
     UsageReading reading = store.reading(state.swarmState());
+    volumes = reading.volumes();
     UsageHistory before = history;
     if (!UsageHistory.isDue(before.lastReading(), now, policy)) {
       readAt = before.lastReading();

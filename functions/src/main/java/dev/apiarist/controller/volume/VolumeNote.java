@@ -2,10 +2,12 @@ package dev.apiarist.controller.volume;
 
 import dev.apiarist.cluster.BlockVolumes.Mount;
 import dev.apiarist.json.Json;
+import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +88,15 @@ public record VolumeNote(
   public static boolean isMeant(String subject, Mount mount) {
     VolumeUse use = VolumeUse.withoutService(subject);
     return mount.canMean(use.mount().zone(), use.name());
+  }
+
+  /** Returns all notes, by {@link #subject}. */
+  public static Map<String, VolumeNote> all(ControllerMemory memory) {
+    Map<String, VolumeNote> notes = new TreeMap<>();
+    for (String subject : memory.subjects(VOLUME)) {
+      memory.get(VOLUME, subject).ifPresent(it -> notes.put(subject, it));
+    }
+    return notes;
   }
 
   public static VolumeNote read(Map<String, @Nullable Object> tree) {

@@ -88,9 +88,11 @@ public record VolumeReconciler(
     VolumeHistory history = new VolumeHistory(parameters, memory);
     history.rememberLocalVolumes(state.services());
     Map<String, VolumeUse> uses = VolumeUse.ofServices(state);
+    SnapshotAlarm snapshots = new SnapshotAlarm(ec2, journals, memory, clock.instant());
     if (uses.isEmpty()
         && memory.subjects(VolumeNote.VOLUME).isEmpty()
         && memory.subjects(VolumeHistory.VOLUME_RECORD).isEmpty()) {
+      snapshots.check(List.of());
       return;
     }
     List<Volume> all = ec2.volumes();
@@ -122,6 +124,7 @@ public record VolumeReconciler(
                     () ->
                         new Reconciliation(state, use, all, devices)
                             .run(volumes.getOrDefault(use.subject(), List.of()))));
+    guard.run(Subject.other("snapshots"), () -> snapshots.check(all));
     // This comes last, because Parameter Store throttles after a few writes a second.
     history.update(uses, all, guard);
   }
@@ -348,14 +351,16 @@ public record VolumeReconciler(
             Action.DETACH, Optional.empty(), "no task has used it for ten minutes");
       }
       VolumeStep step = VolumeStep.next(volume, age(volume), isWritten, state.nodes(), tasks);
-      return step.action() == Action.FORCE && !isWritten && isOnStoppingNode(volume)
-          ? new VolumeStep(Action.WAIT, Optional.empty(), "its node is still stopping its tasks")
+      if (step.action() != Action.FORCE || isWritten || volume.state() != State.ATTACHED) {
+        return step;
+      }
+      InstanceId holder = volume.instance().orElseThrow();
+      if (memory.has(VolumeRequests.NODE_STOPPING, holder.value())) {
+        return VolumeStep.of(Action.WAIT, "its node is still stopping its tasks");
+      }
+      return new ZoneReturn(state.nodes(), holder, clock.instant()).isExpected(tasks)
+          ? VolumeStep.of(Action.WAIT, "its node may be about to return with its zone")
           : step;
-    }
-
-    private boolean isOnStoppingNode(Volume volume) {
-      return volume.state() == State.ATTACHED
-          && memory.has(VolumeRequests.NODE_STOPPING, volume.instance().orElseThrow().value());
     }
 
     /** EC2's list may be older than the last change. */

@@ -121,7 +121,7 @@ record VolumeStep(Action action, Optional<Node> node, String reason) {
     return task.node().equals(Optional.of(node));
   }
 
-  private static VolumeStep of(Action action, String reason) {
+  static VolumeStep of(Action action, String reason) {
     return new VolumeStep(action, Optional.empty(), reason);
   }
 }

@@ -13,6 +13,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.volume.VolumeStep.Action;
 import dev.apiarist.fake.TestCluster;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +153,8 @@ class VolumeStepTest {
 
   private static Volume volume(State state, Optional<InstanceId> instance) {
     Options options = new Options(20, "gp3", Optional.of(3000), "");
-    return new Volume("vol-1", "eu-west-1a", "data", options, state, instance, "", false);
+    return new Volume(
+        "vol-1", "eu-west-1a", "data", options, state, instance, "", false, Instant.EPOCH);
   }
 
   private static InstanceId instance(String node) {

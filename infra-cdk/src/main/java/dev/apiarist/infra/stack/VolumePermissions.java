@@ -32,8 +32,11 @@ record VolumePermissions(PolicyStatements policyStatements) {
     String requestTag = "aws:RequestTag/" + BlockVolumes.CLUSTER_TAG;
     Map<String, String> own = own();
     return List.of(
-        // This action does not support resources.
-        PolicyStatements.allow("DescribeVolumes", List.of("ec2:DescribeVolumes"), List.of("*")),
+        // These actions do not support resources.
+        PolicyStatements.allow(
+            "DescribeVolumes",
+            List.of("ec2:DescribeSnapshots", "ec2:DescribeVolumes"),
+            List.of("*")),
         allow("CreateVolumes", List.of("ec2:CreateVolume"), "volume", Map.of(requestTag, cluster)),
         allow("RestoreSnapshots", List.of("ec2:CreateVolume"), "snapshot", own),
         allow(
