@@ -16,6 +16,7 @@ jobs:
           - {test: week, arguments: --week}
           - {test: update, arguments: --week UpdateIT}
           - {test: recovery, arguments: --week RecoveryIT}
+          - {test: volume, arguments: --week VolumeRecoveryIT}
     runs-on: ubuntu-24.04
     timeout-minutes: 150
     steps:
