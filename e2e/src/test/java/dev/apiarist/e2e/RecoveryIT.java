@@ -228,7 +228,7 @@ class RecoveryIT {
   }
 
   private boolean hasLeader(String manager) {
-    return cloud.engine().tryExec(manager, "docker node ls").succeeded();
+    return cloud.engine().tryExec(manager, "docker node ls").contains("Leader");
   }
 
   private List<String> containers() {

@@ -172,6 +172,13 @@ public final class Cluster {
         "ALERT_TOKEN", tokens.getOrDefault("alert-token", ""));
   }
 
+  /** Asks the webhook for the status alone. */
+  public Map<String, @Nullable Object> status() {
+    try (WebhookClient webhook = webhook()) {
+      return webhook.status();
+    }
+  }
+
   /** The status, the decisions and the plan. */
   public ClusterReports reports() {
     if (isLocal()) {

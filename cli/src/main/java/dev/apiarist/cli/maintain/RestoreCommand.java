@@ -6,7 +6,6 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
-import dev.apiarist.cli.access.WebhookClient;
 import dev.apiarist.cluster.port.BackupStore;
 import dev.apiarist.cluster.port.BackupStore.Backup;
 import dev.apiarist.controller.recovery.SurvivorOrder;
@@ -19,10 +18,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -176,14 +173,8 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private static void awaitWorkers(Cluster cluster, Workers workers) {
-    new WorkerReturn(() -> status(cluster), InstantSource.system(), Terminal::pause, System.out)
+    new WorkerReturn(cluster::status, InstantSource.system(), Terminal::pause, System.out)
         .await(workers);
-  }
-
-  private static Map<String, @Nullable Object> status(Cluster cluster) {
-    try (WebhookClient webhook = cluster.webhook()) {
-      return webhook.status();
-    }
   }
 
   private static void pause() {

@@ -4,7 +4,6 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
-import dev.apiarist.cli.access.WebhookClient;
 import dev.apiarist.cli.report.StatusText;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Excerpt;
@@ -74,17 +73,11 @@ public final class UpgradeCommand implements Callable<Integer> {
     run(
         cluster.groups(),
         cluster.leases(),
-        () -> status(cluster),
+        cluster::status,
         InstantSource.system(),
         Terminal::pause,
         System.out);
     return 0;
-  }
-
-  private static Map<String, @Nullable Object> status(Cluster cluster) {
-    try (WebhookClient webhook = cluster.webhook()) {
-      return webhook.status();
-    }
   }
 
   /**

@@ -12,14 +12,13 @@ import dev.apiarist.store.ControllerMemory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * The running workers in service, as known without a manager.
  *
- * @param volumes the attached block volumes, by {@link VolumeNote#subject}
+ * @param volumes the block volumes, by {@link VolumeNote#subject}
  */
 record Workers(List<Instance> instances, Map<String, VolumeNote> volumes) {
   static Workers read(AutoScalingGroups groups, Instances ec2, ControllerMemory memory) {
@@ -29,19 +28,12 @@ record Workers(List<Instance> instances, Map<String, VolumeNote> volumes) {
             .flatMap(it -> it.members().stream())
             .filter(Group.Member::isInService)
             .toList();
-    Map<String, VolumeNote> volumes = new TreeMap<>();
-    for (String subject : memory.subjects(VolumeNote.VOLUME)) {
-      memory
-          .get(VolumeNote.VOLUME, subject)
-          .filter(it -> !it.instance().isEmpty())
-          .ifPresent(it -> volumes.put(subject, it));
-    }
     return new Workers(
         InstanceDescriptions.read(ec2, members).found().values().stream()
             .filter(it -> it.state().equals("running"))
             .sorted(Comparator.comparing(it -> it.id().value()))
             .toList(),
-        volumes);
+        VolumeNote.all(memory));
   }
 
   Workers only(Predicate<Instance> which) {

@@ -3,7 +3,6 @@ package dev.apiarist.cli.report;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.WebhookClient;
 import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.BlockVolumes.Options;
 import dev.apiarist.cluster.BlockVolumes.Snapshot;
@@ -41,14 +40,8 @@ public final class VolumesCommand implements Callable<Integer> {
   public Integer call() {
     Cluster cluster = options.cluster();
     BlockVolumes ec2 = cluster.aws().blockVolumes(cluster.name());
-    print(ec2.volumes(), () -> status(cluster), ec2::snapshots, System.out);
+    print(ec2.volumes(), cluster::status, ec2::snapshots, System.out);
     return 0;
-  }
-
-  private static Map<String, @Nullable Object> status(Cluster cluster) {
-    try (WebhookClient webhook = cluster.webhook()) {
-      return webhook.status();
-    }
   }
 
   static void print(

@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -133,14 +132,10 @@ public record VolumeReconciler(
    * Returns the service of each volume by its subject, except for idle ones that await a detach.
    */
   public static Map<String, String> lastUsers(ControllerMemory memory) {
-    Map<String, String> services = new TreeMap<>();
-    for (String subject : memory.subjects(VolumeNote.VOLUME)) {
-      memory
-          .get(VolumeNote.VOLUME, subject)
-          .filter(it -> !it.volume().isEmpty() && !memory.has(VOLUME_IDLE, it.volume()))
-          .ifPresent(it -> services.put(subject, it.service()));
-    }
-    return services;
+    return VolumeNote.all(memory).entrySet().stream()
+        .filter(it -> !it.getValue().volume().isEmpty())
+        .filter(it -> !memory.has(VOLUME_IDLE, it.getValue().volume()))
+        .collect(toMap(Map.Entry::getKey, it -> it.getValue().service()));
   }
 
   /** Whether EC2 may not list a volume yet. */
