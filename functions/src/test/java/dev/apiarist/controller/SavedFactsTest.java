@@ -65,6 +65,7 @@ class SavedFactsTest {
             "LAST_BACKUP": {"hash": "0a1b2c3d4e5f", "at": "2027-01-02T04:00:00Z", "number": 1},
             "LAST_VOLUMES": {"us-east-1a/shop_data": "shop_db"},
             "LEADERLESS": {"since": "2027-01-02T04:00:00Z"},
+            "LED": {"since": "2027-01-02T04:00:00Z"},
             "SNAPSHOTS_CHECKED": {},
             "SURVIVOR": {"instance": "i-0123456789abcdef0", "address": "10.0.0.1", "advertised": "10.0.0.2", "heartbeat": "PT5S"},
             "SURVIVOR_ANSWER": {"outcome": "REFUSED", "text": "no manager is left"},

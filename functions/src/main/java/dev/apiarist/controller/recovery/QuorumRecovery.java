@@ -33,6 +33,12 @@ public record QuorumRecovery(ClusterClients clients, ClusterState state, boolean
   /** Since when the survivor has had no leader, by the ID of the order. */
   private static final Kind<Instant> LEADERLESS = Kind.since("LEADERLESS", Duration.ofHours(1));
 
+  /** A leader notices the loss of its quorum within two election timeouts of ten seconds. */
+  private static final Duration TIME_TO_STEP_DOWN = Duration.ofSeconds(30);
+
+  /** Since when the swarm has had a leader, by the ID of the order. */
+  private static final Kind<Instant> LED = Kind.since("LED", Duration.ofHours(1));
+
   private static final Answer HAS_LEADER =
       new Answer(Outcome.DONE, "the swarm has a leader, so there is nothing left to recover");
 
@@ -64,7 +70,7 @@ public record QuorumRecovery(ClusterClients clients, ClusterState state, boolean
   private Answer attempt(Optional<SurvivorOrder> order, Optional<Survivor> begun) {
     try {
       if (hasLeader()) {
-        return begun.map(this::finish).orElse(HAS_LEADER);
+        return begun.map(this::finish).orElseGet(() -> confirmLeader(order.orElseThrow()));
       }
       return order
           .map(this::recover)
@@ -72,6 +78,13 @@ public record QuorumRecovery(ClusterClients clients, ClusterState state, boolean
     } catch (DependencyException failed) {
       return Answer.waiting(failed.reason());
     }
+  }
+
+  private Answer confirmLeader(SurvivorOrder order) {
+    state.memory().forget(LEADERLESS, order.id());
+    return state.memory().hasLasted(TIME_TO_STEP_DOWN, LED, order.id())
+        ? HAS_LEADER
+        : Answer.waiting("the swarm has a leader. Waiting to see whether it keeps its quorum");
   }
 
   /** Old managers that someone has started again may have elected this leader. */
@@ -105,6 +118,7 @@ public record QuorumRecovery(ClusterClients clients, ClusterState state, boolean
   }
 
   private Answer recover(SurvivorOrder order) {
+    state.memory().forget(LED, order.id());
     return switch (new SurvivorSearch(
             clients, state, order.lost(), isAdopted || state.isQuorumShared())
         .run()) {

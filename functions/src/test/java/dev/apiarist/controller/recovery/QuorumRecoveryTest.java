@@ -127,6 +127,15 @@ class QuorumRecoveryTest {
   }
 
   @Test
+  void doesNotTrustALeaderThatIsAboutToStepDown() {
+    SurvivorOrder order = order();
+    await(order, 20);
+    lose(2, "terminated");
+
+    assertRecovers(order);
+  }
+
+  @Test
   void refusesWhileSilentManagersRun() {
     lose(2, "running");
 
