@@ -182,9 +182,12 @@ public record Task(
         : Excerpt.printable(Excerpt.of(Excerpt.withoutIdsInPaths(error), MAX_ERROR_LENGTH));
   }
 
-  /** Whether it lacks its image for a reason that a login to the registry may remove. */
-  public boolean hasFailedToPull() {
-    return hasFailed() && PullErrors.mayNeedLogin(error);
+  public TaskError cause() {
+    return TaskError.of(error);
+  }
+
+  public boolean failedBy(TaskError cause) {
+    return hasFailed() && cause() == cause;
   }
 
   public record VolumeAttachment(String volume, String source, String target) {}

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,10 +29,6 @@ public record TaskFailures(Service service, List<Task> history, UsePolicy times,
 
   /** Added to the time after which the next failure is overdue. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
-
-  /** The engine reports these. A program only exits. */
-  private static final Predicate<String> IS_DISK_ERROR =
-      Pattern.compile("(?i)no space left on device|input/output error").asPredicate();
 
   /** Whether a task has run for long enough to count as working. */
   public static boolean isProven(Task task, UsePolicy times, Instant now) {
@@ -87,14 +81,6 @@ public record TaskFailures(Service service, List<Task> history, UsePolicy times,
     return failed;
   }
 
-  /** A task that its health check stops can exit with status 0. */
-  public static boolean isFailure(Service service, Task task) {
-    return Workload.hasFailed(task)
-        || (task.isComplete()
-            && service.hasHealthCheck()
-            && Workload.isDeclaredAs(Workload.Kind.SERVER, service));
-  }
-
   /**
    * Whether failures repeat, and the next one is not clearly overdue.
    *
@@ -129,21 +115,16 @@ public record TaskFailures(Service service, List<Task> history, UsePolicy times,
                     && !failing.contains(it.node()));
   }
 
-  public static boolean isDiskError(String error) {
-    return IS_DISK_ERROR.test(error);
-  }
-
   /** The error of a volume's driver is not the node's. */
   public static boolean blamesDisk(Task failed) {
-    return isDiskError(failed.error())
+    return failed.cause() == TaskError.DISK
         && failed.revision().template().requirements().volumeDrivers().isEmpty();
   }
 
   private Stream<Task> recent() {
-
-    return current()
-        .filter(it -> it.node().isPresent() && it.changed().plus(RECENTLY).isAfter(now))
-        .filter(it -> isFailure(service, it));
+    return new Workload(service, current().toList())
+        .failures(now).stream()
+            .filter(it -> it.node().isPresent() && it.changed().plus(RECENTLY).isAfter(now));
   }
 
   private Stream<Task> current() {

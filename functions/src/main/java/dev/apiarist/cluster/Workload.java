@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -50,11 +49,11 @@ public record Workload(Service service, List<Task> history) {
     }
 
     public boolean isFailure(Task task) {
-      return task.isComplete() ? this == SERVER : hasFailed(task);
+      return Ending.of(task, this != SERVER).isFailure();
     }
 
     public boolean isSuccess(Task task) {
-      return task.isComplete() && this != SERVER;
+      return Ending.of(task, this != SERVER) == Ending.AS_INTENDED;
     }
   }
 
@@ -123,12 +122,14 @@ public record Workload(Service service, List<Task> history) {
     return service.isOn("migration", false);
   }
 
-  /** Whether a task has failed, unless its mount has only timed out while EC2 moved its volume. */
-  public static boolean hasFailed(Task task) {
-    boolean lacksVolume =
-        !task.revision().template().blockMounts().isEmpty()
-            && task.error().toLowerCase(Locale.ROOT).contains("volume");
-    return task.hasFailed() && !lacksVolume;
+  /** Returns the tasks that count as failed outside a deployment or a move. */
+  public List<Task> failures(Instant now) {
+    boolean mayComplete = !mustKeepRunning(now);
+    return history.stream().filter(it -> Ending.of(it, mayComplete).isFailure()).toList();
+  }
+
+  private boolean mustKeepRunning(Instant now) {
+    return isDeclaredAs(Kind.SERVER, service) && service.hasHealthCheck();
   }
 
   /**

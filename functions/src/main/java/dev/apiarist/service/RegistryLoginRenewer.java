@@ -3,6 +3,7 @@ package dev.apiarist.service;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.UpdateStatus;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.port.RegistryLogin;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.pass.ClusterState;
@@ -100,7 +101,7 @@ public record RegistryLoginRenewer(
             .filter(Task::hasFailed)
             .filter(task -> task.statusUpdatedAt().filter(since::isBefore).isPresent())
             .toList();
-    return failed.stream().anyMatch(Task::hasFailedToPull)
-        && (!isPaused || failed.stream().allMatch(Task::hasFailedToPull));
+    return failed.stream().anyMatch(task -> task.failedBy(TaskError.PULL_REFUSED))
+        && (!isPaused || failed.stream().allMatch(task -> task.failedBy(TaskError.PULL_REFUSED)));
   }
 }

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Checks whether scaled services reach their new number of replicas.
@@ -39,14 +39,6 @@ public record RolloutMonitor(
 
   private static final String PULL_ADVICE =
       ": check the image's name; if it is private, log in and deploy with --with-registry-auth";
-
-  /** Docker repeats that no container started, in other words in each version, before the cause. */
-  private static final Pattern PREAMBLE =
-      Pattern.compile(
-          "^starting container failed: .*(OCI runtime create failed|runc create failed"
-              + "|starting container process caused|unable to start container process"
-              + "|error during container init): "
-              + "|^.*VolumeDriver\\.Mount: ");
 
   private static final int MAX_REASONS = 3;
   private static final int MAX_REASON_LENGTH = 200;
@@ -137,12 +129,14 @@ public record RolloutMonitor(
     List<String> errors =
         tasks.stream()
             .filter(task -> !task.error().isBlank() && (task.isDesired() || task.hasFailed()))
-            .map(task -> PREAMBLE.matcher(task.error()).replaceFirst(""))
+            .map(task -> TaskError.withoutPreamble(task.error()))
             .map(error -> Excerpt.of(Excerpt.withoutIdsInPaths(error), MAX_REASON_LENGTH))
             .distinct()
             .limit(MAX_REASONS)
             .toList();
     return String.join("; ", errors)
-        + (tasks.stream().anyMatch(Task::hasFailedToPull) ? PULL_ADVICE : "");
+        + (tasks.stream().anyMatch(task -> task.failedBy(TaskError.PULL_REFUSED))
+            ? PULL_ADVICE
+            : "");
   }
 }

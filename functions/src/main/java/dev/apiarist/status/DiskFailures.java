@@ -4,6 +4,7 @@ import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.TaskFailures;
 import dev.apiarist.cluster.use.Disk;
 import java.util.List;
@@ -34,7 +35,7 @@ record DiskFailures(List<String> nodes, boolean areOnlyCause) {
     long replaced =
         failed.stream()
             .filter(it -> runs && it.node().isPresent() && it.node().flatMap(swarm::node).isEmpty())
-            .filter(it -> TaskFailures.blamesDisk(it) || it.hasFailedToPull())
+            .filter(it -> TaskFailures.blamesDisk(it) || it.failedBy(TaskError.PULL_REFUSED))
             .count();
     return new DiskFailures(
         nodes.stream().distinct().sorted().toList(),
@@ -43,7 +44,7 @@ record DiskFailures(List<String> nodes, boolean areOnlyCause) {
 
   /** The engine only logs why a pull has failed. The task then says "No such image". */
   private static boolean lackedRoom(Task task, SwarmProblemDetector swarm) {
-    return task.hasFailedToPull()
+    return task.failedBy(TaskError.PULL_REFUSED)
         && task.node()
             .flatMap(swarm.snapshot().usage()::disk)
             .filter(Disk::isNearlyFull)

@@ -14,6 +14,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.UpdateStatus;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.change.LocalData;
@@ -353,11 +354,11 @@ record ServiceProblemDetector(
   /** A program that ran says in its log why it ended. */
   private void reportFailures(Service service, List<Task> failed) {
     String errors = RolloutMonitor.errors(failed);
-    boolean hasRun = errors.contains("non-zero exit");
+    boolean hasRun = failed.stream().anyMatch(it -> it.failedBy(TaskError.EXIT));
     swarm.add(
         service.name(),
         "its tasks fail: "
-            + errors.replace("task: non-zero exit", "non-zero exit")
+            + TaskError.withoutSubject(errors)
             + DiskFailures.of(service, failed, swarm).describe(),
         (hasRun ? "docker service logs " : "docker service ps --no-trunc ") + service.name());
   }

@@ -13,6 +13,7 @@ import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cli.stack.watch.Watch;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.json.Json;
@@ -112,7 +113,8 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
     }
     boolean hasImage =
         live.currentTasks()
-            .anyMatch(it -> it.isRunning() || (it.hasFailed() && !it.hasFailedToPull()));
+            .anyMatch(
+                it -> it.isRunning() || (it.hasFailed() && !it.failedBy(TaskError.PULL_REFUSED)));
     return live.service().isImageInEcr() && !hasImage
         ? Optional.of(
             "waits for its image. Apiarist provides the login to Amazon ECR within a minute")

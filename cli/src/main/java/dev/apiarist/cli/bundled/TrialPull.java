@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +70,7 @@ record TrialPull(Swarm swarm, Time time, Terminal out) {
 
   /** Only a missing login to Amazon ECR goes away by itself. */
   private static void requireRetry(Task failed, Image image) {
-    if (!failed.hasFailedToPull() || !Service.isInEcr(image.name())) {
+    if (!failed.failedBy(TaskError.PULL_REFUSED) || !Service.isInEcr(image.name())) {
       throw new CommandException("failed: " + Excerpt.printable(failed.error()));
     }
   }

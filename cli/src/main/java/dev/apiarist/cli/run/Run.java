@@ -4,16 +4,16 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Follows one command from the creation of its service to the removal. It returns only an exit
@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
  */
 final class Run {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final Pattern EXIT = Pattern.compile("task: non-zero exit \\((\\d{1,3})\\)");
 
   /** Shows each line of a task's output once. */
   interface Log {
@@ -52,7 +51,7 @@ final class Run {
     try {
       service.create(login);
       Task task = await(Task::hasEnded, it -> log.follow(it.id()));
-      if (task.isComplete() || EXIT.matcher(task.error()).lookingAt()) {
+      if (task.isComplete() || TaskError.exitStatus(task.error()).isPresent()) {
         log.finish(task.id()).ifPresent(this::keepLog);
       }
       return exitStatus(task);
@@ -151,15 +150,15 @@ final class Run {
     if (!ended.hasFailed()) {
       throw stopped();
     }
-    Matcher exit = EXIT.matcher(ended.error());
-    if (exit.lookingAt()) {
-      return Math.clamp(Integer.parseInt(exit.group(1)), 1, 255);
+    OptionalInt exit = TaskError.exitStatus(ended.error());
+    if (exit.isPresent()) {
+      return Math.clamp(exit.getAsInt(), 1, 255);
     }
     throw new CommandException("the task has failed: " + ended.error() + advice(ended));
   }
 
   private String advice(Task failed) {
-    if (!failed.hasFailedToPull()) {
+    if (!failed.failedBy(TaskError.PULL_REFUSED)) {
       return "";
     }
     return login.isEmpty()

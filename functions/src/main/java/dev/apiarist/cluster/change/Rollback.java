@@ -3,10 +3,10 @@ package dev.apiarist.cluster.change;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
-import dev.apiarist.cluster.PullErrors;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -63,7 +63,7 @@ public record Rollback(
   public boolean mayPassWithNewNodes() {
     return !isFailure()
         && buyingSince.isEmpty()
-        && (error.startsWith(OUT_OF_TIME) || error.startsWith(Task.NO_SUITABLE_NODE));
+        && (error.startsWith(OUT_OF_TIME) || TaskError.of(error) == TaskError.NO_NODE);
   }
 
   public static Optional<Rollback> of(Node node) {
@@ -92,7 +92,7 @@ public record Rollback(
   public static Optional<Rollback> earlierAttempt(Node node, List<Service> services, Instant now) {
     return inForce(node, services, now.minus(REMEMBERED))
         .filter(it -> it.until.filter(end -> !now.isBefore(end)).isPresent())
-        .filter(it -> it.hasFailedToPull() || it.isOutOfTime());
+        .filter(it -> it.lackedImage() || it.isOutOfTime());
   }
 
   /**
@@ -112,13 +112,13 @@ public record Rollback(
                                 other.id().equals(node.id())
                                     || (isFailure() && it.service.equals(service)))
                         .isPresent());
-    boolean lastsADay = isRepeated ? isOutOfTime() : hasFailedToPull();
+    boolean lastsADay = isRepeated ? isOutOfTime() : lackedImage();
     Optional<Instant> end = lastsADay ? Optional.of(at.plus(Duration.ofDays(1))) : until;
     return new Rollback(service, failedTemplate, watch, buyingSince, at, end, error);
   }
 
-  private boolean hasFailedToPull() {
-    return isFailure() && PullErrors.include(error);
+  private boolean lackedImage() {
+    return isFailure() && TaskError.of(error).isOfPull();
   }
 
   private boolean isOutOfTime() {

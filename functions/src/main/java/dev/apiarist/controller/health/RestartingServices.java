@@ -74,14 +74,15 @@ record RestartingServices(ClusterState state, Instant now) {
   }
 
   private Optional<String> describe(Service service) {
-    List<Task> recent =
+    List<Task> current =
         state.swarm().tasksOf(service.id()).stream()
             .filter(task -> task.revision().equals(service.currentRevision()))
-            .filter(
-                task ->
-                    TaskFailures.isFailure(service, task)
-                        && task.changed().plus(WINDOW).isAfter(now))
             .toList();
+    List<Task> recent =
+        new Workload(service, current)
+            .failures(now).stream()
+                .filter(task -> task.changed().plus(WINDOW).isAfter(now))
+                .toList();
     List<Task> failed =
         new Workload(service, recent)
             .slots().stream()

@@ -1,5 +1,6 @@
 package dev.apiarist.controller.relief;
 
+import dev.apiarist.cluster.Ending;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
@@ -30,7 +31,7 @@ record ForcedUpdate(Service service, Relief.Move move, List<Task> history, Insta
 
   /** Returns the error of a new task. */
   Optional<String> failure() {
-    List<Task> failed = newTasks().filter(Workload::hasFailed).toList();
+    List<Task> failed = newTasks().filter(Ending::hasFailed).toList();
     if (!failed.isEmpty()) {
       String errors = Excerpt.printable(RolloutMonitor.errors(failed));
       return Optional.of(errors.isEmpty() ? "a task has failed" : errors);

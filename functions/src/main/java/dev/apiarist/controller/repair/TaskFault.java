@@ -3,6 +3,7 @@ package dev.apiarist.controller.repair;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.TaskFailures;
 import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.group.Pool;
@@ -76,7 +77,7 @@ record TaskFault(ClusterState state, Suspects suspects, Node node, FailingNode f
 
   @Override
   public boolean mayPassUnseen() {
-    return !TaskFailures.isDiskError(failing.error());
+    return TaskError.of(failing.error()) != TaskError.DISK;
   }
 
   @Override

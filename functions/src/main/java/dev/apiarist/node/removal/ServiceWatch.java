@@ -1,6 +1,7 @@
 package dev.apiarist.node.removal;
 
 import dev.apiarist.autoscaling.plan.ResourceText;
+import dev.apiarist.cluster.Ending;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Surge;
@@ -192,14 +193,14 @@ record ServiceWatch(
 
   private Optional<Task> failedTask() {
     return replacements()
-        .filter(Workload::hasFailed)
+        .filter(Ending::hasFailed)
         .filter(task -> task.state() == Task.State.REJECTED || move.watch() != Watch.UNSTABLE)
         .findFirst();
   }
 
   private Optional<Task> completedTask() {
     return replacements()
-        .filter(task -> !mayComplete() && task.state() == Task.State.COMPLETE)
+        .filter(task -> Ending.of(task, mayComplete()) == Ending.UNEXPECTED_EXIT)
         .findFirst();
   }
 

@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.watch.TaskTexts;
+import dev.apiarist.cluster.Ending;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
@@ -32,7 +33,7 @@ record RollbackRisks(Situation situation, Release target) {
       case JOB -> true;
       case SERVER_OR_JOB -> live.neededTasks() > 0;
       // Left as it is, it would repeat the failed run.
-      case SLEEPING_JOB -> live.currentTasks().noneMatch(Workload::hasFailed);
+      case SLEEPING_JOB -> live.currentTasks().noneMatch(Ending::hasFailed);
       case SERVER -> new Workload(saved.service(), live.tasksOf(saved)).mayBeFinishedJob();
       case WORKER, SCHEDULED_JOB -> false;
     };

@@ -9,7 +9,7 @@ import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cli.stack.watch.Expectation.Change;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cli.stack.watch.Progress;
-import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import java.util.Optional;
@@ -119,7 +119,7 @@ record ServicePlanner(
     boolean lacksImage =
         !progress.isDone()
             && Workload.lastEnded(live.currentTasks().toList())
-                .filter(Task::hasFailedToPull)
+                .filter(task -> task.failedBy(TaskError.PULL_REFUSED))
                 .isPresent();
     if (lacksImage && !wanted.login().isEmpty()) {
       return Optional.of("its nodes may need your login");

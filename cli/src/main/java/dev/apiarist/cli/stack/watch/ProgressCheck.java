@@ -5,6 +5,7 @@ import dev.apiarist.cli.stack.watch.Expectation.Change;
 import dev.apiarist.cli.stack.watch.Progress.State;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import java.time.Duration;
@@ -64,7 +65,7 @@ public record ProgressCheck(
 
   private boolean isFailure(Task task) {
     // The update itself has stopped such a task.
-    return kind.isFailure(task) && counts.test(task) && !task.error().endsWith("context canceled");
+    return kind.isFailure(task) && counts.test(task) && !task.failedBy(TaskError.CANCELLED);
   }
 
   private Optional<Progress> stoppedUpdate() {

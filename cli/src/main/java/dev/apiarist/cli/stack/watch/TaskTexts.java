@@ -3,6 +3,7 @@ package dev.apiarist.cli.stack.watch;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import java.time.Duration;
@@ -25,7 +26,7 @@ public final class TaskTexts {
       return "a task has exited with status 0, or failed its health check";
     }
     return (task.state() == Task.State.REJECTED ? "a task was rejected: " : "a task has failed: ")
-        + task.error().replaceFirst("^task: ", "");
+        + TaskError.withoutSubject(task.error());
   }
 
   /** Returns advice to append for a service that counts as a job; empty if it certainly is one. */
@@ -53,7 +54,7 @@ public final class TaskTexts {
   }
 
   static String advice(Task failed, Service service) {
-    return failed.hasFailedToPull()
+    return failed.failedBy(TaskError.PULL_REFUSED)
         ? ". A private image needs a login, as from stack deploy --with-registry-auth"
         : ifMeantToEnd(failed, service);
   }
