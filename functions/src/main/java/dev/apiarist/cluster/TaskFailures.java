@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  */
 public record TaskFailures(Service service, List<Task> history, UsePolicy times, Instant now) {
   /** Swarm keeps five tasks of a slot, and one of them is the next attempt. */
-  private static final int REPEATED = 3;
+  static final int REPEATED = 3;
 
   /** A task that has run for so long works. */
-  private static final Duration PROOF = Duration.ofMinutes(5);
+  static final Duration PROOF = Duration.ofMinutes(5);
 
   private static final Duration RECENTLY = Duration.ofMinutes(20);
 

@@ -128,8 +128,29 @@ public record Workload(Service service, List<Task> history) {
     return history.stream().filter(it -> Ending.of(it, mayComplete).isFailure()).toList();
   }
 
+  /** A port is no evidence, because some servers recycle themselves. */
   private boolean mustKeepRunning(Instant now) {
-    return isDeclaredAs(Kind.SERVER, service) && service.hasHealthCheck();
+    if (declaredKind(service).orElse(Kind.SERVER) != Kind.SERVER) {
+      return false;
+    }
+    return labelledKind(service).isPresent() || service.hasHealthCheck() || endsOnlyOnOneNode(now);
+  }
+
+  /** This shows a health check that is only in the image, which no manager knows. */
+  private boolean endsOnlyOnOneNode(Instant now) {
+    List<Task> completed =
+        history.stream().filter(it -> it.isComplete() && isRecent(it, now)).toList();
+    return completed.stream()
+                .filter(it -> lifetime(it, now).compareTo(TaskFailures.PROOF) < 0)
+                .count()
+            >= TaskFailures.REPEATED
+        && completed.stream().map(Task::node).distinct().count() == 1
+        && !completesAnyway(
+            it -> it.isRunning() && !it.node().equals(completed.getFirst().node()), now);
+  }
+
+  private static boolean isRecent(Task task, Instant now) {
+    return task.created().plus(RECENTLY).isAfter(now);
   }
 
   /**
@@ -240,7 +261,7 @@ public record Workload(Service service, List<Task> history) {
   private boolean endsAnyway(Task.State state, int times, Predicate<Task> witnesses, Instant now) {
     List<Duration> lifetimes =
         history.stream()
-            .filter(task -> task.state() == state && task.created().plus(RECENTLY).isAfter(now))
+            .filter(task -> task.state() == state && isRecent(task, now))
             .map(task -> lifetime(task, now))
             .toList();
     return lifetimes.size() >= times

@@ -11,7 +11,6 @@ import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cli.stack.watch.Expectation.Change;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cli.stack.watch.TaskTexts;
-import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.Workload.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,8 +82,7 @@ final class Restoration {
   private Plan retreat(List<Failure> failed) {
     List<Step> steps =
         failed.stream()
-            .filter(
-                it -> it.task().filter(task -> task.failedBy(TaskError.PULL_REFUSED)).isPresent())
+            .filter(it -> it.task().filter(task -> task.cause().isOfPull()).isPresent())
             .flatMap(it -> situation.state().find(it.subject()).stream())
             .filter(it -> situation.kindOf(it.spec()) != Kind.JOB && situation.works(it))
             .map(this::writeAgain)

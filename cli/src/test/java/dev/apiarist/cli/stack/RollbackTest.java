@@ -72,11 +72,14 @@ class RollbackTest extends StackScenario {
 
   @ParameterizedTest
   @CsvSource({
-    "--quiet, 0, web:1",
-    "--with-registry-auth, 0, web:1",
-    "--with-registry-auth=false, 1, web:2"
+    "--quiet, 0, web:1, No such image",
+    "--with-registry-auth, 0, web:1, No such image",
+    "--with-registry-auth=false, 1, web:2, No such image",
+    "--with-registry-auth=false, 1, web:2, failed to resolve reference"
   })
-  void leavesNoServiceDownAfterItsLoginHasExpired(String flag, int status, String running) {
+  void leavesNoServiceDownAfterItsLoginHasExpired(
+      String flag, int status, String running, String error) {
+    stack.engine.containers.pullError = error;
     stack.engine.registry.requireLogin("old");
     deploy("web:1", "--with-registry-auth");
     deploy("web:2", "--with-registry-auth");

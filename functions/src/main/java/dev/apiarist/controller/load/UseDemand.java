@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.load.LoadTarget;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.UseTarget;
@@ -142,10 +143,10 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
     Map<Long, Double> died = new HashMap<>();
     // The tasks of a failing release die without load.
     if (!gone.isEmpty() && !service.isUpdating()) {
-      for (Task task : state.swarm().tasksOf(service.id())) {
+      Workload workload = new Workload(service, state.swarm().tasksOf(service.id()));
+      for (Task task : workload.failures(clock.instant())) {
         String last = gone.get(task.id());
-        boolean wasUnhealthy = task.state() == Task.State.COMPLETE && service.hasHealthCheck();
-        if (last != null && (task.hasFailed() || wasUnhealthy)) {
+        if (last != null) {
           died.put(task.slot(), Double.valueOf(last));
         }
       }

@@ -660,6 +660,19 @@ class ServiceAutoscalerTest {
       assertThat(reason()).doesNotContain("died");
     }
 
+    @ParameterizedTest
+    @CsvSource({"worker, 2", "server, 3"})
+    void onlyAServerDiesByExitingWithZero(String kind, int replicas) {
+      service(2, "cpu=70%", "kind=" + kind);
+      cluster.swarm.change(id, it -> it.healthCheck());
+      cpus = _ -> 0.075;
+      minutes(1);
+      cluster.swarm.complete(id);
+      cluster.swarm.settle();
+
+      assertThat(minutes(1)).isEqualTo(replicas);
+    }
+
     @Test
     void tasksThatAreStoppedAreNoLoad() {
       service(2, "cpu=70%");

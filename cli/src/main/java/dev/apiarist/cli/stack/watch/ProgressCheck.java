@@ -74,7 +74,10 @@ public record ProgressCheck(
     if (!isPaused && !(change == Change.UPDATE && live.isReverted())) {
       return Optional.empty();
     }
-    String stalled = live.updateMessage() + TaskTexts.ifMeantToEnd(live, kind);
+    String stalled =
+        live.updateMessage()
+            + TaskTexts.awaitedVolume(live.tasks()).map("; "::concat).orElse("")
+            + TaskTexts.ifMeantToEnd(live, kind);
     return Optional.of(
         live.tasks().stream()
             .filter(this::isFailure)

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.stack.watch;
 
 import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cluster.Ending;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskError;
@@ -80,9 +81,17 @@ public final class TaskTexts {
       Task task = slot.getLast();
       if (live.isCurrent(task) && task.isActive() && !task.hasEnded() && !task.isRunning()) {
         texts.add(task.state() == Task.State.READY ? whyReady(slot, kind) : obstacle(task, now));
+        awaitedVolume(slot).ifPresent(texts::add);
       }
     }
     return String.join("; ", texts);
+  }
+
+  /** Returns the last task's error if it counts as no failure, and so appears nowhere else. */
+  static Optional<String> awaitedVolume(List<Task> tasks) {
+    return Workload.lastEnded(tasks)
+        .filter(Ending::isAwaitingVolume)
+        .map(it -> "a task did not get its volume: " + TaskError.withoutPreamble(it.error()));
   }
 
   private static String whyReady(List<Task> slot, Kind kind) {

@@ -37,6 +37,9 @@ public final class Containers implements Agent {
   private final Set<String> pulled = new HashSet<>();
   private final List<Event> events = new ArrayList<>();
 
+  /** Since Docker 29.7, a task has the error of its pull instead. */
+  public String pullError = "No such image";
+
   /** What a task runs. The name of its service lacks that of the stack. */
   public record Program(String service, Image image, Words words, boolean hasHealthCheck) {
     public static Program of(Map<String, @Nullable Object> spec) {
@@ -123,7 +126,7 @@ public final class Containers implements Agent {
     }
     return pulled.contains(copy)
         ? Report.of(Task.State.READY)
-        : Report.of(Task.State.REJECTED, "No such image: " + image.reference());
+        : Report.of(Task.State.REJECTED, pullError + ": " + image.reference());
   }
 
   private Optional<Report> check(Words words, long seconds) {

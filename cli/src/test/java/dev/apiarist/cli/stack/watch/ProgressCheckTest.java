@@ -94,6 +94,21 @@ class ProgressCheckTest {
     assertThat(progress("t0")).startsWith("DONE");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "use another name for the restored volume, FAILED",
+    "it is not available yet: EC2 is creating it, WAITING"
+  })
+  void showsWhyATaskLacksItsVolume(String error, String state) {
+    live =
+        service(
+            "'ContainerSpec':{'Mounts':[{'Type':'volume','Source':'data','VolumeOptions':{'DriverConfig':{'Name':'ebs-us-east-1a'}}}]}");
+    task("failed", "shutdown", 20, "starting container failed: VolumeDriver.Mount: " + error);
+    task("starting", "running", 10, "");
+
+    assertThat(progress()).startsWith(state).contains(error);
+  }
+
   @Test
   void givesANewServiceThreeAttempts() {
     change = Change.START;

@@ -1,0 +1,130 @@
+package dev.apiarist.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.Workload;
+import dev.apiarist.cluster.change.FailingNode;
+import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.change.Removal;
+import dev.apiarist.cluster.change.Rollback;
+import dev.apiarist.fake.Agent;
+import dev.apiarist.store.Alarms;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plays one table of errors and histories through the parts of the controller that judge tasks. */
+@ParameterizedClass
+@CsvSource(
+    delimiter = '|',
+    textBlock =
+        """
+        # kind | on all nodes | state | is a failure | a login may help | error
+        ''     | false | FAILED   | true  | false | task: non-zero exit (1)
+        ''     | false | REJECTED | true  | true  | No such image: api:1
+        ''     | false | REJECTED | true  | false | toomanyrequests: Rate exceeded
+        ''     | false | FAILED   | true  | false | starting container failed: not authorized to perform: logs:CreateLogStream
+        ''     | false | COMPLETE | true  | false | ''
+        ''     | true  | COMPLETE | false | false | ''
+        server | false | COMPLETE | true  | false | ''
+        worker | false | COMPLETE | false | false | ''
+        """)
+class TaskEndingsTest {
+  private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
+  private final List<Node> nodes = cluster.workers(2).stream().map(cluster::node).toList();
+  private final NodeId affected = nodes.getLast().id();
+  private final Map<String, String> labels;
+  private final Agent agent;
+  private final boolean isFailure;
+  private final boolean mayNeedLogin;
+  private int ticksToLive = 4;
+
+  TaskEndingsTest(
+      String kind,
+      boolean isOnAllNodes,
+      Task.State state,
+      boolean isFailure,
+      boolean mayNeedLogin,
+      String error) {
+    this.isFailure = isFailure;
+    this.mayNeedLogin = mayNeedLogin;
+    this.labels = kind.isEmpty() ? Map.of() : Map.of("apiarist.kind", kind);
+    this.agent =
+        (task, ticks) ->
+            task.isRunning()
+                    && ticks > ticksToLive
+                    && (isOnAllNodes || task.node().equals(Optional.of(affected)))
+                ? Agent.Report.of(state, error)
+                : Agent.INSTANT.advance(task, ticks);
+  }
+
+  private void beginToEndTasks() {
+    cluster.swarm.settle();
+    cluster.clock.advance(Duration.ofDays(1));
+    cluster.swarm.simulate(agent, 1);
+  }
+
+  /** With a host port, Swarm cannot avoid the affected node. */
+  @Test
+  void repairAndTheRenewalOfLogins() {
+    ServiceId api = cluster.swarm.createService("api", 2, labels, List.of());
+    cluster.swarm.change(
+        api,
+        it ->
+            it.image(LifecycleTestCluster.REGISTRY_LOGIN.registry() + "/api:1")
+                .hostPort(new TaskTemplate.HostPort("tcp", 80)));
+    beginToEndTasks();
+
+    cluster.run(Duration.ofMinutes(6));
+
+    assertThat(FailingNode.isPaused(cluster.swarm.node(affected))).isEqualTo(isFailure);
+    assertThat(cluster.swarm.renewedLogins().contains(api)).isEqualTo(mayNeedLogin);
+  }
+
+  /** No repair ends the failures of a global service. */
+  @Test
+  void theAlarmAndTheKindForDeployments() {
+    ticksToLive = 20; // Tasks that live for less than 30 seconds count as missing.
+    ServiceId api = cluster.swarm.createGlobalService("api", labels, List.of());
+    beginToEndTasks();
+
+    cluster.run(Duration.ofMinutes(18));
+
+    assertThat(
+            Alarms.raised(cluster.clients().memory()).stream()
+                .anyMatch(it -> it.cause().contains("keep restarting")))
+        .isEqualTo(isFailure);
+    List<Task> tasks = cluster.swarm.tasksOf(api);
+    Workload.Kind kind =
+        new Workload(cluster.swarm.service(api), tasks)
+            .kind(Optional.empty(), cluster.clock.instant());
+    assertThat(tasks.stream().anyMatch(kind::isFailure)).isEqualTo(isFailure);
+  }
+
+  @Test
+  void aMoveToTheAffectedNode() {
+    cluster.swarm.changeNode(affected, NodeChange.availability(Node.Availability.PAUSE));
+    cluster.swarm.createService("api", 1, labels, List.of());
+    beginToEndTasks();
+    cluster.run(Duration.ofMinutes(2));
+    cluster.swarm.changeNode(affected, NodeChange.availability(Node.Availability.ACTIVE));
+    Node home = nodes.getFirst();
+
+    cluster.swarm.changeNode(
+        home.id(),
+        Removal.begin(home, Removal.Cause.UNNEEDED, cluster.clock.instant()).change(Map.of()));
+    cluster.run(Duration.ofMinutes(6));
+
+    assertThat(cluster.swarm.nodes().stream().anyMatch(it -> Rollback.of(it).isPresent()))
+        .isEqualTo(isFailure);
+  }
+}
