@@ -8,6 +8,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +22,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.pass.GroupCapacity;
+import dev.apiarist.pass.Purchases;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -237,6 +239,19 @@ class ArchitectureTest {
         .callMethod(AutoScalingGroups.class, "setDesiredCapacity", GroupName.class, int.class)
         .orShould()
         .callMethod(AutoScalingGroups.class, "terminateAndDecrement", InstanceId.class)
+        .check(CLASSES);
+  }
+
+  @Test
+  void nodesHaveOneBuyer() {
+    methods()
+        .that()
+        .areDeclaredIn(GroupCapacity.LockedGroup.class)
+        .and()
+        .haveName("setDesiredCapacity")
+        .should()
+        .onlyBeCalled()
+        .byClassesThat(belongToAnyOf(Purchases.class, GroupCapacity.LockedGroup.class))
         .check(CLASSES);
   }
 

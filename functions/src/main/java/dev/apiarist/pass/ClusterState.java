@@ -140,6 +140,10 @@ public final class ClusterState {
     return memory;
   }
 
+  public Purchases purchases() {
+    return new Purchases(clients, memory);
+  }
+
   public boolean isMinuteOver() {
     return memory
         .get(MINUTE_DONE, ControllerMemory.CLUSTER)

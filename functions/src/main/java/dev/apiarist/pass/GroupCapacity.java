@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * Changes the desired capacity of groups, for the controller and for requests. Nothing else changes
- * it.
+ * it. New nodes come only through {@link Purchases}.
  *
  * <p>Each change locks the pool of the group and reads the group under the lock. Changes that
  * remove nodes also take a lock for the whole cluster, always before the group's lock, so that two
@@ -106,9 +106,9 @@ public record GroupCapacity(AutoScalingGroups groups, MutualExclusion exclusion)
               () -> new DependencyException(ErrorCode.NOT_FOUND, "the group does not exist"));
     }
 
-    /** New nodes are of the pool's own instance type. */
-    public void setDesiredCapacity(int desired) {
-      sizes.getFirst().setDesiredCapacity(pool.own().desired() + desired - pool.desired());
+    /** Returns the group of the pool's own instance type. */
+    public LockedGroup own() {
+      return sizes.getFirst();
     }
 
     public void remove(InstanceId member) {
@@ -135,7 +135,25 @@ public record GroupCapacity(AutoScalingGroups groups, MutualExclusion exclusion)
       return group;
     }
 
-    public void setDesiredCapacity(int desired) {
+    /** A request may have changed another size since the pass began. */
+    public Pool readPool() {
+      if (!group.hasSizes()) {
+        return new Pool(group.pool(), List.of(group));
+      }
+      return Pool.named(group.pool(), groups.groups()).orElseThrow();
+    }
+
+    /** Never raises it. */
+    public void lowerDesiredCapacity(int desired) {
+      setDesiredCapacity(Math.min(desired, written));
+    }
+
+    /** Includes up to so many surplus instances in the desired capacity, which launches nothing. */
+    public void keepSurplus(int count) {
+      setDesiredCapacity(group.desired() + Math.min(count, group.surplus()));
+    }
+
+    void setDesiredCapacity(int desired) {
       groups.setDesiredCapacity(group.name(), desired);
       note(desired, "");
     }

@@ -4,21 +4,20 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.Pause;
-import dev.apiarist.cluster.group.CostCeiling;
-import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.removal.UnneededNodes;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.GroupCapacity.LockedPool;
-import dev.apiarist.pass.StoredPrice;
+import dev.apiarist.pass.Purchases;
+import dev.apiarist.pass.Purchases.Purpose;
+import dev.apiarist.pass.Purchases.Refusal;
 import dev.apiarist.request.ScaleRequest.Nodes;
 import dev.apiarist.request.ScaleResult.Kind;
 import dev.apiarist.request.ScalingPolicy.Windows;
 import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.DecisionKind;
-import dev.apiarist.store.LeaseKeys;
 import dev.apiarist.store.PauseParameter;
 import dev.apiarist.store.Subject;
 import java.util.ArrayList;
@@ -174,33 +173,22 @@ record NodeScaler(
           Kind.UNCHANGED,
           "Notification already handled: the number of worker nodes stays at " + pool.desired());
     }
-    CostCeiling ceiling = StoredPrice.ceiling(pool, clients.memory());
+    Purchases purchases = purchases();
     int wanted = decided.size().get().to();
-    int to =
-        wanted <= pool.desired()
-            ? wanted
-            : pool.desired()
-                + Math.min(wanted - pool.desired(), ceiling.room(pool.own(), Group::desired));
-    List<String> notes =
-        to < wanted ? List.of(ceiling.whyNoRoom(pool.own(), Group::desired)) : List.of();
+    int to = wanted;
+    List<String> notes = List.of();
+    if (wanted > pool.desired()) {
+      int count = wanted - pool.desired();
+      to = pool.desired() + Math.min(count, purchases.room(pool, pool.own(), Purpose.REQUEST));
+      notes =
+          purchases.whyNoRoom(pool, pool.own(), count, Purpose.REQUEST).map(Refusal::why).stream()
+              .toList();
+    }
     if (to == from) {
       return refused(pool, wanted, notes.getFirst());
     }
     Optional<String> obstacle =
-        GroupCapacity.suspension(
-                clients.groups(), pool.own(), isDown(request) ? "Terminate" : "Launch")
-            .or(
-                () ->
-                    isDown(request)
-                        ? Pause.refusal(PauseParameter.read(clients.parameters()), clients.now())
-                        : Optional.empty())
-            .or(
-                () ->
-                    history.findObstacle(
-                        windows,
-                        clients
-                            .leases()
-                            .claimedUntil(LeaseKeys.coolDown(pool.own().name()), clients.now())));
+        isDown(request) ? whyNotShrink(pool, history) : whyNotGrow(purchases, pool, to, history);
     if (obstacle.isPresent()) {
       return refused(pool, to, obstacle.get());
     }
@@ -221,12 +209,33 @@ record NodeScaler(
         : result;
   }
 
+  private Optional<String> whyNotGrow(
+      Purchases purchases, Pool pool, int to, ScalingHistory history) {
+    Optional<Refusal> refusal =
+        purchases.whyNot(pool, pool.own(), to - pool.desired(), Purpose.REQUEST);
+    if (refusal.isPresent() && refusal.get().limit() != Purchases.Limit.COOL_DOWN) {
+      return refusal.map(Refusal::why);
+    }
+    // The answer names the cool-down that ends last.
+    return history.findObstacle(windows, refusal.flatMap(Refusal::until));
+  }
+
+  private Optional<String> whyNotShrink(Pool pool, ScalingHistory history) {
+    return GroupCapacity.suspension(clients.groups(), pool.own(), "Terminate")
+        .or(() -> Pause.refusal(PauseParameter.read(clients.parameters()), clients.now()))
+        .or(() -> history.findObstacle(windows, purchases().coolsDownUntil(pool.own())));
+  }
+
+  private Purchases purchases() {
+    return new Purchases(clients, clients.memory());
+  }
+
   private ScaleResult apply(LockedPool locked, int from, int to, boolean tasksMustFit) {
     try {
       if (to > from) {
         // Nodes that came back are still in the desired capacity.
         if (to > locked.pool().desired()) {
-          locked.setDesiredCapacity(to);
+          purchases().buy(locked.own(), to - locked.pool().desired(), Purpose.REQUEST);
         }
         return ScalingPolicy.nodesChanged(from, to, List.of());
       }

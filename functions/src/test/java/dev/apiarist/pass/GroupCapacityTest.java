@@ -151,7 +151,7 @@ class GroupCapacityTest {
         "web",
         false,
         group -> {
-          group.setDesiredCapacity(desired);
+          group.own().setDesiredCapacity(desired);
           return group;
         });
   }

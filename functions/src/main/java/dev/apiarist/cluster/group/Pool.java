@@ -65,11 +65,6 @@ public record Pool(String name, List<Group> sizes) implements Fleet {
     return max;
   }
 
-  /** Returns how many more instances it may get to replace nodes. */
-  public int roomForReplacements() {
-    return max() + Group.REPLACEMENTS - desired();
-  }
-
   @Override
   public int desired() {
     return sum(Group::desired);

@@ -2,10 +2,11 @@ package dev.apiarist.controller.capacity;
 
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.AutoScalingGroups;
-import dev.apiarist.json.Json;
 import dev.apiarist.pass.Doubt;
 import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.Guard;
+import dev.apiarist.pass.PastIncrease;
+import dev.apiarist.pass.Shortage;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
@@ -17,9 +18,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Detects that AWS has no instances for a group: instances are missing for two minutes and the
@@ -52,34 +51,6 @@ public record CapacityShortageDetector(
   public static final Kind<Instant> MISSING =
       Kind.since("MISSING", Duration.ofDays(1)).in("capacity");
 
-  /** The group can grow again after {@code until}, or when its instance types have changed. */
-  public record Shortage(Instant until, int inARow, List<String> types) {
-    public static final Kind<Shortage> KIND =
-        new Kind<>("SHORTAGE", "capacity", Duration.ofHours(3), Shortage::read, Shortage::write);
-
-    private static Shortage read(Map<String, @Nullable Object> tree) {
-      return new Shortage(
-          Instant.parse(Json.textAt(tree, "", "until")),
-          (int) Json.longAt(tree, 0, "inARow"),
-          Json.textsAt(tree, "types"));
-    }
-
-    private Map<String, @Nullable Object> write() {
-      return Json.object("until", until, "inARow", inARow, "types", types);
-    }
-  }
-
-  /** Returns until when a group gets no more nodes; empty if AWS has instances. */
-  public static Optional<Instant> backOff(Group group, ControllerMemory memory, Instant now) {
-    return shortage(group, memory).map(Shortage::until).filter(until -> until.isAfter(now));
-  }
-
-  private static Optional<Shortage> shortage(Group group, ControllerMemory memory) {
-    return memory
-        .get(Shortage.KIND, group.shortName())
-        .filter(shortage -> shortage.types().equals(group.instanceTypes()));
-  }
-
   /** Returns whether a new shortage was detected. The cluster must then be observed again. */
   boolean detect(ClusterObserver.Observation observation, Guard guard) {
     AtomicBoolean detected = new AtomicBoolean();
@@ -96,7 +67,7 @@ public record CapacityShortageDetector(
       return;
     }
     Instant since = memory.since(MISSING, group.shortName(), now);
-    if (backOff(group, memory, now).isPresent()) {
+    if (Shortage.backOff(group, memory, now).isPresent()) {
       // An earlier invocation may have been killed after it recorded the shortage.
       if (capacityWithoutMissing(group, memory) < group.desired()) {
         capacity.change(group, locked -> lowerDesiredCapacity(locked, memory));
@@ -133,14 +104,14 @@ public record CapacityShortageDetector(
     Group group = locked.group();
     int to = capacityWithoutMissing(group, memory);
     if (to < group.desired()) {
-      locked.setDesiredCapacity(to);
+      locked.lowerDesiredCapacity(to);
     }
     memory.forget(PastIncrease.LAST, group.shortName());
     memory.forget(MISSING, group.shortName());
   }
 
   private void backOffUntil(Group group, String why, ControllerMemory memory) {
-    int consecutive = shortage(group, memory).map(Shortage::inARow).orElse(0);
+    int consecutive = Shortage.of(group, memory).map(Shortage::inARow).orElse(0);
     Duration backoff = BACKOFF.get(Math.min(consecutive, BACKOFF.size() - 1));
     Instant until = clock.instant().plus(backoff).truncatedTo(ChronoUnit.SECONDS);
     String name = group.shortName();

@@ -27,6 +27,9 @@ import dev.apiarist.controller.relief.ReliefStep;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.PastIncrease;
+import dev.apiarist.pass.Purchases;
+import dev.apiarist.pass.Shortage;
 import dev.apiarist.pass.SwarmMemory;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.scheduler.SimulationRuns;
@@ -39,7 +42,6 @@ import dev.apiarist.snapshot.SnapshotWriter;
 import dev.apiarist.snapshot.UsageJson;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
-import dev.apiarist.store.LeaseKeys;
 import dev.apiarist.store.PauseParameter;
 import java.time.Duration;
 import java.time.Instant;
@@ -322,12 +324,10 @@ public final class ClusterObserver {
       // Missing instances are not expected while AWS has none, or while launches are suspended.
       launchBlocked
           .filter(until -> group.suspendedProcesses().contains("Launch"))
-          .or(() -> CapacityShortageDetector.backOff(group, memory, now))
+          .or(() -> Shortage.backOff(group, memory, now))
           .ifPresent(until -> backOff.put(name, until));
-      // The group cools down after several launches were abandoned in a row.
       Stream.concat(
-              clients.leases().claimedUntil(LeaseKeys.coolDown(group.name()), now).stream(),
-              launchBlocked.stream())
+              new Purchases(clients, memory).coolsDownUntil(group).stream(), launchBlocked.stream())
           .max(Comparator.naturalOrder())
           .ifPresent(until -> scaleUpBlocked.put(name, until));
     }

@@ -11,7 +11,8 @@ import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Doubt;
-import dev.apiarist.pass.GroupCapacity;
+import dev.apiarist.pass.Purchases;
+import dev.apiarist.pass.Purchases.Purpose;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -63,11 +64,12 @@ final class HandOver {
                 state
                     .memory()
                     .renew(HANDED_OVER, group.shortName(), Integer.toString(group.desired()));
-                resize(
-                    locked,
+                record(
+                    group,
                     desired,
                     "it shrinks from %d to %d, so that another group gets the work: %s"
                         .formatted(group.desired(), desired, why));
+                locked.lowerDesiredCapacity(desired);
               });
     }
   }
@@ -79,19 +81,24 @@ final class HandOver {
       return;
     }
     Pool pool = state.pool(group);
-    int desired =
-        Math.min(Integer.parseInt(before.get()), group.desired() + pool.max() - pool.desired());
-    if (desired > group.desired()) {
+    Purchases purchases = state.purchases();
+    int count =
+        Math.min(
+            Integer.parseInt(before.get()) - group.desired(),
+            purchases.room(pool, group, Purpose.UNDO_HAND_OVER));
+    if (count > 0 && purchases.whyNot(pool, group, count, Purpose.UNDO_HAND_OVER).isEmpty()) {
+      int desired = group.desired() + count;
       clients
           .capacity()
           .change(
               group,
               locked -> {
-                resize(
-                    locked,
+                record(
+                    group,
                     desired,
                     "it grows from %d to %d again: the launches of another group fail"
                         .formatted(group.desired(), desired));
+                purchases.buy(locked, count, Purpose.UNDO_HAND_OVER);
                 state.memory().forget(HANDED_OVER, group.shortName());
               });
     }
@@ -140,15 +147,11 @@ final class HandOver {
         && context.pool(group).facts().sizes().stream().noneMatch(Group::awaitsWorkers);
   }
 
-  private void resize(GroupCapacity.LockedGroup locked, int desired, String why) {
+  private void record(Group group, int desired, String why) {
     clients
         .journalWriter(DecisionKind.CAPACITY)
         .record(
-            Subject.of(locked.group()),
-            Outcome.DONE,
-            why,
-            Map.of("from", locked.group().desired(), "to", desired));
+            Subject.of(group), Outcome.DONE, why, Map.of("from", group.desired(), "to", desired));
     hasChangedCapacity = true;
-    locked.setDesiredCapacity(desired);
   }
 }

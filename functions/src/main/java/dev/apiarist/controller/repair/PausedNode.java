@@ -11,15 +11,11 @@ import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.group.Group;
-import dev.apiarist.cluster.group.Pool;
-import dev.apiarist.controller.capacity.CapacityShortageDetector;
-import dev.apiarist.controller.capacity.GroupAutoscaler;
-import dev.apiarist.controller.capacity.PastIncrease;
 import dev.apiarist.node.removal.WorkerChooser;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Doubt;
-import dev.apiarist.pass.GroupCapacity;
+import dev.apiarist.pass.Purchases.Purpose;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -163,33 +159,30 @@ record PausedNode(
       return "a new node has joined in its place";
     }
     if (hasPassed(TIME_TO_PLAN, failing.since()) && !isLaunching()) {
-      if (!mayBuy()) {
+      if (!settings().of(group.pool()).scaleUp()
+          || whyFutile().isPresent()
+          || state.purchases().whyNot(state.pool(group), group, 1, Purpose.REPAIR).isPresent()) {
         return whyFutile().orElse("stays: its group cannot get another node now");
       }
-      clients.capacity().change(group, this::buy);
+      clients
+          .capacity()
+          .change(
+              group,
+              locked -> {
+                recordPurchase();
+                state.purchases().buy(locked, 1, Purpose.REPAIR);
+              });
     }
     return "waits for a new node";
   }
 
-  private boolean mayBuy() {
-    Pool pool = state.pool(group);
-    return settings().of(pool.name()).scaleUp()
-        && whyFutile().isEmpty()
-        && pool.roomForReplacements() > 0
-        && !state.memory().has(GroupAutoscaler.REPLACEMENT, pool.name())
-        && CapacityShortageDetector.backOff(group, state.memory(), clients.now()).isEmpty()
-        && GroupCapacity.suspension(clients.groups(), group, "Launch").isEmpty();
-  }
-
-  private void buy(GroupCapacity.LockedGroup locked) {
+  private void recordPurchase() {
     int from = group.desired();
     record(
         DecisionKind.CAPACITY,
         Subject.of(group),
         "it grows from %d to %d: %s %s".formatted(from, from + 1, node.id(), failing.fault()),
         Map.of("from", from, "to", from + 1));
-    state.memory().put(GroupAutoscaler.REPLACEMENT, group.pool(), true);
-    PastIncrease.grow(locked, from + 1, state.memory(), clients.now());
   }
 
   /** A successor that has left again was unneeded, unless the pool is in doubt. */

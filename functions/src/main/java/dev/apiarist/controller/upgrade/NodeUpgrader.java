@@ -12,7 +12,6 @@ import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.cluster.port.EngineCompatibility;
-import dev.apiarist.controller.capacity.CapacityShortageDetector;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.node.lifecycle.LifecycleActions;
 import dev.apiarist.node.removal.NodeRemover;
@@ -20,7 +19,11 @@ import dev.apiarist.node.removal.WorkerChooser;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Doubt;
+import dev.apiarist.pass.Purchases.Limit;
+import dev.apiarist.pass.Purchases.Purpose;
+import dev.apiarist.pass.Purchases.Refusal;
 import dev.apiarist.pass.Quorum;
+import dev.apiarist.pass.Shortage;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -170,8 +173,7 @@ public record NodeUpgrader(ClusterClients clients) {
     private void forgetShortages() {
       state.groups().stream()
           .filter(group -> group.members().stream().anyMatch(outOfDate::contains))
-          .forEach(
-              it -> state.memory().forget(CapacityShortageDetector.Shortage.KIND, it.shortName()));
+          .forEach(it -> state.memory().forget(Shortage.KIND, it.shortName()));
     }
 
     /** Only an operator can have removed the cause of a failure. */
@@ -455,18 +457,22 @@ public record NodeUpgrader(ClusterClients clients) {
     }
 
     private String launch(Group group, int old) {
-      if (CapacityShortageDetector.backOff(group, state.memory(), clients.now()).isPresent()) {
-        stop("AWS has no instances for group " + group.shortName(), group);
+      Optional<Refusal> refusal =
+          state.purchases().whyNot(state.pool(group), group, 1, Purpose.UPGRADE);
+      if (refusal.isPresent() && refusal.get().limit() == Limit.SHORTAGE) {
+        stop(refusal.get().why(), group);
         return "stopped";
       }
       Quorum quorum = Quorum.of(state.nodes());
       if (group.role() == Node.Role.MANAGER && quorum.reachable() < quorum.members()) {
         return "waiting for an unreachable manager";
       }
-      Optional<String> refusal =
-          capacity.add(group, old, upgrade.map(it -> it.request().maxUnavailable()).orElse(0));
-      refusal.ifPresent(why -> skip(group, why, false));
-      return refusal.orElse("launching new nodes");
+      if (refusal.isPresent()) {
+        skip(group, refusal.get().why(), false);
+        return refusal.get().why();
+      }
+      capacity.add(group, old, upgrade.map(it -> it.request().maxUnavailable()).orElse(0));
+      return "launching new nodes";
     }
 
     private Map<InstanceId, String> tooFull(Group group, List<Group.Member> old) {

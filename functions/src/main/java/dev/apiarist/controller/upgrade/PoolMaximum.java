@@ -6,11 +6,11 @@ import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.controller.capacity.ClusterObserver;
-import dev.apiarist.controller.capacity.GroupAutoscaler;
-import dev.apiarist.controller.capacity.PastIncrease;
 import dev.apiarist.node.removal.WorkerChooser;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.PastIncrease;
+import dev.apiarist.pass.Purchases;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -80,7 +80,7 @@ record PoolMaximum(ClusterClients clients, ClusterState state) {
       int unlaunched = size.desired() - Math.max(size.min(), size.instancesInDesiredCapacity());
       if (unlaunched > 0) {
         int desired = size.desired() - Math.min(excess, unlaunched);
-        clients.capacity().change(size, locked -> locked.setDesiredCapacity(desired));
+        clients.capacity().change(size, locked -> locked.lowerDesiredCapacity(desired));
         return;
       }
     }
@@ -88,7 +88,7 @@ record PoolMaximum(ClusterClients clients, ClusterState state) {
     if (replaced.isPresent()) {
       clients
           .capacity()
-          .change(replaced.get(), it -> it.setDesiredCapacity(it.group().desired() - 1));
+          .change(replaced.get(), it -> it.lowerDesiredCapacity(it.group().desired() - 1));
     } else if (!isLaunching(pool) && !state.mustWait(Activity.SURPLUS)) {
       new WorkerChooser(clients).removeAboveMaximum(state, pool, excess);
     }
@@ -130,7 +130,7 @@ record PoolMaximum(ClusterClients clients, ClusterState state) {
 
   private boolean isReplacing(Pool pool) {
     return pool.desired() <= pool.max() + Group.REPLACEMENTS
-        && (state.memory().has(GroupAutoscaler.REPLACEMENT, pool.name())
+        && (state.memory().has(Purchases.REPLACEMENT, pool.name())
             || pool.members().stream()
                 .flatMap(it -> state.nodeOf(it.instance()).stream())
                 .map(it -> it.id().value())

@@ -2,11 +2,11 @@ package dev.apiarist.controller.upgrade;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
-import dev.apiarist.controller.capacity.PastIncrease;
 import dev.apiarist.node.removal.GroupReconciler;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
-import dev.apiarist.pass.GroupCapacity;
+import dev.apiarist.pass.PastIncrease;
+import dev.apiarist.pass.Purchases.Purpose;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
@@ -49,41 +49,34 @@ record UpgradeCapacity(ClusterClients clients, ClusterState state) {
    * Launches the next replacements: one manager, or a tenth of the workers.
    *
    * @param requested the operator's limit for workers; 0 for the default
-   * @return why the group cannot get any
    */
-  Optional<String> add(Group group, int old, int requested) {
+  void add(Group group, int old, int requested) {
     // The maximum and a tenth count all sizes of a group together.
     int pool = state.pool(group).desired();
     int step =
         group.role() == Node.Role.MANAGER ? 1 : requested > 0 ? requested : Math.max(1, pool / 10);
-    int room = state.pool(group).roomForReplacements();
-    int to = group.desired() + Math.min(room, Math.min(old, step));
-    Optional<String> refusal = GroupCapacity.suspension(clients.groups(), group, "Launch");
-    if (refusal.isEmpty()) {
-      clients
-          .capacity()
-          .change(
-              group,
-              locked -> {
-                clients
-                    .journalWriter(DecisionKind.UPGRADE)
-                    .record(
-                        Subject.of(group),
-                        Outcome.DONE,
-                        "it gets new nodes that replace out-of-date ones",
-                        Map.of("from", group.desired(), "to", to, "outOfDate", old));
-                PastIncrease increase = new PastIncrease(group.desired(), to, clients.now());
-                state.memory().put(PastIncrease.LAST, group.shortName(), increase);
-                state.memory().put(PastIncrease.FOR_UPGRADE, group.shortName(), increase);
-                locked.setDesiredCapacity(to);
-              });
-    }
-    return refusal;
+    int room = state.purchases().room(state.pool(group), group, Purpose.UPGRADE);
+    int count = Math.min(room, Math.min(old, step));
+    int to = group.desired() + count;
+    clients
+        .capacity()
+        .change(
+            group,
+            locked -> {
+              clients
+                  .journalWriter(DecisionKind.UPGRADE)
+                  .record(
+                      Subject.of(group),
+                      Outcome.DONE,
+                      "it gets new nodes that replace out-of-date ones",
+                      Map.of("from", group.desired(), "to", to, "outOfDate", old));
+              state.purchases().buy(locked, count, Purpose.UPGRADE);
+            });
   }
 
   /** Gives up the additional capacity. Its instances then leave as a surplus. */
   void restore(Group group, int before) {
     state.memory().restart(GroupReconciler.OWN_SURPLUS, group.shortName());
-    clients.capacity().change(group, locked -> locked.setDesiredCapacity(before));
+    clients.capacity().change(group, locked -> locked.lowerDesiredCapacity(before));
   }
 }

@@ -131,7 +131,7 @@ record LaunchAbandoner(ClusterClients clients, LifecycleActions actions) {
     if (lowered < group.desired() && clients.groups().refreshInProgress(group.name())) {
       desired += " (an instance refresh is in progress)";
     } else if (lowered < group.desired()) {
-      locked.setDesiredCapacity(lowered);
+      locked.lowerDesiredCapacity(lowered);
       desired = "is lowered to " + lowered;
     }
     clients

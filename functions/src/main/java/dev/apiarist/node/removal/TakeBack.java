@@ -49,7 +49,7 @@ public record TakeBack(
           Outcome.DONE,
           "it keeps surplus instances: " + increase.why(),
           Map.of("from", group.desired(), "to", desired));
-      locked.setDesiredCapacity(desired);
+      locked.keepSurplus(desired - group.desired());
     }
     nodes.forEach(node -> rollBack(node, group, increase.why()));
   }

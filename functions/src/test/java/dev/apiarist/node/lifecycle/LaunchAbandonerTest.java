@@ -12,6 +12,7 @@ import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.fake.FakeAutoScalingGroups;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ManagerDirectory;
+import dev.apiarist.pass.Purchases;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.LeaseKeys;
@@ -147,7 +148,8 @@ class LaunchAbandonerTest {
           () ->
               cluster.request(
                   group -> {
-                    group.setDesiredCapacity(3);
+                    new Purchases(cluster.clients(), cluster.clients().memory())
+                        .buy(group.own(), 3 - group.pool().desired(), Purchases.Purpose.REQUEST);
                     return group;
                   }));
       fail(third, "c");

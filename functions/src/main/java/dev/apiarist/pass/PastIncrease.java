@@ -1,8 +1,6 @@
-package dev.apiarist.controller.capacity;
+package dev.apiarist.pass;
 
 import dev.apiarist.json.Json;
-import dev.apiarist.pass.GroupCapacity;
-import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,14 +21,6 @@ public record PastIncrease(int from, int to, Instant at) {
   public static final Kind<PastIncrease> FOR_UPGRADE =
       new Kind<>(
           "UPGRADE_GROWTH", "nodes", Duration.ofDays(365), PastIncrease::read, PastIncrease::write);
-
-  /** Raises a group's desired capacity, in a way that can be undone if AWS has no instances. */
-  public static void grow(
-      GroupCapacity.LockedGroup locked, int to, ControllerMemory memory, Instant now) {
-    memory.put(
-        LAST, locked.group().shortName(), new PastIncrease(locked.group().desired(), to, now));
-    locked.setDesiredCapacity(to);
-  }
 
   private static PastIncrease read(Map<String, @Nullable Object> tree) {
     return new PastIncrease(

@@ -1,0 +1,175 @@
+package dev.apiarist.pass;
+
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.Pool;
+import dev.apiarist.pass.GroupCapacity.LockedGroup;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.ControllerMemory.Kind;
+import dev.apiarist.store.LeaseKeys;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides whether a group may grow, and buys its nodes. No other class does. Plans get the same
+ * facts in their snapshot, so that they choose a group that may grow.
+ */
+public record Purchases(ClusterClients clients, ControllerMemory memory) {
+  /** A pool has lately got a node in place of an expensive or a failing one. */
+  public static final Kind<Boolean> REPLACEMENT =
+      Kind.present("REPLACEMENT", Duration.ofHours(1)).in("unneeded");
+
+  /** What can keep a group from growing, in the order of the checks. */
+  public enum Limit {
+    /** Ignoring it allows only {@link Group#REPLACEMENTS} more nodes. */
+    MAXIMUM,
+    CEILING,
+    RECENT_REPLACEMENT,
+    SHORTAGE,
+    /** Launches are suspended, or an instance refresh is running. */
+    SUSPENSION,
+    /** Several instances in a row have failed to join. */
+    COOL_DOWN
+  }
+
+  /** What the nodes are for. */
+  public enum Purpose {
+    /** Pending tasks, headroom, a relief or a takeover. */
+    WORK,
+    REQUEST,
+    /** A cheaper node, or a node of the preferred group. */
+    SAVING,
+    REPAIR,
+    UPGRADE,
+    /** A group gets back the capacity that it gave up for another group. */
+    UNDO_HAND_OVER;
+
+    /** A replacement exceeds the maximum and the ceiling only until the old node has left. */
+    private Set<Limit> ignoredLimits() {
+      return switch (this) {
+        case WORK -> Set.of();
+        case REQUEST -> Set.of(Limit.SHORTAGE);
+        case SAVING -> Set.of(Limit.MAXIMUM, Limit.CEILING);
+        case REPAIR, UPGRADE -> Set.of(Limit.MAXIMUM, Limit.CEILING, Limit.COOL_DOWN);
+        case UNDO_HAND_OVER ->
+            Set.of(Limit.CEILING, Limit.SHORTAGE, Limit.SUSPENSION, Limit.COOL_DOWN);
+      };
+    }
+
+    private boolean heeds(Limit limit) {
+      return !ignoredLimits().contains(limit);
+    }
+  }
+
+  /**
+   * Why a group does not grow.
+   *
+   * @param until the end of a backoff or a cool-down
+   */
+  public record Refusal(Limit limit, String why, Optional<Instant> until) {
+    private Refusal(Limit limit, String why) {
+      this(limit, why, Optional.empty());
+    }
+  }
+
+  /** Returns how many more nodes of a size the maximum and the ceiling allow. */
+  public int room(Pool pool, Group size, Purpose purpose) {
+    return Math.min(roomBelowMaximum(pool, purpose), roomBelowCeiling(pool, size, purpose));
+  }
+
+  /** Returns why a pool may not get so many nodes of a size now. */
+  public Optional<Refusal> whyNot(Pool pool, Group size, int count, Purpose purpose) {
+    return whyNoRoom(pool, size, count, purpose)
+        .or(() -> recentReplacement(pool.name(), purpose))
+        .or(() -> shortage(size, purpose))
+        .or(() -> suspension(size, purpose))
+        .or(() -> coolDown(size, purpose));
+  }
+
+  /**
+   * Raises the desired capacity. Ask {@link #whyNot} and write the journal first. The facts precede
+   * the change, so that a killed controller does not buy twice.
+   */
+  public void buy(LockedGroup locked, int count, Purpose purpose) {
+    Group group = locked.group();
+    PastIncrease increase =
+        new PastIncrease(group.desired(), group.desired() + count, clients.now());
+    if (purpose == Purpose.SAVING || purpose == Purpose.REPAIR) {
+      memory.put(REPLACEMENT, group.pool(), true);
+    }
+    // A shortage undoes only an increase that is noted here.
+    if (purpose != Purpose.REQUEST && purpose != Purpose.UNDO_HAND_OVER) {
+      memory.put(PastIncrease.LAST, group.shortName(), increase);
+    }
+    if (purpose == Purpose.UPGRADE) {
+      memory.put(PastIncrease.FOR_UPGRADE, group.shortName(), increase);
+    }
+    locked.setDesiredCapacity(increase.to());
+  }
+
+  /** Returns why so many nodes exceed the {@link #room}. */
+  public Optional<Refusal> whyNoRoom(Pool pool, Group size, int count, Purpose purpose) {
+    if (count > roomBelowMaximum(pool, purpose)) {
+      return Optional.of(new Refusal(Limit.MAXIMUM, "its maximum is " + pool.max()));
+    }
+    if (count > roomBelowCeiling(pool, size, purpose)) {
+      String why = StoredPrice.ceiling(pool, memory).whyNoRoom(size, Group::desired);
+      return Optional.of(new Refusal(Limit.CEILING, why));
+    }
+    return Optional.empty();
+  }
+
+  private static int roomBelowMaximum(Pool pool, Purpose purpose) {
+    int beyond = purpose.heeds(Limit.MAXIMUM) ? 0 : Group.REPLACEMENTS;
+    return Math.max(0, pool.max() + beyond - pool.desired());
+  }
+
+  private int roomBelowCeiling(Pool pool, Group size, Purpose purpose) {
+    return purpose.heeds(Limit.CEILING)
+        ? StoredPrice.ceiling(pool, memory).room(size, Group::desired)
+        : Integer.MAX_VALUE;
+  }
+
+  /** Savings and repairs buy for a pool at most once an hour. */
+  public Optional<Refusal> recentReplacement(String pool, Purpose purpose) {
+    if ((purpose == Purpose.SAVING || purpose == Purpose.REPAIR) && memory.has(REPLACEMENT, pool)) {
+      return Optional.of(
+          new Refusal(Limit.RECENT_REPLACEMENT, "it got a replacement within the last hour"));
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Refusal> shortage(Group size, Purpose purpose) {
+    if (!purpose.heeds(Limit.SHORTAGE)) {
+      return Optional.empty();
+    }
+    String why = "AWS has no instances for group " + size.shortName();
+    return Shortage.backOff(size, memory, clients.now())
+        .map(until -> new Refusal(Limit.SHORTAGE, why, Optional.of(until)));
+  }
+
+  private Optional<Refusal> suspension(Group size, Purpose purpose) {
+    if (!purpose.heeds(Limit.SUSPENSION)) {
+      return Optional.empty();
+    }
+    return GroupCapacity.suspension(clients.groups(), size, "Launch")
+        .map(why -> new Refusal(Limit.SUSPENSION, why));
+  }
+
+  private Optional<Refusal> coolDown(Group size, Purpose purpose) {
+    if (!purpose.heeds(Limit.COOL_DOWN)) {
+      return Optional.empty();
+    }
+    return coolsDownUntil(size)
+        .map(
+            until ->
+                new Refusal(
+                    Limit.COOL_DOWN, "it cools down after failed joins", Optional.of(until)));
+  }
+
+  /** Returns the end of a group's {@link Limit#COOL_DOWN}. */
+  public Optional<Instant> coolsDownUntil(Group size) {
+    return clients.leases().claimedUntil(LeaseKeys.coolDown(size.name()), clients.now());
+  }
+}
