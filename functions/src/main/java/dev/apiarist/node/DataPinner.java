@@ -2,21 +2,20 @@ package dev.apiarist.node;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 
 /** Points each {@link DataPin} at the node of its task, and lifts it when that node is gone. */
-public record DataPinner(JournalWriter journal, InstantSource clock) {
+public record DataPinner(JournalWriter journal) {
   public void run(ClusterState state, Guard guard) {
     for (Service service : state.services()) {
       DataPin.of(service)
@@ -41,9 +40,7 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
 
   /** Swarm keeps a task whose node meets the new constraints. */
   private Optional<Node> settledNode(ClusterState state, Service service) {
-    if (!DataPin.isNeededBy(service)
-        || service.isUpdating()
-        || StackDeployment.isInProgress(service, state.services(), clock.instant())) {
+    if (!DataPin.isNeededBy(service) || !state.writes().allow(service, Write.DATA_PIN)) {
       return Optional.empty();
     }
     return state.tasksOf(service).stream()

@@ -15,6 +15,7 @@ import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.cluster.change.ScalingRestrictions;
+import dev.apiarist.cluster.change.ServiceWrites;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.cluster.group.NodeTemplate;
@@ -91,6 +92,7 @@ public final class ClusterState {
   private @Nullable NodeRecheck recheck;
   private @Nullable Map<NodeId, List<UnfinishedWork>> work;
   private @Nullable List<Service> services;
+  private @Nullable Map<String, Instant> stackLocks;
   private @Nullable Map<ServiceId, List<Task>> tasksByService;
   private @Nullable ClusterSnapshot takeoverSnapshot;
   private Duration readDuration = Duration.ZERO;
@@ -493,6 +495,17 @@ public final class ClusterState {
       services = new ArrayList<>(swarmState().services());
     }
     return services;
+  }
+
+  public ServiceWrites writes() {
+    return new ServiceWrites(swarmState(), services(), this::stackLocks, clients.now());
+  }
+
+  private Map<String, Instant> stackLocks() {
+    if (stackLocks == null) {
+      stackLocks = swarm().stackLocks();
+    }
+    return stackLocks;
   }
 
   public Service refresh(Service changed) {

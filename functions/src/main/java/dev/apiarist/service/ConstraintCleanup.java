@@ -4,7 +4,7 @@ import dev.apiarist.cluster.EvacuationConstraints;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.UpdateStatus;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.FinishingTasks;
+import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.store.Subject;
@@ -25,16 +25,16 @@ public final class ConstraintCleanup {
   public static void run(ClusterState state, Guard guard) {
     for (Service service : state.services()) {
       Set<String> removable = removable(service, state.tasksOf(service));
-      if (!removable.isEmpty() && !waitsForTask(state, service)) {
+      if (!removable.isEmpty() && mayWrite(state, service)) {
         guard.run(Subject.of(service), () -> state.swarm().removeConstraints(service, removable));
       }
     }
   }
 
   /** Only the constraints of an evacuation do harm while they stay. */
-  private static boolean waitsForTask(ClusterState state, Service service) {
-    return service.evacuation().isEmpty()
-        && !new FinishingTasks(state.swarmState(), state.gate().now()).allowWrite(service);
+  private static boolean mayWrite(ClusterState state, Service service) {
+    return service.evacuation().isPresent()
+        || state.writes().allow(service, Write.CONSTRAINT_CLEANUP);
   }
 
   private static Set<String> removable(Service service, List<Task> tasks) {
@@ -44,8 +44,7 @@ public final class ConstraintCleanup {
           ? service.evacuation().get().constraints()
           : Set.of();
     }
-    return !service.isUpdating()
-            && service.constraints().contains(EvacuationConstraints.EVERYWHERE)
+    return service.constraints().contains(EvacuationConstraints.EVERYWHERE)
             && tasks.stream().filter(Task::isDesired).allMatch(task -> isKept(service, task))
         ? Set.of(EvacuationConstraints.EVERYWHERE)
         : Set.of();

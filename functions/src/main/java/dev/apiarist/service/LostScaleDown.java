@@ -2,9 +2,8 @@ package dev.apiarist.service;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.FinishingTasks;
+import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -14,7 +13,6 @@ import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +23,7 @@ import java.util.Set;
  * remove it, and does not try again (moby/swarmkit {@code
  * manager/orchestrator/replicated/services.go}: {@code setTasksDesiredState}).
  */
-public record LostScaleDown(JournalWriter.Factory journals, InstantSource clock) {
+public record LostScaleDown(JournalWriter.Factory journals) {
   /** Since when a version of a service has had more tasks than replicas. */
   public static final Kind<Instant> TOO_MANY_TASKS =
       Kind.since("TOO_MANY_TASKS", Duration.ofHours(1));
@@ -34,12 +32,11 @@ public record LostScaleDown(JournalWriter.Factory journals, InstantSource clock)
     Set<String> found = new HashSet<>();
     for (Service service : state.services()) {
       if (hasTooMany(service, state.tasksOf(service))
-          && !StackDeployment.isInProgress(service, state.services(), clock.instant())) {
+          && state.writes().allow(service, Write.REPEATED_SCALE_DOWN)) {
         String key = service.id() + "#" + service.version();
         found.add(key);
         if (state.memory().hasLasted(ClusterState.MINUTE, TOO_MANY_TASKS, key)
-            && !hasTaskOnDrainedNode(state, service)
-            && new FinishingTasks(state.swarmState(), clock.instant()).allowWrite(service)) {
+            && !hasTaskOnDrainedNode(state, service)) {
           guard.run(Subject.of(service), () -> repeat(state, service));
         }
       }
@@ -59,8 +56,6 @@ public record LostScaleDown(JournalWriter.Factory journals, InstantSource clock)
   private static boolean hasTooMany(Service service, List<Task> tasks) {
     List<Task> active = tasks.stream().filter(Task::isActive).toList();
     return active.size() > service.replicas().orElse(Integer.MAX_VALUE)
-        && !service.isUpdating()
-        && !service.hasSurge()
         && active.stream().allMatch(it -> it.isRunning() || it.isAsleep() || it.isPending())
         && active.stream().map(Task::slot).distinct().count() > service.replicas().getAsInt();
   }

@@ -11,13 +11,13 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.UpdateConfig;
-import dev.apiarist.cluster.change.FinishingTasks;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.change.Rollback;
+import dev.apiarist.cluster.change.ServiceWrites;
+import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.settings.UsePolicy.Relieve;
 import java.time.Duration;
@@ -89,8 +89,8 @@ final class RestartBlockers {
             kind(service)
                 .or(() -> keepsNode(service))
                 .or(() -> updateConfig(service))
+                .or(() -> writeWaits(service))
                 .or(() -> state(service))
-                .or(() -> finishingTask(service))
                 .or(() -> rest(service, ReliefPlan.REPEAT_AFTER)));
   }
 
@@ -201,11 +201,6 @@ final class RestartBlockers {
   }
 
   private Optional<Obstacle> state(Service service) {
-    if (service.isUpdating()
-        || service.hasSurge()
-        || StackDeployment.isInProgress(service, context.swarm.services(), context.now)) {
-      return because(service, "is being updated", "let the update end, or roll it back");
-    }
     List<Task> tasks = loads.tasksOf(service.id()).values().stream().flatMap(List::stream).toList();
     if (tasks.size() != service.replicas().orElse(0) || !tasks.stream().allMatch(Task::isRunning)) {
       return because(
@@ -216,10 +211,17 @@ final class RestartBlockers {
         : Optional.empty();
   }
 
-  private Optional<Obstacle> finishingTask(Service service) {
-    return new FinishingTasks(context.observed, context.now)
-        .atRisk(service)
-        .map(it -> new Obstacle(it.describe(), "wait until the task has stopped"));
+  /** A snapshot has no locks of stacks. */
+  private Optional<Obstacle> writeWaits(Service service) {
+    Optional<ServiceWrites.Wait> wait =
+        new ServiceWrites(context.observed, context.swarm.services(), Map::of, context.now)
+            .whyWait(service, Write.RELIEF);
+    if (wait.isEmpty()) {
+      return Optional.empty();
+    }
+    return wait.get().cause() == ServiceWrites.Cause.FINISHING_TASK
+        ? Optional.of(new Obstacle(wait.get().why(), "wait until the task has stopped"))
+        : because(service, "is being updated", "let the update end, or roll it back");
   }
 
   /** Present while relief has restarted the service too often to do so again. */

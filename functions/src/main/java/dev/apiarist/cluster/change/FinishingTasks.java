@@ -46,10 +46,6 @@ public record FinishingTasks(SwarmState swarm, Instant now) {
     return atRisk(service).filter(_ -> now.isBefore(waitingSince.plus(service.stopGracePeriod())));
   }
 
-  public boolean allowWrite(Service service) {
-    return atRisk(service).isEmpty();
-  }
-
   private boolean isOnLiveNode(Task task) {
     return swarm.nodes().stream()
         .anyMatch(it -> it.state() != Node.State.DOWN && task.node().equals(Optional.of(it.id())));

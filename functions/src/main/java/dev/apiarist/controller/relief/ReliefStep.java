@@ -14,16 +14,15 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.change.Activity;
-import dev.apiarist.cluster.change.FinishingTasks;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.change.Rollback;
+import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.node.removal.NodeRemover;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -207,11 +206,8 @@ public final class ReliefStep {
 
   /** The plan has checked the service as it was then. */
   private boolean isUnchanged(Service service) {
-    return !service.isUpdating()
-        && !service.hasSurge()
-        && new FinishingTasks(state.swarmState(), now).allowWrite(service)
-        && service.deployedAt().filter(it -> !it.isBefore(relief.since())).isEmpty()
-        && !StackDeployment.isInProgress(service, state.services(), now);
+    return service.deployedAt().filter(it -> !it.isBefore(relief.since())).isEmpty()
+        && state.writes().allow(service, Write.RELIEF);
   }
 
   private void force(Service service, Relief.Move move) {

@@ -6,11 +6,10 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.FinishingTasks;
 import dev.apiarist.cluster.change.Removal;
+import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.NodeLifecyclePolicy;
@@ -114,9 +113,7 @@ public record ServiceEvacuator(
         moving.stream()
             .filter(
                 service ->
-                    (canWait
-                            && StackDeployment.isInProgress(
-                                service, state.services(), clock.instant()))
+                    (canWait && !state.writes().allow(service, Write.SURGE))
                         || startElsewhere(state, service, leaving, subject(node, machine)))
             .map(Service::name)
             .toList();
@@ -141,7 +138,7 @@ public record ServiceEvacuator(
    * Starts the tasks that a service has on leaving nodes elsewhere, unless a deployment would fail.
    */
   public void surge(ClusterState state, Service service, Subject subject) {
-    if (!StackDeployment.isInProgress(service, state.services(), clock.instant())) {
+    if (state.writes().allow(service, Write.SURGE)) {
       startElsewhere(state, service, leaving(state), subject);
     }
   }
@@ -150,20 +147,18 @@ public record ServiceEvacuator(
   public void prolongSurges(ClusterState state) {
     Instant now = clock.instant();
     for (Service service : List.copyOf(state.services())) {
-      service
-          .surge()
-          .filter(surge -> surge.until().isBefore(now.plus(Surge.TIMEOUT.dividedBy(2))))
-          .filter(_ -> isMovable(service) && isMoving(state, service))
+      Optional<Surge> ending =
+          service.surge().filter(it -> it.until().isBefore(now.plus(Surge.TIMEOUT.dividedBy(2))));
+      if (ending.isPresent()
+          && isMovable(service)
+          && isMoving(state, service)
           // Swarm would never retry a pending task after the update:
           // https://github.com/moby/moby/issues/53722
-          .filter(_ -> state.tasksOf(service).stream().noneMatch(Task::isPending))
-          .filter(_ -> !StackDeployment.isInProgress(service, state.services(), now))
-          .filter(_ -> new FinishingTasks(state.swarmState(), now).allowWrite(service))
-          .ifPresent(
-              surge -> {
-                state.swarm().beginSurge(service, surge.extra(), now.plus(Surge.TIMEOUT));
-                state.refresh(service);
-              });
+          && state.tasksOf(service).stream().noneMatch(Task::isPending)
+          && state.writes().allow(service, Write.LONGER_SURGE)) {
+        state.swarm().beginSurge(service, ending.get().extra(), now.plus(Surge.TIMEOUT));
+        state.refresh(service);
+      }
     }
   }
 

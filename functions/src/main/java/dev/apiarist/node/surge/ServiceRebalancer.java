@@ -6,12 +6,12 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.FinishingTasks;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.cluster.change.ServiceWrites;
+import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.scheduler.Constraint;
@@ -51,6 +51,7 @@ public final class ServiceRebalancer {
   private static final Duration REPEAT_AFTER = Duration.ofHours(2);
 
   private static final int MAX_MOVES = 50;
+  private static final String FINISHING = "waits, because a task is finishing its work";
   private static final Duration RENEW_AFTER = Duration.ofMinutes(5);
 
   /** An instance joined recently; services can still be rebalanced onto its node. */
@@ -72,7 +73,7 @@ public final class ServiceRebalancer {
     /** The decision must wait, maybe because Apiarist is moving tasks to this node. */
     record Unsettled(String reason) implements Balance {}
 
-    static Balance of(ClusterState state, Service service, Node newNode, Instant now) {
+    static Balance of(ClusterState state, Service service, Node newNode) {
       if (service.mode() != Service.Mode.REPLICATED) {
         return new Keep("only replicated services are rescheduled");
       }
@@ -101,9 +102,6 @@ public final class ServiceRebalancer {
       }
       if (!service.restartsTasks()) {
         return new Keep("its tasks are not restarted (restart condition none)");
-      }
-      if (isBeingDeployed(state, service, now)) {
-        return new Unsettled("its stack is being deployed");
       }
       String rolled =
           needsUpdateForPreferences(state, service) ? "it has placement preferences" : "";
@@ -160,14 +158,6 @@ public final class ServiceRebalancer {
         .anyMatch(it -> used.stream().map(it::value).distinct().count() > 1);
   }
 
-  private static boolean isBeingDeployed(ClusterState state, Service service, Instant now) {
-    return StackDeployment.isInProgress(service, state.services(), now)
-        || Optional.ofNullable(service.labels().get(StackDeployment.NAMESPACE))
-            .map(stack -> state.swarm().stackLocks().get(stack))
-            .filter(now::isBefore)
-            .isPresent();
-  }
-
   private Optional<String> spreadUpdated(
       ClusterState state, List<Service> services, UpdatedServices updated) {
     for (Service service : services) {
@@ -189,11 +179,9 @@ public final class ServiceRebalancer {
 
   /** The tasks of a leaving node may need the room. */
   private boolean maySpreadNow(ClusterState state, Service service) {
-    return !service.isUpdating()
-        && !service.hasSurge()
-        && state.nodes().stream().noneMatch(Node::isBeingVacated)
-        && whyWait(state, service).isEmpty()
-        && !isBeingDeployed(state, service, clock.instant());
+    return state.nodes().stream().noneMatch(Node::isBeingVacated)
+        && whyPostpone(state, service).isEmpty()
+        && state.writes().allow(service, Write.REBALANCING);
   }
 
   /** One task is known to have room, and is enough to survive the loss of a node. */
@@ -268,18 +256,25 @@ public final class ServiceRebalancer {
             .anyMatch(service -> decide(state, service, newNode) instanceof Balance.Postponed);
   }
 
-  private Optional<String> whyWait(ClusterState state, Service service) {
-    if (hasFinishingTask(state, service)) {
-      return Optional.of("waits, because a task is finishing its work");
+  /** Empty if the tasks may move now. */
+  private static Optional<Balance> whyWait(ClusterState state, Service service) {
+    Optional<ServiceWrites.Wait> wait = state.writes().whyWait(service, Write.REBALANCING);
+    if (wait.isEmpty()) {
+      return whyPostpone(state, service).map(Balance.Postponed::new);
     }
-    return askGate(state, service).map(Gate.Wait::why);
+    return Optional.of(
+        wait.get().cause() == ServiceWrites.Cause.FINISHING_TASK
+            ? new Balance.Postponed(FINISHING)
+            : new Balance.Unsettled(wait.get().why()));
   }
 
-  /** If this pass has scaled the service down, it still shows the surplus tasks as running. */
-  private boolean hasFinishingTask(ClusterState state, Service service) {
+  private static Optional<String> whyPostpone(ClusterState state, Service service) {
+    // If this pass has scaled the service down, it still shows the surplus tasks as running.
     long active = state.tasksOf(service).stream().filter(Task::isActive).count();
-    return (service.currentRevision().stopsSlowly() && active > service.tasks().orElse(0))
-        || !new FinishingTasks(state.swarmState(), clock.instant()).allowWrite(service);
+    if (service.currentRevision().stopsSlowly() && active > service.tasks().orElse(0)) {
+      return Optional.of(FINISHING);
+    }
+    return askGate(state, service).map(Gate.Wait::why);
   }
 
   /** Any task of the service may be stopped, so the groups of all its nodes must allow it. */
@@ -297,7 +292,7 @@ public final class ServiceRebalancer {
 
   private Balance decide(ClusterState state, Service service, Node newNode) {
     Optional<Boolean> move = state.memory().get(REBALANCED, key(newNode, service));
-    Balance balance = Balance.of(state, service, newNode, clock.instant());
+    Balance balance = Balance.of(state, service, newNode);
     // If the function was killed, the move may not have started, so it is tried again.
     if (move.orElse(false) && balance instanceof Balance.Move again) {
       return new Balance.Keep(
@@ -306,7 +301,7 @@ public final class ServiceRebalancer {
                   again.taskDistribution().onNewNode(), again.taskDistribution().onBusiestNode()));
     }
     if (balance instanceof Balance.Move) {
-      return whyWait(state, service).<Balance>map(Balance.Postponed::new).orElse(balance);
+      return whyWait(state, service).orElse(balance);
     }
     return balance instanceof Balance.Keep && move.isPresent() ? new Balance.Keep("") : balance;
   }

@@ -8,12 +8,11 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
-import dev.apiarist.cluster.change.FinishingTasks;
+import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.scheduler.Constraint;
@@ -62,21 +61,21 @@ public record SurgeCleanup(JournalWriter.Factory journals, InstantSource clock) 
   public void end(ClusterState state, Guard guard) {
     for (Service service : state.services()) {
       if (service.hasSurge()
-          && !service.isUpdating()
           // A label that no longer matches the replicas must go before they match it again.
           && (service.surge().isEmpty() || !ServiceEvacuator.awaitsDrain(state, service))
-          && !waitsForDeployment(state, service)
           // Even such a label waits: a lost job is likelier than a return to the same number.
-          && new FinishingTasks(state.swarmState(), clock.instant()).allowWrite(service)) {
+          && mayEnd(state, service)) {
         guard.run(Subject.of(service), () -> end(state, service));
       }
     }
   }
 
-  private boolean waitsForDeployment(ClusterState state, Service service) {
-    Instant now = clock.instant();
-    return service.surge().map(surge -> now.isBefore(surge.until())).orElse(true)
-        && StackDeployment.isInProgress(service, state.services(), now);
+  private boolean mayEnd(ClusterState state, Service service) {
+    boolean isOverdue =
+        service.surge().filter(it -> !clock.instant().isBefore(it.until())).isPresent();
+    return state
+        .writes()
+        .allow(service, isOverdue ? Write.END_OF_OVERDUE_SURGE : Write.END_OF_SURGE);
   }
 
   private void end(ClusterState state, Service service) {
