@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.fake.FakeAutoScalingGroups;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -206,6 +208,28 @@ class NodeScalerInterruptionTest {
     assertThat(bench.journal.decisions())
         .filteredOn(it -> it.isAbout("web"))
         .anyMatch(it -> it.reason().equals("it comes back: more nodes were requested"));
+  }
+
+  @Test
+  void aRequestLaunchesANodeWhileAFailingOneLeaves() {
+    TestWebhook bench = withLeavingNodes(0);
+    Node worker =
+        bench.swarm.nodes().stream()
+            .filter(it -> it.role() == Node.Role.WORKER)
+            .findFirst()
+            .orElseThrow();
+    FailingNode fault =
+        new FailingNode(Optional.empty(), bench.clock.instant(), Set.of(), true, "full");
+    Node paused = bench.swarm.changeNode(worker.id(), fault.pause());
+    bench.swarm.changeNode(
+        worker.id(),
+        Removal.begin(paused, Removal.Cause.UNNEEDED, bench.clock.instant()).change(Map.of()));
+    int before = bench.asg.view().stream().mapToInt(Group::desired).sum();
+
+    send(bench, "/v1/scale-nodes?type=worker&scale=up", "a");
+
+    assertThat(bench.asg.view().stream().mapToInt(Group::desired).sum()).isEqualTo(before + 1);
+    assertThat(bench.swarm.node(worker.id())).matches(Removal::isLeaving);
   }
 
   /** Sends a notification until it succeeds, then repeats it once. */
