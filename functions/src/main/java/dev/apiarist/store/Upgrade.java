@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the groups whose out-of-date nodes stay, and why
  * @param blocked those of them that were skipped because of what runs on their nodes
  * @param isWaiting whether it moves nothing for now, as when it waits for a job
- * @param lacksRoom whether a group was skipped because of its maximum, so that it ends as failed
+ * @param lacksRoom whether a group was skipped for lack of room or of new nodes, so that it ends as
+ *     failed
  */
 public record Upgrade(
     Request request,

@@ -468,8 +468,7 @@ public record NodeUpgrader(ClusterClients clients) {
         return "waiting for an unreachable manager";
       }
       if (refusal.isPresent()) {
-        skip(group, refusal.get().why(), false);
-        return refusal.get().why();
+        return refuse(group, refusal.get().why());
       }
       capacity.add(group, old, upgrade.map(it -> it.request().maxUnavailable()).orElse(0));
       return "launching new nodes";

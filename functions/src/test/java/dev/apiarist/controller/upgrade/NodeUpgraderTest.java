@@ -489,6 +489,18 @@ class NodeUpgraderTest {
     }
 
     @Test
+    void failsIfAGroupCannotLaunch() {
+      cluster.asg.suspend(cluster.managers, "Launch");
+      cluster.asg.setRefreshing(cluster.web, true);
+      start(false);
+      cluster.run(Duration.ofMinutes(1));
+
+      assertThat(upgrade().status()).isEqualTo(Status.STOPPED);
+      assertThat(upgrade().progress())
+          .contains("managers: its process Launch is suspended", "web: an instance refresh");
+    }
+
+    @Test
     void stopsWhenAwsHasNoInstances() {
       Shortage shortage =
           new Shortage(
