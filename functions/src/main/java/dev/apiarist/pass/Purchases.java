@@ -20,6 +20,10 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
   public static final Kind<Boolean> REPLACEMENT =
       Kind.present("REPLACEMENT", Duration.ofHours(1)).in("unneeded");
 
+  /** That node was for a repair. */
+  private static final Kind<Boolean> REPAIR_PURCHASE =
+      Kind.present("REPAIR_PURCHASE", REPLACEMENT.lifetime()).in("unneeded");
+
   /** What can keep a group from growing, in the order of the checks. */
   public enum Limit {
     /** Ignoring it allows only {@link Group#REPLACEMENTS} more nodes. */
@@ -96,7 +100,10 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
     PastIncrease increase =
         new PastIncrease(group.desired(), group.desired() + count, clients.now());
     if (purpose == Purpose.SAVING || purpose == Purpose.REPAIR) {
-      memory.put(REPLACEMENT, group.pool(), true);
+      memory.renew(REPLACEMENT, group.pool(), true);
+    }
+    if (purpose == Purpose.REPAIR) {
+      memory.put(REPAIR_PURCHASE, group.pool(), true);
     }
     // A shortage undoes only an increase that is noted here.
     if (purpose != Purpose.REQUEST && purpose != Purpose.UNDO_HAND_OVER) {
@@ -131,9 +138,10 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
         : Integer.MAX_VALUE;
   }
 
-  /** Savings and repairs buy for a pool at most once an hour. */
+  /** A saving waits for an hour after a saving or a repair. A repair waits only after a repair. */
   public Optional<Refusal> recentReplacement(String pool, Purpose purpose) {
-    if ((purpose == Purpose.SAVING || purpose == Purpose.REPAIR) && memory.has(REPLACEMENT, pool)) {
+    if ((purpose == Purpose.SAVING && memory.has(REPLACEMENT, pool))
+        || (purpose == Purpose.REPAIR && memory.has(REPAIR_PURCHASE, pool))) {
       return Optional.of(
           new Refusal(Limit.RECENT_REPLACEMENT, "it got a replacement within the last hour"));
     }

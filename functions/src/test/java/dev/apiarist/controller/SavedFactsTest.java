@@ -68,6 +68,7 @@ class SavedFactsTest {
             "LEADERLESS": {"since": "2027-01-02T04:00:00Z"},
             "LED": {"since": "2027-01-02T04:00:00Z"},
             "PLACEMENT": {"i-0123456789abcdef0": "shop_db, shop_web"},
+            "REPAIR_PURCHASE": {},
             "SNAPSHOTS_CHECKED": {},
             "SURVIVOR": {"instance": "i-0123456789abcdef0", "address": "10.0.0.1", "advertised": "10.0.0.2", "heartbeat": "PT5S"},
             "SURVIVOR_ANSWER": {"outcome": "REFUSED", "text": "no manager is left"},
