@@ -45,7 +45,9 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
     /** A cheaper node, or a node of the preferred group. */
     SAVING,
     REPAIR,
+    /** The operator may have removed the cause of failed joins, as with a rollback of the image. */
     UPGRADE,
+    AUTOMATIC_UPGRADE,
     /** A group gets back the capacity that it gave up for another group. */
     UNDO_HAND_OVER;
 
@@ -54,10 +56,9 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
       return switch (this) {
         case WORK -> Set.of();
         case REQUEST -> Set.of(Limit.SHORTAGE);
-        case SAVING -> Set.of(Limit.MAXIMUM, Limit.CEILING);
-        case REPAIR, UPGRADE -> Set.of(Limit.MAXIMUM, Limit.CEILING, Limit.COOL_DOWN);
-        case UNDO_HAND_OVER ->
-            Set.of(Limit.CEILING, Limit.SHORTAGE, Limit.SUSPENSION, Limit.COOL_DOWN);
+        case SAVING, REPAIR, AUTOMATIC_UPGRADE -> Set.of(Limit.MAXIMUM, Limit.CEILING);
+        case UPGRADE -> Set.of(Limit.MAXIMUM, Limit.CEILING, Limit.COOL_DOWN);
+        case UNDO_HAND_OVER -> Set.of(Limit.CEILING);
       };
     }
 
@@ -87,7 +88,7 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
     return whyNoRoom(pool, size, count, purpose)
         .or(() -> recentReplacement(pool.name(), purpose))
         .or(() -> shortage(size, purpose))
-        .or(() -> suspension(size, purpose))
+        .or(() -> suspension(size))
         .or(() -> coolDown(size, purpose));
   }
 
@@ -109,7 +110,7 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
     if (purpose != Purpose.REQUEST && purpose != Purpose.UNDO_HAND_OVER) {
       memory.put(PastIncrease.LAST, group.shortName(), increase);
     }
-    if (purpose == Purpose.UPGRADE) {
+    if (purpose == Purpose.UPGRADE || purpose == Purpose.AUTOMATIC_UPGRADE) {
       memory.put(PastIncrease.FOR_UPGRADE, group.shortName(), increase);
     }
     locked.setDesiredCapacity(increase.to());
@@ -157,10 +158,7 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
         .map(until -> new Refusal(Limit.SHORTAGE, why, Optional.of(until)));
   }
 
-  private Optional<Refusal> suspension(Group size, Purpose purpose) {
-    if (!purpose.heeds(Limit.SUSPENSION)) {
-      return Optional.empty();
-    }
+  private Optional<Refusal> suspension(Group size) {
     return GroupCapacity.suspension(clients.groups(), size, "Launch")
         .map(why -> new Refusal(Limit.SUSPENSION, why));
   }

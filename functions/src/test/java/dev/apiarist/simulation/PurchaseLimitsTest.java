@@ -2,8 +2,11 @@ package dev.apiarist.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.pass.Purchases;
 import dev.apiarist.store.Decision;
+import dev.apiarist.store.LeaseKeys;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,60 @@ class PurchaseLimitsTest {
     world.clients().memory().put(Purchases.REPLACEMENT, "web", true);
 
     assertThat(journalAt(world, 900)).anyMatch(it -> it.startsWith("it grows from 2 to 3"));
+  }
+
+  @Test
+  void aRepairWaitsForTheCoolDown() {
+    World world = start(REPAIR);
+    coolDown(world, 600);
+
+    assertThat(journalAt(world, 540)).noneMatch(it -> it.startsWith("it grows from 2 to 3"));
+    assertThat(journalAt(world, 900)).anyMatch(it -> it.startsWith("it grows from 2 to 3"));
+  }
+
+  @Test
+  void anAutomaticUpgradeWaitsForTheCoolDown() {
+    World world = start("cluster managers=1 autoUpgrade\ngroup name=web min=1\nnew-image at=1");
+    coolDown(world, 3000);
+
+    assertThat(journalAt(world, 2900)).doesNotContain("all nodes are up to date");
+    assertThat(journalAt(world, 3600)).contains("all nodes are up to date");
+  }
+
+  @Test
+  void anOperatorsUpgradeIgnoresTheCoolDown() {
+    World world = start("cluster managers=1\ngroup name=web min=1\nupgrade at=1");
+    coolDown(world, 3000);
+
+    assertThat(journalAt(world, 900)).contains("all nodes are up to date");
+  }
+
+  @Test
+  void aHandOverIsNotUndoneDuringAnInstanceRefresh() {
+    World world =
+        start(
+            """
+            cluster seed=1 managers=1 balanceZones
+            group name=web min=0 max=10 spot priority=10
+            group name=demand min=0 max=10
+            service name=web replicas=6 cpu=900 start=30
+            bad-boot at=0 group=demand
+            spot-storm at=0 life=300 for=1200
+            """);
+    world.asg.setRefreshing(web(world), true);
+    assertThat(journalAt(world, 1200)).noneMatch(it -> it.contains("again: the launches"));
+
+    world.asg.setRefreshing(web(world), false);
+    assertThat(journalAt(world, 1320)).anyMatch(it -> it.contains("again: the launches"));
+  }
+
+  private static void coolDown(World world, int seconds) {
+    world.leases.claim(
+        LeaseKeys.coolDown(web(world)), world.clock.instant(), Duration.ofSeconds(seconds));
+  }
+
+  private static GroupName web(World world) {
+    return world.machines.pool("web").view().own().name();
   }
 
   private static World start(String story) {

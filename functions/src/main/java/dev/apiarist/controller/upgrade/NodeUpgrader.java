@@ -332,16 +332,18 @@ public record NodeUpgrader(ClusterClients clients) {
       if (doubt.isPresent()) {
         return Optional.of(new Progress(remaining + doubt.get().describe(), true));
       }
+      if (additional <= 0) {
+        Progress launch = launch(group, (int) old);
+        return Optional.of(new Progress(remaining + launch.text(), launch.isWaiting()));
+      }
       return Optional.of(
           Progress.acting(
               remaining
-                  + (additional <= 0
-                      ? launch(group, (int) old)
-                      : group.role() == Node.Role.MANAGER
-                          ? new ManagerChooser(clients, state, outOfDate).remove(group, upgrading)
-                          : old == 0
-                              ? restore(group, capacityBefore)
-                              : removeWorkers(group, additional))));
+                  + (group.role() == Node.Role.MANAGER
+                      ? new ManagerChooser(clients, state, outOfDate).remove(group, upgrading)
+                      : old == 0
+                          ? restore(group, capacityBefore)
+                          : removeWorkers(group, additional))));
     }
 
     /**
@@ -456,22 +458,25 @@ public record NodeUpgrader(ClusterClients clients) {
       return String.join(", ", steps);
     }
 
-    private String launch(Group group, int old) {
-      Optional<Refusal> refusal =
-          state.purchases().whyNot(state.pool(group), group, 1, Purpose.UPGRADE);
+    private Progress launch(Group group, int old) {
+      Purpose purpose = isAutomatic() ? Purpose.AUTOMATIC_UPGRADE : Purpose.UPGRADE;
+      Optional<Refusal> refusal = state.purchases().whyNot(state.pool(group), group, 1, purpose);
       if (refusal.isPresent() && refusal.get().limit() == Limit.SHORTAGE) {
         stop(refusal.get().why(), group);
-        return "stopped";
+        return Progress.acting("stopped");
       }
       Quorum quorum = Quorum.of(state.nodes());
       if (group.role() == Node.Role.MANAGER && quorum.reachable() < quorum.members()) {
-        return "waiting for an unreachable manager";
+        return Progress.acting("waiting for an unreachable manager");
+      }
+      if (refusal.isPresent() && refusal.get().limit() == Limit.COOL_DOWN) {
+        return new Progress(refusal.get().why(), true);
       }
       if (refusal.isPresent()) {
-        return refuse(group, refusal.get().why());
+        return Progress.acting(refuse(group, refusal.get().why()));
       }
-      capacity.add(group, old, upgrade.map(it -> it.request().maxUnavailable()).orElse(0));
-      return "launching new nodes";
+      capacity.add(group, old, upgrade.map(it -> it.request().maxUnavailable()).orElse(0), purpose);
+      return Progress.acting("launching new nodes");
     }
 
     private Map<InstanceId, String> tooFull(Group group, List<Group.Member> old) {

@@ -50,12 +50,12 @@ record UpgradeCapacity(ClusterClients clients, ClusterState state) {
    *
    * @param requested the operator's limit for workers; 0 for the default
    */
-  void add(Group group, int old, int requested) {
+  void add(Group group, int old, int requested, Purpose purpose) {
     // The maximum and a tenth count all sizes of a group together.
     int pool = state.pool(group).desired();
     int step =
         group.role() == Node.Role.MANAGER ? 1 : requested > 0 ? requested : Math.max(1, pool / 10);
-    int room = state.purchases().room(state.pool(group), group, Purpose.UPGRADE);
+    int room = state.purchases().room(state.pool(group), group, purpose);
     int count = Math.min(room, Math.min(old, step));
     int to = group.desired() + count;
     clients
@@ -70,7 +70,7 @@ record UpgradeCapacity(ClusterClients clients, ClusterState state) {
                       Outcome.DONE,
                       "it gets new nodes that replace out-of-date ones",
                       Map.of("from", group.desired(), "to", to, "outOfDate", old));
-              state.purchases().buy(locked, count, Purpose.UPGRADE);
+              state.purchases().buy(locked, count, purpose);
             });
   }
 
