@@ -46,6 +46,8 @@ public record ServiceWrites(
     SCALE_UP,
     SCALE_DOWN,
     REPEATED_SCALE_DOWN,
+    /** The start of a removal. The plan has its other waits, which have time limits. */
+    MOVE_OFF_UNNEEDED_NODE,
     /** Additional tasks for a leaving node, or in place of stuck tasks. */
     SURGE,
     LONGER_SURGE,
@@ -57,13 +59,15 @@ public record ServiceWrites(
     /** A write that a deployment may need, or that has a deadline, must not wait for the lock. */
     private Set<Cause> waitsFor() {
       return switch (this) {
-        case REBALANCING -> EnumSet.allOf(Cause.class);
-        case RELIEF, REPEATED_SCALE_DOWN ->
+        case RELIEF, REBALANCING -> EnumSet.allOf(Cause.class);
+        case REPEATED_SCALE_DOWN ->
             EnumSet.of(Cause.UPDATE, Cause.SURGE, Cause.DEPLOYMENT, Cause.FINISHING_TASK);
         case LONGER_SURGE, END_OF_SURGE ->
             EnumSet.of(Cause.UPDATE, Cause.DEPLOYMENT, Cause.FINISHING_TASK);
-        case SCALE_DOWN, CONSTRAINT_CLEANUP, END_OF_OVERDUE_SURGE ->
-            EnumSet.of(Cause.UPDATE, Cause.FINISHING_TASK);
+        case SCALE_DOWN, CONSTRAINT_CLEANUP ->
+            EnumSet.of(Cause.UPDATE, Cause.FINISHING_TASK, Cause.STACK_LOCK);
+        case MOVE_OFF_UNNEEDED_NODE -> EnumSet.of(Cause.STACK_LOCK);
+        case END_OF_OVERDUE_SURGE -> EnumSet.of(Cause.UPDATE, Cause.FINISHING_TASK);
         case SURGE, DATA_PIN -> EnumSet.of(Cause.UPDATE, Cause.DEPLOYMENT);
         case SCALE_UP -> EnumSet.of(Cause.UPDATE);
       };
