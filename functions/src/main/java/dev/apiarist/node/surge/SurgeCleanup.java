@@ -137,11 +137,38 @@ public record SurgeCleanup(JournalWriter.Factory journals, InstantSource clock) 
           failure + "; the additional tasks stay for now, because Swarm might stop running ones";
       journal()
           .recordOnce(Subject.of(service), Outcome.WAITING, why, Map.of(), REPEAT_WAITING_AFTER);
+      if (isOverdue && enough && service.surgeRefusal().isEmpty()) {
+        shrink(state, service, tasks, works, works.or(isDead));
+      }
     } else if (enough && !isRebalancing(state, service)) {
       String done = ", and the others are removed, as they are not needed";
       finish(state, service, Outcome.DONE, progress + done);
     } else {
       finish(state, service, Outcome.FAILED, failure);
+    }
+  }
+
+  /**
+   * Removes as many additional tasks as is safe now. Tasks that fail at different times are never
+   * all between two attempts, so the surge could not end at once.
+   */
+  private void shrink(
+      ClusterState state,
+      Service service,
+      List<Task> tasks,
+      Predicate<Task> works,
+      Predicate<Task> unlucky) {
+    Surge surge = service.surge().orElseThrow();
+    for (int left = 1; left < surge.extra(); left++) {
+      Surge part = new Surge(surge.replicas() + left, surge.extra() - left, surge.until());
+      if (keeps(tasks, part, works, unlucky)) {
+        String why =
+            "its additional tasks do not work, and are reduced from %d to %d"
+                .formatted(surge.extra(), left);
+        journal().recordOnce(Subject.of(service), Outcome.WAITING, why, Map.of());
+        state.swarm().beginSurge(service, left, surge.until());
+        return;
+      }
     }
   }
 

@@ -1,4 +1,4 @@
-# Seed 7800028, surge-left: the additional task of a failed move keeps restarting. All replicas run.
+# The additional tasks of a failed move keep restarting, each at another time. All replicas run.
 cluster seed=7800028 consolidateAfter=180 ingress=g0 lostEvents=20 lateEvents=60 hookAfterAbandon
 group name=g0 min=1
 service name=s0 cpu=100 memory=2500 local startFirst start=15 stop=40
