@@ -1,6 +1,7 @@
 package dev.apiarist.cluster.change;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.UnfinishedWork;
@@ -75,7 +76,7 @@ public record ServiceWrites(
   }
 
   /** Why a write waits. */
-  public record Wait(Cause cause, String why) {}
+  public record Wait(Service service, Cause cause, String why) {}
 
   public boolean allow(Service service, Write write) {
     return whyWait(service, write).isEmpty();
@@ -85,10 +86,18 @@ public record ServiceWrites(
     for (Cause cause : write.waitsFor()) {
       Optional<String> why = find(cause, service);
       if (why.isPresent()) {
-        return Optional.of(new Wait(cause, why.get()));
+        return Optional.of(new Wait(service, cause, why.get()));
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns why one of the services that a plan would move must wait. Plans know no locks. */
+  public Optional<Wait> firstWait(List<ServiceId> moving, Write write) {
+    return services.stream()
+        .filter(it -> moving.contains(it.id()))
+        .flatMap(it -> whyWait(it, write).stream())
+        .findFirst();
   }
 
   private Optional<String> find(Cause cause, Service service) {

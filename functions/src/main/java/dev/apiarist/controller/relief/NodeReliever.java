@@ -4,7 +4,6 @@ import dev.apiarist.autoscaling.plan.ReliefPlan;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.NodeId;
-import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.change.Activity;
 import dev.apiarist.cluster.change.NodeChange;
@@ -45,7 +44,16 @@ public record NodeReliever(ClusterClients clients, Duration watch) {
   /** Pauses the nodes. The next passes do the rest. */
   public static void begin(ClusterClients clients, ClusterState state, ReliefPlan plan) {
     List<Relief.Move> moves = plan.restarts().stream().map(ReliefPlan.Restart::move).toList();
-    if (waitsForService(clients, state, moves)) {
+    Optional<ServiceWrites.Wait> wait =
+        state.writes().firstWait(moves.stream().map(Relief.Move::service).toList(), Write.RELIEF);
+    if (wait.isPresent()) {
+      journal(clients)
+          .recordOnce(
+              Subject.of(wait.get().service()),
+              Outcome.WAITING,
+              "its relief waits: " + wait.get().why(),
+              Map.of(),
+              Duration.ofHours(1));
       return;
     }
     NodeId leading = moves.getFirst().from();
@@ -98,23 +106,6 @@ public record NodeReliever(ClusterClients clients, Duration watch) {
           label(relief, Optional.of(Availability.PAUSE).filter(_ -> pauses)));
     }
     state.inProgress().put(NAME, "pausing hot nodes");
-  }
-
-  /** The plan does not know the locks of stacks. */
-  private static boolean waitsForService(
-      ClusterClients clients, ClusterState state, List<Relief.Move> moves) {
-    for (Service service : state.services()) {
-      if (moves.stream().anyMatch(it -> it.service().equals(service.id()))) {
-        Optional<ServiceWrites.Wait> wait = state.writes().whyWait(service, Write.RELIEF);
-        if (wait.isPresent()) {
-          String why = "its relief waits: " + wait.get().why();
-          journal(clients)
-              .recordOnce(Subject.of(service), Outcome.WAITING, why, Map.of(), Duration.ofHours(1));
-          return true;
-        }
-      }
-    }
-    return false;
   }
 
   /** Records what a plan does not carry out. */
