@@ -199,7 +199,10 @@ public final class LiveService {
     return currentTasks().anyMatch(it -> it.isActive() && it.hasNoSuitableNode());
   }
 
-  /** Whether a new login would leave all tasks as they are (moby/swarmkit: {@code IsTaskDirty}). */
+  /** Whether it lacks a node, and no other task does its work meanwhile. */
+public boolean hasNoNode() { return lacksNode() && !hasContainerAtWork(); }
+
+/** Whether a new login would leave all tasks as they are (moby/swarmkit: {@code IsTaskDirty}). */
   public boolean survivesNewLogin() {
     List<Task> alive = tasks.stream().filter(Task::isDesired).toList();
     // An update without a change also makes a surge look like the user's number.

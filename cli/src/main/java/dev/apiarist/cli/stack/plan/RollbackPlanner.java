@@ -116,10 +116,7 @@ public final class RollbackPlanner {
     Spec spec = withItsData(saved.spec(), live).withReplicas(replicas(saved.spec(), live));
     Step step = stepTo(spec, saved, isSame && situation.works(live) ? "" : login(spec));
     // Nothing in the plan gives it a node, so waiting would only end in the timeout.
-    if (step instanceof Step.Keep
-        && live.lacksNode()
-        && !live.hasContainerAtWork()
-        && !live.service().isScheduled()) {
+    if (step instanceof Step.Keep && live.hasNoNode() && !live.service().isScheduled()) {
       faults.put(live.name(), new Failure(live.name(), "no node can run it"));
     }
     return Optional.of(step);

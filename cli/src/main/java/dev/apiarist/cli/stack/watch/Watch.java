@@ -82,14 +82,17 @@ public final class Watch {
    *
    * @throws CommandException after the timeout, or when someone else has changed a service
    */
-  public StackState await() {
+  public StackState await() { JointStart jointStart = new JointStart(waiter);
     while (true) {
       waiter.pause();
       StackState state = waiter.read(swarm::state);
-      Dependencies dependencies = dependencies(state);
+      Map<String, WatchedService> all = withBystanders(state); Dependencies dependencies = new Dependencies(all, state); jointStart.observe(all.values(), state);
       boolean isOver = true;
       for (WatchedService service : List.copyOf(watched.values())) {
-        isOver &= look(service, state, dependencies.startingFor(service.spec().name()));
+        Optional<String> needed = dependencies.startingFor(service.spec().name());
+needed.ifPresent(_ -> service.excuseTasks(state));
+Optional<String> guessed = jointStart.tolerate(service, state);
+isOver &= look(service, state, needed.or(() -> guessed));
       }
       if (isOver) {
         return state;
@@ -97,18 +100,17 @@ public final class Watch {
     }
   }
 
-  private Dependencies dependencies(StackState state) {
+  private Map<String, WatchedService> withBystanders(StackState state) {
     bystanders
         .values()
         .removeIf(it -> it.find(state).isEmpty() || !it.takeNewFailures(state).isEmpty());
     Map<String, WatchedService> all = new TreeMap<>(bystanders);
     all.putAll(watched);
-    return new Dependencies(all, state);
+    return all;
   }
 
   /** Returns whether the service needs no more waiting. */
   private boolean look(WatchedService service, StackState state, Optional<String> starting) {
-    starting.ifPresent(_ -> service.excuseTasks(state));
     showFailures(service, state);
     ProgressCheck check = service.check(state);
     Progress progress = check.progress();

@@ -30,7 +30,10 @@ final class WatchedService {
   /** The tasks that existed while a dependency was starting. */
   private final Set<String> excused = new HashSet<>();
 
-  private final Set<String> failed = new HashSet<>();
+  /** The tasks that existed while any other service was starting. See {@link JointStart}. */
+private final Set<String> tolerated = new HashSet<>();
+
+private final Set<String> failed = new HashSet<>();
   private final List<Task> attempts = new ArrayList<>();
   private boolean wasResumed;
 
@@ -82,16 +85,25 @@ final class WatchedService {
   /** No dependency explains why a node has rejected a task. */
   boolean counts(Task task) {
     return !endedBefore.contains(task.id())
-        && (!excused.contains(task.id()) || task.state() == Task.State.REJECTED);
+        && (!mayFail(task.id()) || task.state() == Task.State.REJECTED);
   }
 
-  /** Lets its present tasks fail, if they get a successor soon. */
-  void excuseTasks(StackState state) {
+  private boolean mayFail(String task) { return excused.contains(task) || tolerated.contains(task); }
+
+/** Lets its present tasks fail, if they get a successor soon. */
+  void excuseTasks(StackState state) { addPresentTasks(state, excused); }
+
+/** Like {@link #excuseTasks}, but only until {@link #countToleratedTasks}. */
+void tolerateTasks(StackState state) { addPresentTasks(state, tolerated); }
+
+void countToleratedTasks() { tolerated.clear(); }
+
+private void addPresentTasks(StackState state, Set<String> tasks) {
     if (spec.service().restartsTasks() && expected.kind() != Kind.SLEEPING_JOB) {
       in(state).tasks().stream()
           .map(Task::id)
           .filter(it -> !failed.contains(it))
-          .forEach(excused::add);
+          .forEach(tasks::add);
     }
   }
 
@@ -111,10 +123,20 @@ final class WatchedService {
     return !failed.isEmpty();
   }
 
-  /** Whether it cannot serve yet, and nothing says that it never will. */
+  boolean hasFailedOnlyIn(Set<String> tasks) { return tasks.containsAll(failed); }
+
+/** Whether Swarm has reverted its update, or no longer restarts a task. */
+boolean isAbandoned(StackState state) {
+LiveService live = in(state);
+return isChanged(live) || live.givenUp(expected.kind()).isPresent(); }
+
+boolean hasWorkingTask(StackState state) {
+return in(state).currentTasks().anyMatch(it -> it.state() == Task.State.RUNNING || expected.kind().isSuccess(it)); }
+
+/** Whether it cannot serve yet, and nothing says that it never will. */
   boolean isStarting(StackState state) {
     LiveService live = in(state);
-    if (live.neededTasks() == 0 || !excused.containsAll(failed) || isLeftAsItIs(live)) {
+    if (live.neededTasks() == 0 || !failed.stream().allMatch(this::mayFail) || isLeftAsItIs(live)) {
       return false;
     }
     return live.currentTasks().noneMatch(expected.kind()::isSuccess)
@@ -136,7 +158,7 @@ final class WatchedService {
   }
 
   boolean mayBeResumed() {
-    return !wasResumed && !Collections.disjoint(failed, excused);
+    return !wasResumed && failed.stream().anyMatch(this::mayFail);
   }
 
   void resumed() {
