@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class Deployment {
   private final Session session;
   private final Situation situation;
-  private final Plan plan;
+  private final Plan plan; private final WantedStack wanted;
   private final ReleaseRecord record;
   private final Executor executor;
 
@@ -42,7 +42,7 @@ final class Deployment {
   private Deployment(Session session, Situation situation, Plan plan, WantedStack wanted) {
     this.session = session;
     this.situation = situation;
-    this.plan = plan;
+    this.plan = plan; this.wanted = wanted;
     record = new ReleaseRecord(session, situation, plan);
     executor = new Executor(session, situation.history(), wanted.redaction());
   }
@@ -164,7 +164,7 @@ final class Deployment {
     long number = record.succeed(executor.execution());
     session
         .releases()
-        .removeUnusedVersions()
+        .removeUnusedVersions(wanted)
         .forEach(it -> session.out().line("removed " + it.name() + ", which is no longer used"));
     return number;
   }

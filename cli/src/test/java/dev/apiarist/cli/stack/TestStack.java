@@ -8,6 +8,7 @@ import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.engine.Engine;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.engine.SpecMerger;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.fake.Containers;
 import dev.apiarist.cli.stack.fake.FakeEngine;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -80,7 +82,8 @@ public final class TestStack {
         new DeploymentPlanner.Options(
             resolves(flags), flags.has("--prune"), flags.has("--detach"), flags.text("--check"));
     Deployment.Request request =
-        new Deployment.Request(_ -> read(servicesAndFlags), options, !flags.has("--no-rollback"));
+        new Deployment.Request(
+            _ -> read(withVersions(servicesAndFlags)), options, !flags.has("--no-rollback"));
     return run(flags, session -> Deployment.run(session, request));
   }
 
@@ -94,7 +97,12 @@ public final class TestStack {
   /** Does what {@code docker stack deploy --detach} does. */
   public void deployByHand(String... services) {
     for (WantedService it : read(services).services().values()) {
-      engine.services.put(it.spec().withReplicas(it.spec().service().replicas().orElse(1)).json());
+      // The engine adds the defaults of the mode.
+      Spec stored =
+          it.spec().service().isJob()
+              ? new SpecMerger(scaling).next(it.spec(), Optional.empty())
+              : it.spec().withReplicas(it.spec().service().replicas().orElse(1));
+      engine.services.put(stored.json());
     }
   }
 
@@ -147,6 +155,13 @@ public final class TestStack {
     return new Spec(Json.objectAt(engine.services.service(id(service)), "Spec"));
   }
 
+  /** Gives a version to each secret that names none. */
+  private static String[] withVersions(String... lines) {
+    return Stream.of(lines)
+        .map(it -> it.replaceAll("secret=\\w++(?!-)", "$0-000000000001"))
+        .toArray(String[]::new);
+  }
+
   private WantedStack read(String... arguments) {
     Words flags = flags(arguments);
     String login = flags.has("--with-registry-auth") ? engine.registry.validLogin() : "";
@@ -160,6 +175,9 @@ public final class TestStack {
                     resolves(flags) ? engine.registry.resolve(it.image(), login) : it.image(),
                     login))
         .forEach(it -> services.put(it.name(), it));
+    services
+        .values()
+        .forEach(it -> it.spec().configsAndSecrets().values().forEach(engine::provideSecret));
     return new WantedStack(services, UnaryOperator.identity());
   }
 

@@ -63,7 +63,9 @@ public record Changes(Set<String> paths) {
     return Set.of("Mode.Replicated.Replicas", "Labels." + Surge.LABEL).containsAll(paths);
   }
 
-  /** Whether the tasks differ in more than the nodes on which they may run. */
+  public boolean isOnlyLabels() { return paths.stream().allMatch(it -> it.startsWith("Labels.")); }
+
+/** Whether the tasks differ in more than the nodes on which they may run. */
   public boolean affectsContainers() {
     return paths.stream()
         .anyMatch(it -> it.startsWith("TaskTemplate.") && !it.startsWith(PLACEMENT));

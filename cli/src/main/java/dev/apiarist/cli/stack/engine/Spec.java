@@ -5,6 +5,7 @@ import dev.apiarist.cluster.TaskTemplate.HostPort;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.MountReader;
 import dev.apiarist.snapshot.SwarmReader;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -157,6 +158,30 @@ public final class Spec {
 
   public Spec withImage(Image image) {
     return edit(it -> Json.objectAt(it, TEMPLATE, "ContainerSpec").put("Image", image.reference()));
+  }
+
+  /**
+   * Returns it without the versions of those secrets that the other has under their plain names.
+   */
+  public Spec withPlainSecretsOf(Spec other) {
+    return edit(it -> secrets(it).forEach(other::restorePlainName));
+  }
+
+  private void restorePlainName(Map<String, @Nullable Object> secret) {
+    for (Map<String, @Nullable Object> own : secrets(json)) {
+      if (Stored.isVersionOf(
+          Json.textAt(own, "", "SecretName"), Json.textAt(secret, "", "SecretName"))) {
+        secret.put("SecretName", own.get("SecretName"));
+        secret.put("SecretID", own.get("SecretID"));
+      }
+    }
+  }
+
+  private static List<Map<String, @Nullable Object>> secrets(Map<String, @Nullable Object> spec) {
+    List<Map<String, @Nullable Object>> secrets = new ArrayList<>();
+    Json.listAt(spec, TEMPLATE, "ContainerSpec", "Secrets")
+        .forEach(it -> secrets.add(Json.objectAt(it)));
+    return secrets;
   }
 
   /** Also switches that of the image off. */

@@ -4,6 +4,7 @@ import dev.apiarist.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,17 @@ public record Stored(String kind, Map<String, @Nullable Object> json) {
 
   /** Marks a version that a deployment has created. The value is its name in the stack file. */
   public static final String VERSION_OF = "apiarist.versionOf";
+
+  /** Returns what precedes the hash in the name of a version. Swarm allows 64 characters. */
+  public static String versionPrefix(String plainName) {
+    return plainName.substring(0, Math.min(plainName.length(), 51)) + "-";
+  }
+
+  /** Two versions of a long name have the same prefix, but neither is the plain name. */
+  static boolean isVersionOf(String plainName, String name) {
+    Pattern version = Pattern.compile(Pattern.quote(versionPrefix(plainName)) + "[0-9a-f]{12}");
+    return version.matcher(name).matches() && !version.matcher(plainName).matches();
+  }
 
   public String id() {
     return Json.textAt(json, "", "ID");

@@ -33,9 +33,8 @@ record Version(Declared declared, String name, String data) {
     PBEKeySpec key = new PBEKeySpec(content, salt, declared.isSecret() ? 600_000 : 1, 48);
     try {
       var hash = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(key);
-      // Swarm allows 64 characters.
-      String start = name.substring(0, Math.min(name.length(), 51));
-      return new Version(declared, start + "-" + HexFormat.of().formatHex(hash.getEncoded()), data);
+      return new Version(
+          declared, Stored.versionPrefix(name) + HexFormat.of().formatHex(hash.getEncoded()), data);
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException("every Java platform has PBKDF2", impossible);
     }

@@ -88,7 +88,7 @@ public final class DeploymentPlanner {
 
     refuse(wanted, SpecChecks.refusalOfLabels(wanted.spec()));
     new SpecChecks(situation).warnings(wanted.spec()).forEach(warnings::add);
-    unplanned.put(wanted.name(), wanted);
+    unplanned.put(wanted.name(), new InheritedJobs(situation, warnings::add).keepSecrets(wanted));
   }
 
   /** A migration that a killed command has left must end before its database changes. */

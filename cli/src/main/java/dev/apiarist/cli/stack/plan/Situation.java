@@ -63,12 +63,15 @@ public record Situation(
     return progress(live, kindOf(live.spec())).isDone();
   }
 
-  /** Whether it does not work, and is not merely starting. A job that has failed does not count. */
+  /** Like {@link #hasFault}, but a job does not count. */
   public boolean isBroken(LiveService live) {
+    return kindOf(live.spec()) != Kind.JOB && hasFault(live);
+  }
+
+  /** Whether it does not work, and is not merely starting. */
+  boolean hasFault(LiveService live) {
     Kind kind = kindOf(live.spec());
-    return kind != Kind.JOB
-        && !works(live)
-        && (live.lacksNode() || live.currentTasks().anyMatch(kind::isFailure));
+    return !works(live) && (live.lacksNode() || live.currentTasks().anyMatch(kind::isFailure));
   }
 
   LocalVolumes volumes() {

@@ -1,8 +1,11 @@
 package dev.apiarist.cli.stack.release;
 
+import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Stored;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.SwarmException;
+import dev.apiarist.cli.stack.files.WantedService;
+import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.json.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stores the releases of a stack as configs of the swarm, because any change of a service
@@ -92,14 +96,21 @@ public record Releases(Swarm swarm) {
         .forEach(this::remove);
   }
 
-  /** Removes the versions of configs and secrets that are no longer used, and returns them. */
-  public List<Stored> removeUnusedVersions() {
-    Set<String> used =
+  /**
+   * Removes the versions of configs and secrets that are no longer used, and returns them.
+   *
+   * @param wanted its versions stay, also if a job has kept its plain secrets
+   */
+  public List<Stored> removeUnusedVersions(WantedStack wanted) {
+    Stream<Spec> released =
         read()
             .successes()
             .limit(COMPLETE)
             .flatMap(it -> it.services().values().stream())
-            .flatMap(it -> it.spec().configsAndSecrets().keySet().stream())
+            .map(Release.Entry::spec);
+    Set<String> used =
+        Stream.concat(released, wanted.services().values().stream().map(WantedService::spec))
+            .flatMap(it -> it.configsAndSecrets().keySet().stream())
             .collect(Collectors.toSet());
     List<Stored> removed = new ArrayList<>();
     for (String kind : Stored.KINDS) {

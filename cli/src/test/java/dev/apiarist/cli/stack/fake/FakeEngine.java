@@ -70,6 +70,10 @@ public final class FakeEngine implements Engine {
     swarm.nodes().forEach(it -> swarm.state(it.id(), Node.State.READY));
   }
 
+  public void provideSecret(String name) {
+    secrets.provide(name);
+  }
+
   public static Answer error(int status, String message) {
     return new Answer(status, Json.write(Map.of("message", message)), Map.of());
   }

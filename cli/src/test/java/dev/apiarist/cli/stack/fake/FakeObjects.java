@@ -37,6 +37,11 @@ final class FakeObjects {
     return update(id, 0, spec);
   }
 
+  /** Adds an object whose ID is its name. */
+  void provide(String name) {
+    objects.putIfAbsent(name, Json.object("ID", name, "Spec", Map.of("Name", name)));
+  }
+
   Object update(String id, long version, Map<String, @Nullable Object> spec) {
     Map<String, @Nullable Object> object = get(id);
     if (Json.longAt(object, 0, "Version", "Index") != version) {

@@ -90,6 +90,11 @@ public record ServiceLine(String name, String tag, Words words) {
               spec,
               CONTAINER + "Mounts",
               Json.object("Type", "bind", "Source", value, "Target", value, "ReadOnly", true));
+      case "secret" ->
+          add(
+              spec,
+              CONTAINER + "Secrets",
+              Json.object("SecretID", PREFIX + value, "SecretName", PREFIX + value));
       case "health" -> set(spec, CONTAINER + "Healthcheck/Test", List.of("CMD", "check"));
       case "env" -> add(spec, CONTAINER + "Env", value);
       case "crashes", "completes", "unhealthy", "starts", "needs" ->
