@@ -39,7 +39,7 @@ record ServicePlanner(
   private Step create(WantedService wanted, Kind kind) {
     Spec next = situation.complete(wanted.spec());
     refuse(wanted, new SpecChecks(situation).refusalOfWrite(next));
-    Expectation expected = expect(wanted, kind, Change.CREATE, true);
+    Expectation expected = expect(wanted, kind, Change.CREATE, !isRemovedJob(wanted, kind));
     if (!wanted.isMigration()) {
       return new Step.Write(wanted.spec(), wanted.login(), false, expected, "will be created");
     }
@@ -70,11 +70,26 @@ record ServicePlanner(
         wanted.spec(),
         wanted.login(),
         isForced,
-        expect(wanted, kind, change, true),
+        expect(wanted, kind, change, !keepsOldFault(wanted, live)),
         (isRollback ? "will be restored: " : verb) + live.spec().describeChangesTo(next));
   }
 
-  /** Without a new login, tasks stay on nodes that meet the new constraints. */
+  /** A deployment removes a job that has failed. That does not make the job new to the next one. */
+private boolean isRemovedJob(WantedService wanted, Kind kind) {
+return (kind == Kind.JOB || kind == Kind.SLEEPING_JOB) && !wanted.isMigration() && isAsReleased(wanted.spec());
+}
+
+private boolean keepsOldFault(WantedService wanted, LiveService live) {
+return isReleased(live) && isAsReleased(wanted.spec()) && situation.hasFault(live);
+}
+
+/** Whether it equals its last released version, except that plain secrets get versions. */
+private boolean isAsReleased(Spec wanted) {
+return situation.history().successes().flatMap(it -> it.find(wanted.name()).stream()).limit(1)
+.anyMatch(it -> situation.merger().areSame(wanted.withPlainSecretsOf(it.spec()), it.spec()));
+}
+
+/** Without a new login, tasks stay on nodes that meet the new constraints. */
   private static boolean restarts(WantedService wanted, LiveService live, Changes changes) {
     boolean replacesTasks =
         wanted.login().isEmpty()
