@@ -9,6 +9,8 @@ import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.json.Json;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.snapshot.SwarmReader;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A service as the swarm has it, with its tasks. */
 public final class LiveService {
+  /** Apiarist needs far less time to add a node for a pending task. */
+  private static final Duration LAUNCH = Duration.ofMinutes(10);
+
   private final Map<String, @Nullable Object> json;
   private final Map<String, @Nullable Object> tasksById = new HashMap<>();
   private final List<Node> nodes;
@@ -200,9 +205,21 @@ public final class LiveService {
   }
 
   /** Whether it lacks a node, and no other task does its work meanwhile. */
-public boolean hasNoNode() { return lacksNode() && !hasContainerAtWork(); }
+  public boolean hasNoNode() {
+    return lacksNode() && !hasContainerAtWork();
+  }
 
-/** Whether a new login would leave all tasks as they are (moby/swarmkit: {@code IsTaskDirty}). */
+  public boolean hasHadNoNodeSince(Instant time) {
+    return hasNoNode()
+        && currentTasks().filter(Task::isActive).noneMatch(it -> it.created().isAfter(time));
+  }
+
+  /** Whether it has no node, and Apiarist adds none to this swarm, or would have done so by now. */
+  public boolean expectsNoNode(StackState state) {
+    return state.hasInstances() ? hasHadNoNodeSince(state.now().minus(LAUNCH)) : hasNoNode();
+  }
+
+  /** Whether a new login would leave all tasks as they are (moby/swarmkit: {@code IsTaskDirty}). */
   public boolean survivesNewLogin() {
     List<Task> alive = tasks.stream().filter(Task::isDesired).toList();
     // An update without a change also makes a surge look like the user's number.

@@ -17,4 +17,9 @@ public record StackState(Map<String, LiveService> services, List<Node> nodes, In
   public Optional<LiveService> find(String name) {
     return Optional.ofNullable(services.get(name));
   }
+
+  /** Whether Apiarist runs nodes of this swarm, and so may add more. */
+  public boolean hasInstances() {
+    return nodes.stream().anyMatch(it -> it.instance().isPresent());
+  }
 }

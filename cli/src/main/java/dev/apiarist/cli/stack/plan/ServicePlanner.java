@@ -75,21 +75,28 @@ record ServicePlanner(
   }
 
   /** A deployment removes a job that has failed. That does not make the job new to the next one. */
-private boolean isRemovedJob(WantedService wanted, Kind kind) {
-return (kind == Kind.JOB || kind == Kind.SLEEPING_JOB) && !wanted.isMigration() && isAsReleased(wanted.spec());
-}
+  private boolean isRemovedJob(WantedService wanted, Kind kind) {
+    return (kind == Kind.JOB || kind == Kind.SLEEPING_JOB)
+        && !wanted.isMigration()
+        && isAsReleased(wanted.spec());
+  }
 
-private boolean keepsOldFault(WantedService wanted, LiveService live) {
-return isReleased(live) && isAsReleased(wanted.spec()) && situation.hasFault(live);
-}
+  private boolean keepsOldFault(WantedService wanted, LiveService live) {
+    return isReleased(live) && isAsReleased(wanted.spec()) && situation.hasFault(live);
+  }
 
-/** Whether it equals its last released version, except that plain secrets get versions. */
-private boolean isAsReleased(Spec wanted) {
-return situation.history().successes().flatMap(it -> it.find(wanted.name()).stream()).limit(1)
-.anyMatch(it -> situation.merger().areSame(wanted.withPlainSecretsOf(it.spec()), it.spec()));
-}
+  /** Whether it equals its last released version, except that plain secrets get versions. */
+  private boolean isAsReleased(Spec wanted) {
+    return situation
+        .history()
+        .successes()
+        .flatMap(it -> it.find(wanted.name()).stream())
+        .limit(1)
+        .anyMatch(
+            it -> situation.merger().areSame(wanted.withPlainSecretsOf(it.spec()), it.spec()));
+  }
 
-/** Without a new login, tasks stay on nodes that meet the new constraints. */
+  /** Without a new login, tasks stay on nodes that meet the new constraints. */
   private static boolean restarts(WantedService wanted, LiveService live, Changes changes) {
     boolean replacesTasks =
         wanted.login().isEmpty()
@@ -111,7 +118,10 @@ return situation.history().successes().flatMap(it -> it.find(wanted.name()).stre
         isReleased(live)
             && (isRollback || good.orElseThrow().has(wanted.spec(), situation.merger()));
     // An old fault must not undo the fix of another service.
-    boolean failsRelease = !isReleased || progress.isDone();
+    boolean failsRelease =
+        isReleased
+            ? progress.isDone()
+            : !situation.history().mayKeepFault(live, situation.state(), situation.merger());
     Optional<String> retry = reasonToRetry(wanted, live, kind, progress);
     if (retry.isPresent()) {
       refuse(wanted, situation.volumes().risk(situation.complete(wanted.spec()), live, true));

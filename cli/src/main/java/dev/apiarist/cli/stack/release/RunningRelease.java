@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record RunningRelease(History history, StackState state, SpecMerger merger, Duration watch) {
   /** Returns the release to save before these files are deployed, if any. */
   public Optional<Release> find(WantedStack wanted) {
-    if (history.unfinished().isPresent() && !services().allMatch(this::works)) {
+    if (history.unfinished().isPresent() && !changesWork()) {
       return Optional.empty();
     }
     Optional<Release> finished =
@@ -31,7 +31,8 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
     Map<String, Release.Entry> entries = new TreeMap<>();
     boolean isNew = false;
     for (LiveService live : services().toList()) {
-      boolean isFound = !isInLastSuccess(live) && (isWhole || isGoodChangeByHand(live));
+      boolean isFound =
+          !isInLastSuccess(live) && ((isWhole && works(live)) || isGoodChangeByHand(live));
       isNew |= isFound;
       (isFound ? Optional.of(entry(live)) : saved(live))
           .ifPresent(it -> entries.put(live.name(), it));
@@ -49,10 +50,17 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
     return state.services().values().stream().filter(it -> !Workload.isMigration(it.service()));
   }
 
+  /** An old fault must not make a rollback skip the versions that serve. */
+  private boolean changesWork() {
+    return services()
+        .allMatch(
+            it -> isInLastSuccess(it) || history.mayKeepFault(it, state, merger) || works(it));
+  }
+
   /** Scheduled jobs are written last, so a command that has timed out has left them out. */
   private boolean hasFinished(Release pending) {
     return !pending.origin().hasCheck()
-        && services().allMatch(this::works)
+        && changesWork()
         && pending.services().values().stream()
             .map(Release.Entry::spec)
             .filter(it -> !it.service().isScheduled())

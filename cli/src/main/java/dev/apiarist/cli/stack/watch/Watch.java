@@ -82,19 +82,23 @@ public final class Watch {
    *
    * @throws CommandException after the timeout, or when someone else has changed a service
    */
-  public StackState await() { JointStart jointStart = new JointStart(waiter);
+  public StackState await() {
+    JointStart jointStart = new JointStart(waiter);
     while (true) {
       waiter.pause();
       StackState state = waiter.read(swarm::state);
-      Map<String, WatchedService> all = withBystanders(state); Dependencies dependencies = new Dependencies(all, state); jointStart.observe(all.values(), state);
+      Map<String, WatchedService> all = withBystanders(state);
+      Dependencies dependencies = new Dependencies(all, state);
+      jointStart.observe(all.values(), state);
       boolean isOver = true;
       for (WatchedService service : List.copyOf(watched.values())) {
         Optional<String> needed = dependencies.startingFor(service.spec().name());
-needed.ifPresent(_ -> service.excuseTasks(state));
-Optional<String> guessed = jointStart.tolerate(service, state);
-isOver &= look(service, state, needed.or(() -> guessed));
+        needed.ifPresent(_ -> service.excuseTasks(state));
+        Optional<String> guessed = jointStart.tolerate(service, state);
+        isOver &= look(service, state, needed.or(() -> guessed));
       }
       if (isOver) {
+        failServicesWithoutNode(state);
         return state;
       }
     }
@@ -125,17 +129,31 @@ isOver &= look(service, state, needed.or(() -> guessed));
     }
     if (progress.state() == Progress.State.WAITING) {
       waiter.waitFor(live.name(), owner.redact(progress.text()) + aboutRoom(live, state));
-      return false;
+      return service.staysWithoutNode(state) && !owner.isNodeLaunching();
     }
     if (progress.state() == Progress.State.STALLED && service.mayBeResumed()) {
       resumeIfSafe(service, live, progress, starting);
       return false;
     }
-    remove(live.name());
-    owner.failed(
-        new Failure(live.name(), owner.redact(progress.text()), progress.failed()),
-        service.expected());
+    fail(service, progress);
     return true;
+  }
+
+  /** They are watched to the end, because the other services may make room for them. */
+  private void failServicesWithoutNode(StackState state) {
+    for (WatchedService service : List.copyOf(watched.values())) {
+      Progress progress = service.check(state).progress();
+      if (!progress.isDone()) {
+        fail(service, progress);
+      }
+    }
+  }
+
+  private void fail(WatchedService service, Progress progress) {
+    String name = service.spec().name();
+    remove(name);
+    owner.failed(
+        new Failure(name, owner.redact(progress.text()), progress.failed()), service.expected());
   }
 
   private void showFailures(WatchedService service, StackState state) {
@@ -169,7 +187,7 @@ isOver &= look(service, state, needed.or(() -> guessed));
       return "";
     }
     String outage = live.hasContainerAtWork() ? "" : "; none of its tasks runs meanwhile";
-    if (state.nodes().stream().allMatch(it -> it.instance().isEmpty())) {
+    if (!state.hasInstances()) {
       return outage + "; Apiarist adds no nodes to this swarm";
     }
     return outage

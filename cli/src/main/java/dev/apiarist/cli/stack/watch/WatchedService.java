@@ -10,7 +10,6 @@ import dev.apiarist.cluster.Workload.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +23,7 @@ final class WatchedService {
 
   private final Spec spec;
   private final Expectation expected;
+  private final Optional<LiveService> before;
   private final Duration watch;
   private final Set<String> endedBefore;
 
@@ -31,9 +31,9 @@ final class WatchedService {
   private final Set<String> excused = new HashSet<>();
 
   /** The tasks that existed while any other service was starting. See {@link JointStart}. */
-private final Set<String> tolerated = new HashSet<>();
+  private final Set<String> tolerated = new HashSet<>();
 
-private final Set<String> failed = new HashSet<>();
+  private final Set<String> failed = new HashSet<>();
   private final List<Task> attempts = new ArrayList<>();
   private boolean wasResumed;
 
@@ -43,6 +43,7 @@ private final Set<String> failed = new HashSet<>();
   WatchedService(Spec spec, Expectation expected, Optional<LiveService> before, Duration watch) {
     this.spec = spec;
     this.expected = expected;
+    this.before = before;
     this.watch = watch;
     endedBefore =
         before.stream()
@@ -88,17 +89,25 @@ private final Set<String> failed = new HashSet<>();
         && (!mayFail(task.id()) || task.state() == Task.State.REJECTED);
   }
 
-  private boolean mayFail(String task) { return excused.contains(task) || tolerated.contains(task); }
+  private boolean mayFail(String task) {
+    return excused.contains(task) || tolerated.contains(task);
+  }
 
-/** Lets its present tasks fail, if they get a successor soon. */
-  void excuseTasks(StackState state) { addPresentTasks(state, excused); }
+  /** Lets its present tasks fail, if they get a successor soon. */
+  void excuseTasks(StackState state) {
+    addPresentTasks(state, excused);
+  }
 
-/** Like {@link #excuseTasks}, but only until {@link #countToleratedTasks}. */
-void tolerateTasks(StackState state) { addPresentTasks(state, tolerated); }
+  /** Like {@link #excuseTasks}, but only until {@link #countToleratedTasks}. */
+  void tolerateTasks(StackState state) {
+    addPresentTasks(state, tolerated);
+  }
 
-void countToleratedTasks() { tolerated.clear(); }
+  void countToleratedTasks() {
+    tolerated.clear();
+  }
 
-private void addPresentTasks(StackState state, Set<String> tasks) {
+  private void addPresentTasks(StackState state, Set<String> tasks) {
     if (spec.service().restartsTasks() && expected.kind() != Kind.SLEEPING_JOB) {
       in(state).tasks().stream()
           .map(Task::id)
@@ -123,20 +132,36 @@ private void addPresentTasks(StackState state, Set<String> tasks) {
     return !failed.isEmpty();
   }
 
-  boolean hasFailedOnlyIn(Set<String> tasks) { return tasks.containsAll(failed); }
+  boolean hasFailedOnlyIn(Set<String> tasks) {
+    return tasks.containsAll(failed);
+  }
 
-/** Whether Swarm has reverted its update, or no longer restarts a task. */
-boolean isAbandoned(StackState state) {
-LiveService live = in(state);
-return isChanged(live) || live.givenUp(expected.kind()).isPresent(); }
+  /** Whether Swarm has reverted its update, or no longer restarts a task. */
+  boolean isAbandoned(StackState state) {
+    LiveService live = in(state);
+    return isChanged(live) || live.givenUp(expected.kind()).isPresent();
+  }
 
-boolean hasWorkingTask(StackState state) {
-return in(state).currentTasks().anyMatch(it -> it.state() == Task.State.RUNNING || expected.kind().isSuccess(it)); }
+  boolean hasWorkingTask(StackState state) {
+    return in(state)
+        .currentTasks()
+        .anyMatch(it -> it.state() == Task.State.RUNNING || expected.kind().isSuccess(it));
+  }
 
-/** Whether it cannot serve yet, and nothing says that it never will. */
+  /** Whether it had no node before the command, and will get none. */
+  boolean staysWithoutNode(StackState state) {
+    return !expected.failsRelease()
+        && before.filter(it -> it.expectsNoNode(state)).isPresent()
+        && in(state).hasHadNoNodeSince(state.now().minus(watch));
+  }
+
+  /** Whether it cannot serve yet, and nothing says that it never will. */
   boolean isStarting(StackState state) {
     LiveService live = in(state);
-    if (live.neededTasks() == 0 || !failed.stream().allMatch(this::mayFail) || isLeftAsItIs(live)) {
+    if (live.neededTasks() == 0
+        || !failed.stream().allMatch(this::mayFail)
+        || isLeftAsItIs(live)
+        || staysWithoutNode(state)) {
       return false;
     }
     return live.currentTasks().noneMatch(expected.kind()::isSuccess)
