@@ -190,4 +190,13 @@ class DeploymentTest extends StackScenario {
 
     assertThat(deploy("db:1", job)).contains("shop_report is unchanged");
   }
+
+  @Test
+  void namesTheWaitOfAnUpdateConfig() {
+    deploy("web:1");
+
+    assertThat(failToDeploy("web:2 monitor=600", "--timeout=320"))
+        .contains(
+            "1 of 1 updated tasks run: Swarm waits for the delay and monitor of its update_config");
+  }
 }

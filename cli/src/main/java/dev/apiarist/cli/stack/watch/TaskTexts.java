@@ -84,6 +84,11 @@ public final class TaskTexts {
         awaitedVolume(slot).ifPresent(texts::add);
       }
     }
+    if (texts.isEmpty()
+        && live.isUpdateInProgress()
+        && live.currentTasks().anyMatch(it -> it.isRunning() || kind.isSuccess(it))) {
+      return "Swarm waits for the delay and monitor of its update_config";
+    }
     return String.join("; ", texts);
   }
 
