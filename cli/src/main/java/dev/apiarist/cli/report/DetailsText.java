@@ -59,8 +59,10 @@ final class DetailsText {
    * @param limit how many decisions it tells, the newest last
    * @throws UnknownNameException when nothing has this name
    */
-  static String of(ClusterReports reports, String name, int limit) {
-    Map<String, @Nullable Object> answers = reports.read();
+  static String of(ClusterReports reports, String name, int limit) { return of(reports, reports.read(), name, limit); }
+
+/** The same, for reports that have been read already. */
+static String of(ClusterReports reports, Map<String, @Nullable Object> answers, String name, int limit) {
     Overview cluster = new Overview(answers);
     Details details = Details.of(cluster, name, reports::decisions);
     if (details.isUnknown()) {

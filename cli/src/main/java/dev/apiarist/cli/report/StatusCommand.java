@@ -3,6 +3,7 @@ package dev.apiarist.cli.report;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.ClusterReports;
+import dev.apiarist.cli.view.Overview;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import java.util.Map;
@@ -57,9 +58,19 @@ public final class StatusCommand implements Callable<Integer> {
     } else if (name.isEmpty()) {
       System.out.print(text(reports.read(), cluster.isLocal()));
     } else {
-      System.out.print(DetailsText.of(reports, name, ClusterReports.DECISIONS));
+      showDetails(cluster, reports, name);
     }
     return 0;
+  }
+
+  private static void showDetails(Cluster cluster, ClusterReports reports, String name) {
+    Map<String, @Nullable Object> answers = reports.read();
+    System.out.print(DetailsText.of(reports, answers, name, ClusterReports.DECISIONS));
+    Overview overview = new Overview(answers);
+    // Last, because a connection through Session Manager takes seconds.
+    if (overview.isStack(name)) {
+      System.out.print(LastReleaseText.of(cluster, name, overview.nodeIds()));
+    }
   }
 
   private static String text(Map<String, @Nullable Object> reports, boolean isLocal) {

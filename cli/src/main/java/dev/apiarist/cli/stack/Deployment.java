@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 final class Deployment {
   private final Session session;
   private final Situation situation;
-  private final Plan plan; private final WantedStack wanted;
+  private final Plan plan;
+  private final WantedStack wanted;
   private final ReleaseRecord record;
   private final Executor executor;
 
@@ -42,7 +43,8 @@ final class Deployment {
   private Deployment(Session session, Situation situation, Plan plan, WantedStack wanted) {
     this.session = session;
     this.situation = situation;
-    this.plan = plan; this.wanted = wanted;
+    this.plan = plan;
+    this.wanted = wanted;
     record = new ReleaseRecord(session, situation, plan);
     executor = new Executor(session, situation.history(), wanted.redaction());
   }
@@ -95,7 +97,7 @@ final class Deployment {
     Optional<Failure> failure = execute();
     Stream.concat(executor.execution().faults.stream(), failure.stream()).forEach(this::printLog);
     if (failure.isPresent()) {
-      record.fail();
+      record.fail(failure.get());
       String result = new FailedRelease(session, situation, executor).handle(request.rollsBack());
       throw new CommandException(
           "the release has failed: " + failure.get().text() + "\n  " + result);

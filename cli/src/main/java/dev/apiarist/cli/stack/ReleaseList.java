@@ -17,7 +17,11 @@ record ReleaseList(History history) {
         Table.of(
             List.of("RELEASE", "TIME", "AUTHOR", "STATE", "IMAGES"),
             history.releases().stream().map(this::row).toList());
-    return table.stripTrailing()
+    String causes =
+        history.releases().stream()
+            .flatMap(it -> it.describeFailure().stream())
+            .collect(Collectors.joining("\n"));
+    return (table + causes).stripTrailing()
         + history
             .unfinished()
             .flatMap(history::find)

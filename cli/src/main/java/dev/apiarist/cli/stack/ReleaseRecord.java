@@ -9,6 +9,7 @@ import dev.apiarist.cli.stack.release.History;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.release.Releases;
 import dev.apiarist.cli.stack.watch.Expectation;
+import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Workload;
 import java.util.Map;
 import java.util.Optional;
@@ -123,10 +124,10 @@ final class ReleaseRecord {
   }
 
   /** The rollback matters more than this record, so a refusal is only a warning. */
-  void fail() {
+  void fail(Failure cause) {
     try {
       if (isNew()) {
-        releases.save(planned.as(Release.State.FAILED));
+        releases.save(planned.failedFor(cause.text()));
       }
     } catch (SwarmException refused) {
       session.out().line("warning: the release cannot be saved as failed: " + refused.reason());

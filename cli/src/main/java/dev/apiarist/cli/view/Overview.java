@@ -140,6 +140,14 @@ public final class Overview {
     return groups.stream().flatMap(it -> it.nodes().stream()).toList();
   }
 
+  public boolean isStack(String name) {
+    return Subject.find(this, name).kind().equals("stack");
+  }
+
+  public List<String> nodeIds() {
+    return nodes().stream().map(NodeView::id).toList();
+  }
+
   /** Returns the names of all nodes, services and groups. */
   public List<String> names() {
     return Stream.of(

@@ -172,4 +172,17 @@ class RollbackTest extends StackScenario {
 
     assertThat(stack.running()).containsExactly("db:2", "web:1");
   }
+
+  @Test
+  void listsWhyReleasesHaveFailedWithoutTheirLogsOrChecks() {
+    deploy("web:1");
+    assertThat(failToDeploy("web:2 crashes")).contains("the log of");
+    failToDeploy("web:3", "--check=hunter2");
+
+    assertThat(new ReleaseList(new Releases(swarm()).read()).text())
+        .contains(
+            "Release 2 has failed: shop_web: a task has failed: non-zero exit (1)",
+            "Release 3 has failed: the check: it has exited with status 1")
+        .doesNotContain("the log of", "hunter2");
+  }
 }

@@ -3,6 +3,7 @@ package dev.apiarist.cli.stack.release;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.SpecMerger;
+import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import java.time.Instant;
@@ -16,11 +17,19 @@ import java.util.Set;
  * One deployment of a stack.
  *
  * @param services by their names, in order
+ * @param cause why it has failed; empty if it has not, or if that is unknown
  */
 public record Release(
-    long number, State state, Origin origin, Map<String, Entry> services, boolean isFromVersion04) {
+    long number,
+    State state,
+    Origin origin,
+    Map<String, Entry> services,
+    String cause,
+    boolean isFromVersion04) {
+  private static final int LONGEST_CAUSE = 500;
+
   public Release(long number, State state, Origin origin, Map<String, Entry> services) {
-    this(number, state, origin, services, false);
+    this(number, state, origin, services, "", false);
   }
 
   /** What became of it. */
@@ -78,7 +87,20 @@ public record Release(
   }
 
   public Release as(State other) {
-    return new Release(number, other, origin, services, isFromVersion04);
+    return new Release(number, other, origin, services, cause, isFromVersion04);
+  }
+
+  /** The cause must have no secrets and no lines of a log. */
+  public Release failedFor(String why) {
+    return new Release(
+        number, State.FAILED, origin, services, Excerpt.of(why, LONGEST_CAUSE), isFromVersion04);
+  }
+
+  /** Returns a sentence with the cause of its failure, if that is saved. */
+  public Optional<String> describeFailure() {
+    return cause.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Release " + number + " has failed: " + Excerpt.printable(cause));
   }
 
   /** Returns a text such as {@code release 7 of 2026-01-31T12:00:00Z}. */

@@ -85,6 +85,7 @@ final class ReleaseFormat {
             Release.State.valueOf(state),
             origin,
             services,
+            Json.textAt(json, "", "cause"),
             !json.containsKey("kinds")));
   }
 
@@ -107,6 +108,7 @@ final class ReleaseFormat {
             "services", specs,
             "kinds", kinds,
             "dependsOn", dependsOn,
+            "cause", release.cause(),
             "time", origin.time().toString(),
             "author", origin.author(),
             "hasCheck", origin.hasCheck(),
