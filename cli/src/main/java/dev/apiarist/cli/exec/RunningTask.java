@@ -31,14 +31,20 @@ record RunningTask(String name, Node node, String container) {
           """
           %1$s has no running task
             -> to see why: docker service ps --no-trunc %1$s
-            -> to use a new task: ./apiarist run -i %1$s -- COMMAND
+            -> %2$s
           """
-              .formatted(service.name()));
+              .formatted(service.name(), alternative(service)));
     }
     return running.stream()
         .filter(it -> name.equals(service.name()) || name.equals(it.name))
         .findFirst()
         .orElseThrow(() -> notAmong(running, name));
+  }
+
+  private static String alternative(LiveService live) {
+    return UnsharedFiles.find(live.spec()).isPresent()
+        ? UnsharedFiles.advice(live.service())
+        : "to use a new task: ./apiarist run -i " + live.name() + " -- COMMAND";
   }
 
   /** During an update, a slot can have two tasks. The newer one will stay. */

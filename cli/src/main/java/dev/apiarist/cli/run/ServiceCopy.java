@@ -2,16 +2,17 @@ package dev.apiarist.cli.run;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.exec.TaskCommands;
+import dev.apiarist.cli.exec.UnsharedFiles;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.EvacuationConstraints;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.json.Json;
-import dev.apiarist.snapshot.MountReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,19 +26,18 @@ record ServiceCopy(Spec original) {
   private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.*?}}");
   private static final Pattern NAME_OR_LABEL =
       Pattern.compile("(?<=[{(\\s])(?:\\.Service\\.Name|index +\\.Service\\.Labels +\"([^\"]*)\")");
-  private static final Pattern OWN_PATH = Pattern.compile("\\{\\{[^}]*\\.(Service|Task)\\.");
 
   /** Refuses a service whose copy would lack its files. */
   ServiceCopy {
     if (original.image().reference().isEmpty()) {
       throw new CommandException(original.name() + " has no containers");
     }
-    for (Object mount : Json.listAt(original.json(), "TaskTemplate", "ContainerSpec", "Mounts")) {
-      if (MountReader.isUnsharedVolume(mount) || OWN_PATH.matcher(Json.write(mount)).find()) {
-        throw new CommandException(
-            "a new task may not get the files that %1$s has in %2$s\n  Use its running task: ./apiarist exec %1$s -- COMMAND"
-                .formatted(original.name(), Json.textAt(mount, "", "Target")));
-      }
+    Optional<String> unshared = UnsharedFiles.find(original);
+    if (unshared.isPresent()) {
+      throw new CommandException(
+          "a new task may not get the files that %1$s has in %2$s\n  -> use its running task: ./apiarist exec %1$s -- COMMAND\n  -> if no task keeps running: %3$s"
+              .formatted(
+                  original.name(), unshared.get(), UnsharedFiles.advice(original.service())));
     }
   }
 

@@ -87,7 +87,7 @@ class ServiceCopyTest {
       })
   void refusesFilesThatBelongToANodeOrATask(String mount) {
     assertThatThrownBy(() -> copyWith(mount))
-        .hasMessageContainingAll("/data", "./apiarist exec db");
+        .hasMessageContainingAll("/data", "./apiarist exec db", "docs/exec.md#");
   }
 
   @ParameterizedTest
