@@ -28,11 +28,20 @@ final class EnvFile {
           Pattern.COMMENTS | Pattern.UNIX_LINES);
   private static final Pattern ESCAPE = Pattern.compile("\\\\[nrt\"\\\\$]");
 
+  private static final Pattern REFERENCE = Pattern.compile("\\$[A-Za-z_{$]");
+
+  /**
+   * The value of a variable.
+   *
+   * @param differsInCompose whether Docker Compose would expand a part of it
+   */
+  record Value(String text, boolean differsInCompose) {}
+
   private EnvFile() {}
 
-  static Map<String, String> read(Path file) {
+  static Map<String, Value> read(Path file) {
     String text = text(file);
-    Map<String, String> variables = new TreeMap<>();
+    Map<String, Value> variables = new TreeMap<>();
     Matcher entry = ENTRY.matcher(text);
     for (int at = 0; at < text.length(); at = entry.end()) {
       if (!entry.region(at, text.length()).lookingAt() || entry.group().contains("\0")) {
@@ -46,13 +55,19 @@ final class EnvFile {
     return variables;
   }
 
-  private static Optional<String> value(Matcher entry) {
-    return Optional.ofNullable(entry.group("single"))
-        .or(() -> Optional.ofNullable(entry.group("double")).map(EnvFile::unescape))
-        .or(
-            () ->
-                Optional.ofNullable(entry.group("plain"))
-                    .map(it -> it.replaceFirst("[ \\t]#.*", "").trim()));
+  private static Optional<Value> value(Matcher entry) {
+    String single = entry.group("single");
+    if (single != null) {
+      return Optional.of(new Value(single, false));
+    }
+    String quoted = entry.group("double");
+    if (quoted != null) {
+      String withoutEscapes = ESCAPE.matcher(quoted).replaceAll(" ");
+      return Optional.of(new Value(unescape(quoted), REFERENCE.matcher(withoutEscapes).find()));
+    }
+    return Optional.ofNullable(entry.group("plain"))
+        .map(it -> it.replaceFirst("[ \\t]#.*", "").trim())
+        .map(it -> new Value(it, REFERENCE.matcher(it).find()));
   }
 
   private static String unescape(String value) {

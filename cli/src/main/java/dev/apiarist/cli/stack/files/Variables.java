@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * The variables for stack files. As in Docker Compose, those of the shell come first, and then
  * those of the last {@code --env-file}.
  */
-record Variables(List<Path> envFiles, Map<String, String> fromFiles) {
+record Variables(List<Path> envFiles, Map<String, EnvFile.Value> fromFiles) {
   static Variables read(List<Path> envFiles) {
-    Map<String, String> fromFiles = new TreeMap<>();
+    Map<String, EnvFile.Value> fromFiles = new TreeMap<>();
     envFiles.forEach(it -> fromFiles.putAll(EnvFile.read(it)));
     return new Variables(envFiles, fromFiles);
   }
@@ -24,7 +24,7 @@ record Variables(List<Path> envFiles, Map<String, String> fromFiles) {
   /** Returns a program with these variables. */
   ProcessBuilder program(List<String> command) {
     ProcessBuilder program = CallerEnvironment.program(command);
-    fromFiles.forEach(program.environment()::putIfAbsent);
+    fromFiles.forEach((name, it) -> program.environment().putIfAbsent(name, it.text()));
     return program;
   }
 
@@ -38,8 +38,19 @@ record Variables(List<Path> envFiles, Map<String, String> fromFiles) {
             .map(it -> "the variable " + it + " is not set and has no default, so it is empty");
     Predicate<String> isMissed =
         name -> !set.contains(name) && files.stream().anyMatch(it -> it.mentions(name));
-    return Stream.concat(unset, envFiles.isEmpty() ? ignored(files, isMissed) : Stream.empty())
+    return Stream.concat(unset, envFiles.isEmpty() ? ignored(files, isMissed) : unexpanded(files))
         .toList();
+  }
+
+  private Stream<String> unexpanded(List<StackFile> files) {
+    Set<String> inShell = CallerEnvironment.program(List.of()).environment().keySet();
+    return fromFiles.entrySet().stream()
+        .filter(it -> it.getValue().differsInCompose())
+        .map(Map.Entry::getKey)
+        .filter(name -> !inShell.contains(name) && files.stream().anyMatch(it -> it.mentions(name)))
+        .map(
+            "the variable %s has a $ that Compose would expand, but --env-file does not. Write its final value, in single quotes"
+                ::formatted);
   }
 
   /** A {@code .env} is not used unasked, because it often has a developer's values. */

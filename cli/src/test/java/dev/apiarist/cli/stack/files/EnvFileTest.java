@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +18,10 @@ class EnvFileTest {
   @TempDir private Path folder;
 
   private Map<String, String> read(String text) throws IOException {
-    return EnvFile.read(Files.writeString(folder.resolve("env"), text));
+    Map<String, String> values = new TreeMap<>();
+    EnvFile.read(Files.writeString(folder.resolve("env"), text))
+        .forEach((name, it) -> values.put(name, it.text()));
+    return values;
   }
 
   @Test
@@ -33,5 +38,35 @@ class EnvFileTest {
     assertThatThrownBy(() -> read("A=1\n" + line))
         .hasMessageContaining("env, line 2")
         .hasMessageNotContaining("hunter2");
+  }
+
+  @Test
+  void warnsOfUsedValuesThatComposeWouldExpand() throws IOException {
+    Path first =
+        Files.writeString(
+            folder.resolve("first"),
+            """
+            V_URL="postgres://${HOST}/hunter2"
+            V_PASSWORD=pa$$hunter2
+            V_PATH=$HOME/hunter2
+            V_SINGLE='$HOME'
+            V_ESCAPED="\\$HOME"
+            V_PRICE=5$ # or $MORE
+            V_UNUSED=$HOME
+            V_REPLACED=$HOME
+            PATH=$HOME
+            """);
+    Path second = Files.writeString(folder.resolve("second"), "V_REPLACED=a");
+    Path stack =
+        Files.writeString(
+            folder.resolve("stack.yml"),
+            "a: $V_URL $V_PASSWORD $V_PATH $V_SINGLE $V_ESCAPED $V_PRICE $V_REPLACED $PATH");
+
+    assertThat(
+            Variables.read(List.of(first, second))
+                .warnings(List.of(new StackFile(stack.toString()))))
+        .noneMatch(it -> it.contains("hunter2"))
+        .map(it -> it.replaceFirst("the variable (\\w+) .*", "$1"))
+        .containsExactly("V_PASSWORD", "V_PATH", "V_URL");
   }
 }
