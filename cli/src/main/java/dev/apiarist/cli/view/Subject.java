@@ -3,6 +3,7 @@ package dev.apiarist.cli.view;
 import static dev.apiarist.cli.view.Format.count;
 
 import dev.apiarist.cluster.Hostnames;
+import dev.apiarist.cluster.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -167,8 +168,13 @@ public record Subject(
   private static Optional<Subject> stack(Overview cluster, String name) {
     List<Note> says = new ArrayList<>(cluster.releases(name).map(Change::note).toList());
     List<Member> services = new ArrayList<>();
+    List<String> copies =
+        cluster.reports.services.values().stream()
+            .filter(Service::isOneOff)
+            .map(Service::name)
+            .toList();
     for (ServiceView it : cluster.services) {
-      if (isInStack(it.name(), name)) {
+      if (isInStack(it.name(), name) && !copies.contains(it.name())) {
         services.add(new Member(it.name(), it.name(), 0, ""));
         JsonValue status = cluster.reports.status.find("services", "service", it.name());
         String why = status.text("scaling");

@@ -299,6 +299,21 @@ class DetailsTest {
   }
 
   @Test
+  void aCopyOfRunIsNoServiceOfItsStack() {
+    Overview cluster =
+        read(
+            """
+            {"plan": {"snapshot": {"services": [{"ID": "s1", "Spec": {"Name": "shop_web"}},
+              {"ID": "s2", "Spec": {"Name": "shop_web-run-1a2b3c4d", "Labels": {"apiarist.runUntil": "2027-01-01T00:00:00Z"},
+               "Mode": {"Replicated": {"Replicas": 1}}, "TaskTemplate": {"RestartPolicy": {"Condition": "none"}}}}]}}}
+            """);
+
+    assertThat(Subject.find(cluster, "shop").members())
+        .map(Subject.Member::name)
+        .containsExactly("shop_web");
+  }
+
+  @Test
   void saysWhereVolumesAreAndWhatTheyWaitFor() {
     Overview cluster =
         read(
