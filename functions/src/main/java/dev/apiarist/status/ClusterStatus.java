@@ -285,12 +285,13 @@ public record ClusterStatus(
         errors);
   }
 
-  private static Problem jobProblem(Service job, JobRecord record) {
-    String lines = "./apiarist status " + job.name() + " shows what it has printed, if anything; ";
-    return Problem.see(
+  /** Returns the words with which the action for a failed run begins. */
+public static String adviceToReadLog(String job) { return "./apiarist status " + job + " shows what it has printed, if anything; "; }
+
+private static Problem jobProblem(Service job, JobRecord record) { return Problem.see(
         job.name(),
         record.problem(),
-        record.hasFailedLast() ? lines : "",
+        record.hasFailedLast() ? adviceToReadLog(job.name()) : "",
         "docs/jobs.md#when-a-run-fails");
   }
 

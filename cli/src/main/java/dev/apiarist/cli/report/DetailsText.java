@@ -13,6 +13,7 @@ import dev.apiarist.cli.view.Subject;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.KeySuggestion;
+import dev.apiarist.status.ClusterStatus;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,10 +60,13 @@ final class DetailsText {
    * @param limit how many decisions it tells, the newest last
    * @throws UnknownNameException when nothing has this name
    */
-  static String of(ClusterReports reports, String name, int limit) { return of(reports, reports.read(), name, limit); }
+  static String of(ClusterReports reports, String name, int limit) {
+    return of(reports, reports.read(), name, limit);
+  }
 
-/** The same, for reports that have been read already. */
-static String of(ClusterReports reports, Map<String, @Nullable Object> answers, String name, int limit) {
+  /** The same, for reports that have been read already. */
+  static String of(
+      ClusterReports reports, Map<String, @Nullable Object> answers, String name, int limit) {
     Overview cluster = new Overview(answers);
     Details details = Details.of(cluster, name, reports::decisions);
     if (details.isUnknown()) {
@@ -101,7 +105,7 @@ static String of(ClusterReports reports, Map<String, @Nullable Object> answers, 
   private static String text(Details details, int limit) {
     Subject subject = details.subject();
     String said =
-        details.says().stream().map(DetailsText::sentence).collect(joining())
+        details.says().stream().map(it -> sentence(it, subject)).collect(joining())
             + AdviceText.printable(details.lines());
     List<List<String>> facts = new ArrayList<>();
     subject.facts().forEach(it -> facts.add(List.of(it.label(), it.text())));
@@ -125,9 +129,11 @@ static String of(ClusterReports reports, Map<String, @Nullable Object> answers, 
         + Table.of(List.of("HAPPENED AT (UTC)", "OUTCOME", "WHAT"), happened.reversed());
   }
 
-  private static String sentence(Note it) {
+  private static String sentence(Note it, Subject subject) {
+    // The user has just run that command.
+    String action = it.action().replace(ClusterStatus.adviceToReadLog(subject.name()), "");
     String text = it.label().isEmpty() ? it.text() : it.label() + ": " + it.text();
-    return Excerpt.printable(text) + advice("\n  ", it.action()) + "\n";
+    return Excerpt.printable(text) + advice("\n  ", action) + "\n";
   }
 
   private static String advice(String space, String action) {

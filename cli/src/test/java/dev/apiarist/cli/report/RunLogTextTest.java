@@ -67,4 +67,18 @@ class RunLogTextTest {
       }
     }
   }
+
+  @Test
+  void theStatusOfAJobDoesNotAdviseItself() {
+    ClusterReports reports =
+        () ->
+            Json.parseObject(
+                """
+                {"status": {"services": [{"service": "shop_dump"}], "problems": [{"subject": "shop_dump", "problem": "it has failed",
+                  "action": "./apiarist status shop_dump shows what it has printed, if anything; see docs/jobs.md"}]}}
+                """);
+
+    assertThat(DetailsText.of(reports, "shop_dump", 1)).contains("-> see docs/jobs.md");
+    assertThat(DetailsText.of(reports, "shop", 1)).contains("-> ./apiarist status shop_dump");
+  }
 }
