@@ -158,6 +158,7 @@ final class NodeProblemDetector {
   /** Such a service wants no tasks, so Swarm shows it as complete: 0/0. */
   private void checkGlobal(Service service) {
     if (service.constraints().isEmpty()
+        || isForAbsentWindows(service)
         || swarm.snapshot().groups().stream().anyMatch(group -> mayLaunchFor(service, group))) {
       return;
     }
@@ -179,6 +180,17 @@ final class NodeProblemDetector {
               ? "remove the constraint or set managers.availability: active"
               : "docker node update --availability active " + node.id());
     }
+  }
+
+  /** Stack files such as Portainer's have an agent for each operating system. */
+  private boolean isForAbsentWindows(Service service) {
+    return Constraint.parseAll(service.constraints()).orElse(List.of()).stream()
+        .filter(
+            it ->
+                it.key() == Constraint.Key.OS
+                    && it.isEqual()
+                    && it.value().equalsIgnoreCase("windows"))
+        .anyMatch(it -> swarm.state().nodes().stream().noneMatch(it::isMetBy));
   }
 
   /** A group of workers may have no nodes for a while. Its agents then have nothing to do. */

@@ -107,6 +107,28 @@ class ForeignSwarmTest {
   }
 
   @Test
+  void aGlobalServiceForWindowsNeedsNoNode() throws IOException {
+    edit("logs", "\"Replicated\"", "\"Global\"");
+    edit("logs", "node.labels.tools == true", "node.platform.os == linus");
+    assertThat(problems()).contains("runs nowhere");
+
+    edit("logs", "linus", "windows");
+
+    assertThat(problems()).doesNotContain("runs nowhere");
+  }
+
+  @Test
+  void countsTheRunningTaskOfAJob() throws IOException {
+    edit("logs", "\"Replicated\"", "\"ReplicatedJob\"");
+    swarm = swarm.replace("\"DesiredState\":\"running\"", "\"DesiredState\":\"complete\"");
+
+    assertThat(Json.listAt(reports(), "status", "services"))
+        .filteredOn(it -> "logs".equals(Json.at(it, "service")))
+        .map(it -> Json.longAt(it, 0, "running"))
+        .containsExactly(1L);
+  }
+
+  @Test
   void usesNoWordsOfApiaristsConfiguration() throws IOException {
     swarm = swarm.replace(TOOLS, "\"Constraints\":[]");
     edit("apps1", "8000000000", "16000000000");
