@@ -23,6 +23,7 @@ import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
 import dev.apiarist.controller.capacity.MemoryUse;
+import dev.apiarist.controller.health.HealthAlarms;
 import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.controller.ingress.PublishedPorts;
 import dev.apiarist.controller.job.JobRecord;
@@ -119,7 +120,6 @@ public record ClusterStatus(
    */
   public Set<ServiceId> incomplete() {
     Map<ServiceId, List<Task>> tasks = swarm.tasks().stream().collect(groupingBy(Task::service));
-    Set<String> subjects = problems.stream().map(Problem::subject).collect(Collectors.toSet());
     return swarm.services().stream()
         .filter(
             service -> {
@@ -129,7 +129,7 @@ public record ClusterStatus(
                   && (own.stream()
                           .anyMatch(
                               task -> task.isDesired() && !task.isRunning() && !task.isAsleep())
-                      || subjects.contains(service.name()));
+                      || hasProblemWithTasks(service));
             })
         .map(Service::id)
         .collect(Collectors.toSet());
@@ -145,17 +145,32 @@ public record ClusterStatus(
         && swarm.tasks().stream()
             .filter(task -> task.service().equals(service.id()))
             .noneMatch(task -> task.isActive() && !task.hasEnded())
-        && problems.stream().noneMatch(it -> it.subject().equals(service.name()));
+        && !hasProblemWithTasks(service);
+  }
+
+  private boolean hasProblemWithTasks(Service service) {
+    return problems.stream()
+        .anyMatch(
+            it -> it.topic().equals(HealthAlarms.TASKS) && it.subject().equals(service.name()));
   }
 
   /**
    * A problem, and what to do about it: a command, or a sentence that may name a page.
    *
    * @param page the part of the documentation about the problem
+   * @param topic that of the alarm for the same problem; may be empty
    */
-  public record Problem(String subject, String what, String action, String page) {
+  public record Problem(String subject, String what, String action, String page, String topic) {
+    public Problem(String subject, String what, String action, String page) {
+      this(subject, what, action, page, "");
+    }
+
     public Problem(String subject, String what, String action) {
       this(subject, what, action, "docs/runbook.md#what-the-doctor-finds");
+    }
+
+    Problem about(String other) {
+      return new Problem(subject, what, action, page, other);
     }
 
     /** Returns a problem whose action ends with its page, after some words that may be empty. */
@@ -286,9 +301,12 @@ public record ClusterStatus(
   }
 
   /** Returns the words with which the action for a failed run begins. */
-public static String adviceToReadLog(String job) { return "./apiarist status " + job + " shows what it has printed, if anything; "; }
+  public static String adviceToReadLog(String job) {
+    return "./apiarist status " + job + " shows what it has printed, if anything; ";
+  }
 
-private static Problem jobProblem(Service job, JobRecord record) { return Problem.see(
+  private static Problem jobProblem(Service job, JobRecord record) {
+    return Problem.see(
         job.name(),
         record.problem(),
         record.hasFailedLast() ? adviceToReadLog(job.name()) : "",

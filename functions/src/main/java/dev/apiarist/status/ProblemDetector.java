@@ -161,11 +161,13 @@ final class ProblemDetector {
       }
       Subject subject = alarm.subject();
       if (!CHECKED_TOPICS.contains(alarm.topic()) || names(subject).noneMatch(named::contains)) {
-        swarm.see(
-            subject.name(),
-            subject.withSize(alarm.cause()),
-            "for " + alarm.topic() + ", ",
-            LASTING);
+        Problem problem =
+            Problem.see(
+                subject.name(),
+                subject.withSize(alarm.cause()),
+                "for " + alarm.topic() + ", ",
+                LASTING);
+        swarm.problems().add(problem.about(alarm.topic()));
       }
     }
   }

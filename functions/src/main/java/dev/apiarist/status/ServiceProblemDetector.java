@@ -19,6 +19,7 @@ import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.Rollback;
+import dev.apiarist.controller.health.HealthAlarms;
 import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.service.RolloutMonitor;
@@ -64,8 +65,11 @@ record ServiceProblemDetector(
   }
 
   void detectMissingTasks() {
+    List<Problem> problems = swarm.problems();
+    int earlier = problems.size();
     checkPendingTasks();
     swarm.state().services().forEach(this::checkTasks);
+    problems.subList(earlier, problems.size()).replaceAll(it -> it.about(HealthAlarms.TASKS));
   }
 
   void detectOthers() {

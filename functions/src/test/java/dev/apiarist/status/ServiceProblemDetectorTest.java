@@ -13,6 +13,7 @@ import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Rollback;
+import dev.apiarist.controller.health.HealthAlarms;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.fake.TaskTemplates;
 import dev.apiarist.fake.TestCluster;
@@ -319,7 +320,8 @@ class ServiceProblemDetectorTest {
 
     assertThat(detect())
         .containsExactly(
-            new Problem("web", "its tasks fail: non-zero exit (1)", "docker service logs web"));
+            new Problem("web", "its tasks fail: non-zero exit (1)", "docker service logs web")
+                .about(HealthAlarms.TASKS));
   }
 
   @Test

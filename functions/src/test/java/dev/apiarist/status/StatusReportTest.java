@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.use.Usage;
+import dev.apiarist.controller.health.HealthAlarms;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
@@ -60,7 +61,11 @@ class StatusReportTest {
     bench.swarm.complete(web);
     assertThat(incomplete()).as("its work is done").isEqualTo(false);
     assertThat(service("finished")).isEqualTo(true);
-    ClusterStatus.Problem problem = new ClusterStatus.Problem("web", "0 of 1 tasks run", "");
+    ClusterStatus.Problem label = new ClusterStatus.Problem("web", "its label is misspelt", "");
+    assertThat(incomplete(label)).isEqualTo(false);
+    assertThat(service("finished", label)).isEqualTo(true);
+    ClusterStatus.Problem problem =
+        new ClusterStatus.Problem("web", "0 of 1 tasks run", "").about(HealthAlarms.TASKS);
     assertThat(incomplete(problem)).isEqualTo(true);
     assertThat(service("finished", problem)).isEqualTo(false);
   }
