@@ -63,9 +63,11 @@ public record Changes(Set<String> paths) {
     return Set.of("Mode.Replicated.Replicas", "Labels." + Surge.LABEL).containsAll(paths);
   }
 
-  public boolean isOnlyLabels() { return paths.stream().allMatch(it -> it.startsWith("Labels.")); }
+  public boolean isOnlyLabels() {
+    return paths.stream().allMatch(it -> it.startsWith("Labels."));
+  }
 
-/** Whether the tasks differ in more than the nodes on which they may run. */
+  /** Whether the tasks differ in more than the nodes on which they may run. */
   public boolean affectsContainers() {
     return paths.stream()
         .anyMatch(it -> it.startsWith("TaskTemplate.") && !it.startsWith(PLACEMENT));
@@ -92,7 +94,7 @@ public record Changes(Set<String> paths) {
         .map(
             it ->
                 it.replaceFirst(
-                    "^(Mode.Replicated.|TaskTemplate.(ContainerSpec.)?)?(\\w+).*", "$3"))
+                    "^(Mode.Replicated(?:Job)?\\.|TaskTemplate.(ContainerSpec.)?)?(\\w+).*", "$3"))
         .distinct()
         .map(it -> it.equals("Image") ? "Image " + from.brief() + " → " + to.brief() : it)
         .collect(Collectors.joining(", "));
