@@ -46,6 +46,12 @@ sealed interface Action {
     }
   }
 
+  /** Docker's command deploys the stack. */
+  record Inheritance(List<ServiceLine> file) implements Action {}
+
+  /** Swarm gets the time to finish what the last command has left. */
+  record Pause() implements Action {}
+
   /** Something that happens to a service between two commands, and the seconds that follow. */
   record Incident(Kind kind, ServiceLine service, int seconds) implements Action {
     enum Kind {

@@ -23,6 +23,11 @@ record DeploymentJudge(Outcome run, Memory memory, Verdicts verdicts) {
           !run.hasSucceeded() && hasChangedNothing());
     } else if (isGoodRelease()) {
       judgeGoodRelease();
+    } else if (isCalm() && names().anyMatch(this::hasCrashed)) {
+      verdicts.require(
+          Property.A_CRASH_FAILS_THE_RELEASE_IN_TIME,
+          "the stack",
+          run.says("the release has failed"));
     }
     if (run.command().has("--dry-run")) {
       verdicts.require(Property.A_DRY_RUN_CHANGES_NOTHING, "the stack", hasChangedNothing());
@@ -36,7 +41,7 @@ record DeploymentJudge(Outcome run, Memory memory, Verdicts verdicts) {
 
   private void judgeSuccess() {
     Property property = Property.SUCCESS_MEANS_THAT_ALL_WORKS;
-    names().forEach(it -> verdicts.require(property, it, works(it)));
+    run.wanted().keySet().forEach(it -> verdicts.require(property, it, works(it)));
     if (run.command().has("--check")) {
       verdicts.require(property, "the check", run.command().flags().contains("--check=true"));
     }
@@ -65,15 +70,28 @@ record DeploymentJudge(Outcome run, Memory memory, Verdicts verdicts) {
             : wanted(name));
   }
 
-  private boolean isGoodRelease() {
+  /** Whether the command can see the result of each service that it changes. */
+  private boolean isCalm() {
     Action.Command command = run.command();
     return command.watches()
         && !run.wasDisturbed()
         && !command.has("--timeout")
+        && command.file().stream()
+            .filter(it -> !Role.of(it.name()).isFaulty())
+            .noneMatch(it -> it.words().has("memory") || it.words().all().contains("on=nowhere"));
+  }
+
+  private boolean hasCrashed(String name) {
+    return Role.of(name).isServer()
+        && run.eventsOfNewVersion(name)
+            .anyMatch(it -> it.state() == Task.State.FAILED && it.program().words().has("crashes"));
+  }
+
+  private boolean isGoodRelease() {
+    Action.Command command = run.command();
+    return isCalm()
         && names().noneMatch(this::needsLabelOfKind)
         && !command.flags().contains("--check=false")
-        && command.file().stream()
-            .noneMatch(it -> it.words().has("memory") || it.words().all().contains("on=nowhere"))
         && names().allMatch(it -> Seen.isSound(Containers.Program.of(wanted(it).json())))
         && names().filter(command.failing()::contains).allMatch(this::isUnchanged);
   }
@@ -85,7 +103,19 @@ record DeploymentJudge(Outcome run, Memory memory, Verdicts verdicts) {
 
   private void judgeGoodRelease() {
     List<String> failing = names().filter(run.command().failing()::contains).toList();
-    if (failing.isEmpty()) {
+    if (run.newEvents("gateway").anyMatch(it -> it.state() == Task.State.FAILED)) {
+      verdicts.require(
+          Property.A_JOINT_RESTART_FAILS_NO_RELEASE,
+          "gateway",
+          !run.says("the release has failed"));
+    }
+    if (run.wanted().keySet().stream().anyMatch(it -> Role.of(it).isFaulty())) {
+      verdicts.require(
+          Property.AN_OLD_FAULT_HOLDS_NO_RELEASE_BACK,
+          "the stack",
+          run.says("is deployed as release")
+              && names().filter(it -> !failing.contains(it)).allMatch(this::works));
+    } else if (failing.isEmpty()) {
       verdicts.require(Property.A_GOOD_RELEASE_SUCCEEDS, "the stack", run.hasSucceeded());
     }
     for (String name : failing) {
@@ -146,8 +176,9 @@ record DeploymentJudge(Outcome run, Memory memory, Verdicts verdicts) {
         .allMatch(it -> run.isUntouched(it) && run.eventsOfNewVersion(it).findAny().isEmpty());
   }
 
+  /** Leaves out the services that have never worked. */
   private Stream<String> names() {
-    return run.wanted().keySet().stream();
+    return run.wanted().keySet().stream().filter(it -> !Role.of(it).isFaulty());
   }
 
   private Spec wanted(String name) {

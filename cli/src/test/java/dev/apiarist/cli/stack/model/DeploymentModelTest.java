@@ -85,6 +85,7 @@ class DeploymentModelTest {
   void aPlantedFaultIsCaught(OldFault fault) {
     long seed =
         LongStream.range(fault.seed, fault.seed + 1000)
+            .filter(it -> Generator.isInherited(it) == Generator.isInherited(fault.seed))
             .filter(
                 it ->
                     broken(fault, it).contains(fault.breaks) && broken(OldFault.NONE, it).isEmpty())

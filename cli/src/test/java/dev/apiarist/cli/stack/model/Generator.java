@@ -9,16 +9,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** Draws a stack and its history from a seed. */
 final class Generator {
   private static final int COMMANDS = 4;
+
+  /** In each so many seeds, one begins with a stack that Docker's command has deployed. */
+  private static final int INHERITED = 6;
+
+  /** The flags of the first deployment of such a stack. */
+  private static final List<List<String>> SWITCHES =
+      List.of(List.of(), List.of("--detach"), List.of("--check=false", "--no-rollback"));
 
   private final Dice dice;
   private final boolean hasDatabase;
 
   /** The newest version of each service that would work. */
   private final Map<Role, ServiceLine> good = new EnumMap<>(Role.class);
+
+  /** The services from Docker's command that each file has, and that never change. */
+  private final List<ServiceLine> unchanged = new ArrayList<>();
 
   private List<ServiceLine> file = List.of();
   private int version = 1;
@@ -29,7 +40,14 @@ final class Generator {
   }
 
   static List<Action> history(long seed) {
-    return new Generator(seed).draw();
+    Generator generator = new Generator(seed);
+    return isInherited(seed)
+        ? generator.drawInherited(SWITCHES.get(Math.floorMod(seed / INHERITED, SWITCHES.size())))
+        : generator.draw();
+  }
+
+  static boolean isInherited(long seed) {
+    return seed % INHERITED == 0;
   }
 
   private List<Action> draw() {
@@ -48,6 +66,32 @@ final class Generator {
       actions.add(i > 1 && dice.percent(35) ? rollback() : release());
     }
     return actions;
+  }
+
+  private List<Action> drawInherited(List<String> firstFlags) {
+    add(Role.BACKEND);
+    add(Role.GATEWAY);
+    add(hasDatabase ? Role.DB : Role.WEB);
+    for (Role role : List.of(Role.SEED, Role.GPU, Role.INIT, Role.LEGACY)) {
+      if (dice.percent(role.isFaulty() ? 25 : 50)) {
+        unchanged.add(role.draw(dice, hasDatabase));
+      }
+    }
+    file = List.copyOf(good.values());
+    List<Action> actions = new ArrayList<>(List.of(new Action.Inheritance(wholeFile())));
+    change();
+    file = dice.percent(15) ? flawedFile() : List.copyOf(good.values());
+    actions.add(new Command(wholeFile(), List.of("--dry-run"), Set.of(), Disturbance.NONE));
+    actions.add(command(wholeFile(), firstFlags, 4));
+    for (int i = 1; i < COMMANDS; i++) {
+      actions.add(new Action.Pause());
+      actions.add(i > 1 && dice.percent(20) ? rollback() : release());
+    }
+    return actions;
+  }
+
+  private List<ServiceLine> wholeFile() {
+    return Stream.concat(file.stream(), unchanged.stream()).toList();
   }
 
   private Command release() {
@@ -72,7 +116,7 @@ final class Generator {
                   "--timeout=3",
                   "--dry-run")));
     }
-    return command(file, flags, 25);
+    return command(wholeFile(), flags, 25);
   }
 
   private void change() {
@@ -88,6 +132,9 @@ final class Generator {
   }
 
   private List<ServiceLine> flawedFile() {
+    if (good.containsKey(Role.BACKEND) && dice.percent(25)) {
+      return good.values().stream().map(this::crashIfStateless).toList();
+    }
     ServiceLine victim = anyService();
     ServiceLine flawed =
         switch (dice.below(20)) {
@@ -102,6 +149,11 @@ final class Generator {
           }
         };
     return good.values().stream().map(it -> it.equals(victim) ? flawed : it).toList();
+  }
+
+  private ServiceLine crashIfStateless(ServiceLine line) {
+    Role role = Role.of(line.name());
+    return role.isServer() && role != Role.DB ? ServiceLine.of(next(line) + " crashes") : line;
   }
 
   private Command rollback() {
@@ -140,7 +192,7 @@ final class Generator {
   }
 
   private void drop(Role role) {
-    if (role != Role.DB && good.size() > 2) {
+    if (role != Role.DB && role != Role.BACKEND && good.size() > 2) {
       good.remove(role);
     }
   }
@@ -150,7 +202,7 @@ final class Generator {
   }
 
   private Role anyRole() {
-    return dice.pick(List.of(Role.values()));
+    return dice.pick(Role.COMMON);
   }
 
   private ServiceLine anyService() {

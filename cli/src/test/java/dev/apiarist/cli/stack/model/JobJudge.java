@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 /** Judges when jobs and migrations have run. */
 record JobJudge(Outcome run, Memory memory, Verdicts verdicts) {
   private static final String MIGRATION = "migrate";
+  private static final String SEED = "seed";
 
   /**
    * @param afterElection lets the swarm elect a leader, and returns what containers then do
@@ -24,6 +25,12 @@ record JobJudge(Outcome run, Memory memory, Verdicts verdicts) {
             it ->
                 verdicts.require(
                     Property.NO_RUNNING_JOB_IS_STOPPED, it.program().service(), !it.isStop()));
+    if (run.before().containsKey(SEED)) {
+      verdicts.require(
+          Property.A_FINISHED_JOB_DOES_NOT_RUN_AGAIN,
+          SEED,
+          run.newEvents(SEED).findAny().isEmpty());
+    }
     if (run.wanted().containsKey(MIGRATION)) {
       judgeMigration();
     }

@@ -21,7 +21,12 @@ enum OldFault {
   VOLUMES_ARE_NOT_CHECKED(Property.A_KNOWN_FAULT_CHANGES_NOTHING, 64),
   A_FAILED_JOB_STAYS(Property.A_FAILED_JOB_DOES_NOT_RUN_AGAIN, 35),
   A_WRITE_WAITS_FOR_NO_RUN(Property.NO_RUNNING_JOB_IS_STOPPED, 7),
-  A_MIGRATION_IS_AN_ORDINARY_JOB(Property.SERVERS_CHANGE_ONLY_AFTER_THE_MIGRATION, 1);
+  A_MIGRATION_IS_AN_ORDINARY_JOB(Property.SERVERS_CHANGE_ONLY_AFTER_THE_MIGRATION, 1),
+  A_RESTARTING_UPSTREAM_IS_NO_EXCUSE(Property.A_JOINT_RESTART_FAILS_NO_RELEASE, 12),
+  A_SERVICE_WITHOUT_A_NODE_IS_AWAITED(Property.AN_OLD_FAULT_HOLDS_NO_RELEASE_BACK, 18),
+  AN_UNFINISHED_RELEASE_IS_NO_TARGET(Property.AN_AUTOMATIC_ROLLBACK_RETURNS_TO_WHAT_WORKED, 114),
+  THE_VERSION_OF_A_SECRET_IS_A_CHANGE(Property.A_FINISHED_JOB_DOES_NOT_RUN_AGAIN, 36),
+  AN_OLD_JOB_COUNTS_AS_NEW(Property.AN_OLD_FAULT_HOLDS_NO_RELEASE_BACK, 48);
 
   final Property breaks;
 
@@ -44,6 +49,7 @@ enum OldFault {
       case A_FAILING_REGISTRY_DROPS_DIGESTS ->
           command.failing().stream().findAny().map(_ -> "--resolve-image=never");
       case VOLUMES_ARE_NOT_CHECKED -> Optional.of("--allow-empty-volumes");
+      case AN_UNFINISHED_RELEASE_IS_NO_TARGET -> Optional.of("--check=true");
       default -> Optional.empty();
     };
   }
@@ -57,6 +63,11 @@ enum OldFault {
       case A_SLOW_DATABASE_IS_NO_EXCUSE ->
           line.contains("migration") ? line : line.replace("depends_on=db", "depends_on=nothing");
       case A_MIGRATION_IS_AN_ORDINARY_JOB -> line.replace("migration", "job restart=none");
+      case A_RESTARTING_UPSTREAM_IS_NO_EXCUSE ->
+          line.startsWith("backend") ? line + " depends_on=gateway" : line;
+      case AN_UNFINISHED_RELEASE_IS_NO_TARGET -> line.replace("--detach", "--timeout=1");
+      case THE_VERSION_OF_A_SECRET_IS_A_CHANGE -> line.replace("secret=password", "secret=other");
+      case AN_OLD_JOB_COUNTS_AS_NEW -> line.startsWith("init") ? line + " env=NEW=1" : line;
       default -> line;
     };
   }
@@ -73,6 +84,23 @@ enum OldFault {
           case A_WRITE_WAITS_FOR_NO_RUN -> call.path().matches("/tasks.*service.*");
           default -> false;
         };
-    return isSwallowed ? new Engine.Answer(200, "[]", Map.of()) : connection.answer(call);
+    return isSwallowed
+        ? new Engine.Answer(200, "[]", Map.of())
+        : distortTasks(call, connection.answer(call));
+  }
+
+  private Engine.Answer distortTasks(TestStack.Call call, Engine.Answer answer) {
+    if (!call.path().startsWith("/tasks")) {
+      return answer;
+    }
+    return switch (this) {
+      case A_SLOW_DATABASE_IS_NO_EXCUSE -> replace(answer, "\"starting\"", "\"running\"");
+      case A_SERVICE_WITHOUT_A_NODE_IS_AWAITED -> replace(answer, "no suitable node", "soon");
+      default -> answer;
+    };
+  }
+
+  private static Engine.Answer replace(Engine.Answer answer, String text, String other) {
+    return new Engine.Answer(answer.status(), answer.body().replace(text, other), Map.of());
   }
 }

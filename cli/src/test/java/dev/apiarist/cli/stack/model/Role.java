@@ -2,6 +2,7 @@ package dev.apiarist.cli.stack.model;
 
 import dev.apiarist.cli.stack.fake.ServiceLine;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -28,7 +29,16 @@ enum Role {
   BATCH(Life.JOB, "job|job|global-job", "restart=none|restart=on-failure", "completes|completes=8"),
   MIGRATE(Life.JOB, "migration", "completes|completes=4"),
   NIGHTLY(Life.IDLE, "cron completes=8"),
-  SPARE(Life.IDLE, "replicas=0");
+  SPARE(Life.IDLE, "replicas=0"),
+  BACKEND(Life.SERVER, "health starts=8|health starts=8|starts=2"),
+  GATEWAY(Life.SERVER, "needs=backend", "|health", "|replicas=2"),
+  SEED(Life.JOB, "completes secret=password", "restart=none|restart=on-failure|job"),
+  GPU(Life.SERVER, "on=nowhere", "|secret=password"),
+  INIT(Life.JOB, "restart=none crashes", "|job", "|secret=password"),
+  LEGACY(Life.SERVER, "crashes");
+
+  /** The roles that any stack may get. The others are for stacks from Docker's command. */
+  static final List<Role> COMMON = List.copyOf(EnumSet.range(DB, SPARE));
 
   /** What its tasks do after a deployment. */
   enum Life {
@@ -51,6 +61,11 @@ enum Role {
     return valueOf(service.replaceAll("\\d", "").toUpperCase(Locale.ROOT));
   }
 
+  /** Whether it has never worked, and no release changes it. */
+  boolean isFaulty() {
+    return this == GPU || this == INIT || this == LEGACY;
+  }
+
   boolean isServer() {
     return life == Life.SERVER;
   }
@@ -62,12 +77,15 @@ enum Role {
   /** Returns a first version that works. */
   ServiceLine draw(Dice dice, boolean hasDatabase) {
     List<String> words = new ArrayList<>(List.of(name().toLowerCase(Locale.ROOT) + ":1 delay=1"));
-    if (this != BATCH && this != MIGRATE) {
+    if (!Set.of(BATCH, MIGRATE, SEED, INIT).contains(this)) {
       words.add("monitor=2");
     }
     Stream.of(choices.split(";")).forEach(it -> words.add(dice.pick(List.of(it.split("\\|")))));
     if (hasDatabase && Set.of(WEB, API, MIGRATE).contains(this)) {
       words.add("needs=db depends_on=db");
+    }
+    if (hasDatabase && this == BACKEND) {
+      words.add("needs=db");
     }
     return ServiceLine.of(String.join(" ", words));
   }

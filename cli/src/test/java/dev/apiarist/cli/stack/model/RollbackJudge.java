@@ -1,5 +1,6 @@
 package dev.apiarist.cli.stack.model;
 
+import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.fake.Containers;
 import java.util.List;
@@ -21,6 +22,7 @@ record RollbackJudge(Outcome run, Memory memory, Verdicts verdicts) {
           "the stack",
           memory.target(run).isPresent());
     }
+    memory.target(run).ifPresent(this::judgeTarget);
     Optional<String> claim = run.says(CLAIM).map(Matcher::group);
     if (claim.isPresent()) {
       Map<String, Spec> target = memory.target(run).orElseThrow();
@@ -44,6 +46,38 @@ record RollbackJudge(Outcome run, Memory memory, Verdicts verdicts) {
     }
   }
 
+  private void judgeTarget(Map<String, Spec> target) {
+    for (Image image : memory.rejected()) {
+      verdicts.require(
+          Property.NO_ROLLBACK_RETURNS_TO_A_FAILED_CHECK,
+          image.name(),
+          target.values().stream().noneMatch(it -> it.image().equals(image)));
+    }
+    // A deployment that repeats an unfinished one is that release's own test.
+    if (run.command().isDeployment()
+        && !run.wanted().entrySet().stream().allMatch(it -> repeats(it.getKey(), it.getValue()))) {
+      memory
+          .working()
+          .forEach(
+              (name, version) -> {
+                if (Role.of(name).isServer()) {
+                  verdicts.require(
+                      Property.AN_AUTOMATIC_ROLLBACK_RETURNS_TO_WHAT_WORKED,
+                      name,
+                      hasImage(target, name, version));
+                }
+              });
+    }
+  }
+
+  private boolean repeats(String name, Spec version) {
+    return Role.of(name) == Role.MIGRATE || hasImage(memory.working(), name, version);
+  }
+
+  private static boolean hasImage(Map<String, Spec> release, String name, Spec version) {
+    return release.containsKey(name) && release.get(name).image().equals(version.image());
+  }
+
   private boolean mustRollBack() {
     return !run.wasDisturbed() && (!run.command().isDeployment() || run.hasFailedWithRollback());
   }
@@ -61,7 +95,9 @@ record RollbackJudge(Outcome run, Memory memory, Verdicts verdicts) {
 
   /** A job of the earlier release is not meant to run again. */
   private boolean runs(String name, Spec version) {
-    return Role.of(name).isJob() ? has(name, version) : run.runs(name, version);
+    return (Role.of(name).isJob() || Role.of(name).isFaulty())
+        ? has(name, version)
+        : run.runs(name, version);
   }
 
   private boolean has(String name, Spec version) {

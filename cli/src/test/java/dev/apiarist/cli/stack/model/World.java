@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.TestStack;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.fake.Containers;
 import dev.apiarist.cli.stack.fake.FakeEngine;
+import dev.apiarist.cli.stack.fake.ServiceLine;
 import dev.apiarist.json.Json;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ final class World {
 
   /** A killed command may block others for so many seconds. */
   private static final int LOCK_LIMIT = 120;
+
+  /** After so many seconds, Swarm has started all that can run. */
+  private static final int START = 45;
 
   final Verdicts verdicts = new Verdicts();
   private final TestStack stack = new TestStack();
@@ -50,6 +54,8 @@ final class World {
         log.add("> " + action);
         switch (action) {
           case Action.Command command -> judge(run(command));
+          case Action.Inheritance(List<ServiceLine> file) -> inherit(file);
+          case Action.Pause() -> pause();
           case Action.Incident incident -> new Incidents(stack, memory).cause(incident);
         }
       }
@@ -64,6 +70,17 @@ final class World {
 
   String story() {
     return log.stream().map(Object::toString).collect(Collectors.joining("\n"));
+  }
+
+  private void inherit(List<ServiceLine> file) {
+    stack.deployByHand(file.stream().map(ServiceLine::toString).toArray(String[]::new));
+    stack.pass(START);
+    memory.inherit(Seen.all(stack));
+  }
+
+  private void pause() {
+    stack.pass(START);
+    memory.noteWhatWorks(Seen.all(stack));
   }
 
   private Outcome run(Action.Command command) {
