@@ -120,6 +120,11 @@ public record Task(
         .map(it -> it.plus(revision.sleep()));
   }
 
+  /** Like {@link #isRunning}, but also for the task of a job, whose desired state is Complete. */
+  public boolean isAtWork() {
+    return state == State.RUNNING && isActive();
+  }
+
   public boolean isAsleep() {
     return wakesAt().isPresent();
   }

@@ -489,7 +489,7 @@ record ServiceProblemDetector(
   private boolean isSlow(Task task) {
     return task.holdsResources()
         && task.desiredState() != Task.State.READY
-        && !(task.state() == Task.State.RUNNING && task.isActive())
+        && !task.isAtWork()
         && isOld(task);
   }
 

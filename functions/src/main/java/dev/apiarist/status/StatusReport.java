@@ -287,7 +287,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
   private static long running(Service service, List<Task> tasks) {
     return tasks.stream()
         .filter(task -> task.service().equals(service.id()))
-        .filter(task -> task.state() == Task.State.RUNNING && task.isActive())
+        .filter(Task::isAtWork)
         .count();
   }
 

@@ -51,7 +51,7 @@ record RunningTask(String name, Node node, String container) {
   private static List<RunningTask> of(LiveService service, Swarm swarm) {
     List<Node> nodes = swarm.nodes().stream().filter(it -> it.state() != Node.State.DOWN).toList();
     return service.tasks().stream()
-        .filter(it -> it.state() == Task.State.RUNNING && it.isActive())
+        .filter(Task::isAtWork)
         .sorted(comparingLong(Task::slot).thenComparing(Task::created, reverseOrder()))
         .flatMap(it -> of(service.name(), it, nodes).stream())
         .toList();

@@ -73,7 +73,7 @@ public record ClusterMetrics(List<GroupMetrics> groups, List<ServiceMetrics> ser
   private static List<ServiceMetrics> services(List<Service> services, List<Task> tasks) {
     Map<ServiceId, Long> running =
         tasks.stream()
-            .filter(ClusterMetrics::isRunning)
+            .filter(Task::isAtWork)
             .collect(Collectors.groupingBy(Task::service, Collectors.counting()));
     return services.stream()
         // Each has a new name, and CloudWatch charges for each name.
@@ -84,12 +84,6 @@ public record ClusterMetrics(List<GroupMetrics> groups, List<ServiceMetrics> ser
                 new ServiceMetrics(
                     service.name(), service.replicas(), running.getOrDefault(service.id(), 0L)))
         .toList();
-  }
-
-  /** A running task of a job has the desired state Complete. */
-  private static boolean isRunning(Task task) {
-    return task.state() == Task.State.RUNNING
-        && task.desiredState().compareTo(Task.State.COMPLETE) <= 0;
   }
 
   /** Includes nodes with the group's engine label whose instance is gone. */
