@@ -45,6 +45,8 @@ final class JointStart {
     starting = services.stream().filter(it -> it.isStarting(state)).toList();
     if (started.addAll(before.stream().filter(it -> !starting.contains(it)).toList())) {
       services.forEach(it -> it.in(state).tasks().forEach(task -> earlyTasks.add(task.id())));
+      // Swarm lists only the last five tasks of a replica.
+      services.forEach(it -> earlyTasks.addAll(it.failedTasks()));
     }
   }
 
@@ -78,7 +80,7 @@ final class JointStart {
 
   /** So a chain of services starts link by link, but two that crash do not cover for each other. */
   private boolean mayServeSoon(WatchedService service, StackState state) {
-    return service.hasFailedOnlyIn(earlyTasks)
+    return earlyTasks.containsAll(service.failedTasks())
         && !service.isAbandoned(state)
         && !service.in(state).hasNoNode();
   }

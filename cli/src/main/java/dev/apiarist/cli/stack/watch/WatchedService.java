@@ -132,8 +132,8 @@ final class WatchedService {
     return !failed.isEmpty();
   }
 
-  boolean hasFailedOnlyIn(Set<String> tasks) {
-    return tasks.containsAll(failed);
+  Set<String> failedTasks() {
+    return Set.copyOf(failed);
   }
 
   /** Whether Swarm has reverted its update, or no longer restarts a task. */
