@@ -48,9 +48,33 @@ header() {
   [ -z "$2" ] || [ -z "$3" ] || echo "$1: $(cat /proc/sys/kernel/hostname) $2 $3"
 }
 
+# Prints how many routers work. Docker's DNS server drops a task before that task gets the signal to stop.
+count_routers() {
+  { [ -z "${ROUTERS:-}" ] || timeout 2 getent ahostsv4 "$ROUTERS"; } 2>/dev/null | grep -c STREAM
+}
+
+now() { cut -d . -f 1 /proc/uptime; }
+
+# Notes by when a router that has gone should be back.
+routers=0 back_by=0
+watch_routers() {
+  working=$(count_routers)
+  [ "$working" -gt 0 ] || return 0 # this one is starting or about to stop
+  [ "$working" -ge "$routers" ] || back_by=$(($(now) + 150))
+  [ "$working" -le "$routers" ] || back_by=0
+  routers=$working
+}
+
+# After a change of the leader or of a node, Swarm stops outdated routers without waiting for their turn (moby/swarmkit
+# orchestrator/global). So the last one waits for a router that is restarting.
+await_turn() {
+  while [ "$(now)" -lt "$back_by" ] && [ "$(count_routers)" -eq 0 ]; do sleep 1; done
+}
+
 # Fails the load balancer's health check first, answers requests until no new ones arrive, and stops.
 leave() {
   trap '' TERM USR1
+  await_turn
   sed 's/^  monitor-uri.*/&\n  monitor fail if TRUE/' routes.cfg >haproxy.cfg
   port="$(sed -n '/^  bind/{s/.*://p;q;}' haproxy.cfg)"
   for _ in 1 2 3 4 5 6 7 8 9 10; do # HAProxy ignores the signal while it starts or reloads
@@ -74,6 +98,7 @@ turn=0 requests='' responses=''
 while kill -0 "$proxy"; do
   sleep 5 &
   wait $!
+  watch_routers
   case $((turn % 6)) in
     0)
       earlier=$requests

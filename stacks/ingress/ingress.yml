@@ -9,6 +9,7 @@ services:
     environment:
       WEBHOOK_URL: "${WEBHOOK_URL:?must be the URL of the webhook}"
       ROUTES_TOKEN_FILE: /run/secrets/routes-token
+      ROUTERS: tasks.{{.Service.Name}}.
       # A Network Load Balancer sends new connections for up to 40 s after a health check has failed.
       LEAVE_SECONDS: "${LEAVE_SECONDS:-60}"
       # Whether a proxy in front of the load balancer sets X-Forwarded-For and similar headers. Otherwise visitors could.
@@ -37,7 +38,7 @@ services:
       test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1/.apiarist/health"]
       interval: 5s
       start_period: 30s
-    stop_grace_period: 3m
+    stop_grace_period: 5m # to wait for another router, for the load balancer, and for open requests
     deploy:
       mode: global
       endpoint_mode: dnsrr

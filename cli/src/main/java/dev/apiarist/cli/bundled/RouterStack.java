@@ -52,11 +52,18 @@ public record RouterStack() implements BundledStack {
     if (router.runningTasks() > 0 && !Service.isInEcr(image.name()) && isNew(image, router)) {
       swarm.registryError(image, "").ifPresent(it -> refuseIfMissing(settings, image, it));
     }
+    describeRestart(settings, router);
+  }
+
+  private static void describeRestart(Settings settings, DeployedService router) {
     if (router.runningTasks() == 1) {
       settings.warn("there is only one router. If it must restart, requests fail meanwhile");
     } else if (router.runningTasks() > 1) {
-      settings.note(
-          "Routers that change restart one at a time, for about two minutes each. Do not run docker node update meanwhile: they could stop together");
+      settings.note("Routers that change restart one at a time, for about two minutes each");
+      if (router.variable("ROUTERS").isEmpty()) {
+        settings.warn(
+            "routers of earlier versions do not wait for each other. Do not change a node or restart a manager meanwhile: they could stop together");
+      }
     }
   }
 

@@ -17,6 +17,7 @@ import dev.apiarist.request.RequestFingerprint;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.routing.ResponseCounters;
 import dev.apiarist.routing.RouterConfiguration;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -101,14 +102,21 @@ class HaproxyTest {
     Files.writeString(folder.resolve("dfp_users_statistics"), "eve:x");
     Files.writeString(folder.resolve("dfp_users_staff"), "ann:$1, bob : " + PASSWORD + " \n");
     if (test.getTags().contains(SHORT_PAUSES)) {
-      Path sleep = Files.writeString(folder.resolve("sleep"), "#!/bin/sh\nexec /bin/sleep 0.3\n");
-      Files.setPosixFilePermissions(sleep, PosixFilePermissions.fromString("rwx------"));
+      replaceProgram("sleep", "exec /bin/sleep 0.3");
+      replaceProgram("getent", "cat routers; echo >>lookups");
+      Files.writeString(folder.resolve("lookups"), "");
+      environment.put("ROUTERS", "routers");
       environment.put("PATH", folder + ":" + environment.get("PATH"));
     }
     router =
         program.directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     Thread.ofPlatform().daemon().start(this::readLog);
     await("/hello/v1", "hello1 /hello/v1");
+  }
+
+  private void replaceProgram(String name, String script) throws IOException {
+    Path program = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script + "\n");
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
   }
 
   private void readLog() {
@@ -372,6 +380,44 @@ class HaproxyTest {
     client.close(); // HAProxy waits for open connections
     assertThat(router.waitFor(LIMIT)).isTrue();
     assertThat(router.exitValue()).isZero();
+  }
+
+  @Test
+  @Tag(SHORT_PAUSES)
+  void staysAsTheLastRouterUntilAnotherHasRestarted() throws IOException, InterruptedException {
+    stopAfterSeeing(2, 1, 0);
+
+    awaitLookups(10);
+    assertThat(curl(port, "/.apiarist/health")).endsWith("200");
+    listRouters(1);
+    assertThat(router.waitFor(LIMIT)).isTrue();
+  }
+
+  @Test
+  @Tag(SHORT_PAUSES)
+  void waitsForNoRouterWhenAllAreRemoved() throws IOException, InterruptedException {
+    stopAfterSeeing(2, 0);
+
+    assertThat(router.waitFor(LIMIT)).isTrue();
+  }
+
+  private void stopAfterSeeing(int... routers) throws IOException {
+    client.close();
+    for (int count : routers) {
+      listRouters(count);
+      awaitLookups(2);
+    }
+    router.destroy();
+  }
+
+  private void listRouters(int count) throws IOException {
+    Files.writeString(folder.resolve("routers"), "198.18.0.2 STREAM\n".repeat(count));
+  }
+
+  private void awaitLookups(int count) {
+    File lookups = folder.resolve("lookups").toFile();
+    long wanted = lookups.length() + count;
+    assertThat(Polling.until(LIMIT, () -> lookups.length() >= wanted)).isTrue();
   }
 
   @Test

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Keeps the update of a router apart from planned changes of nodes. When a node changes, Swarm
  * replaces its outdated global tasks at once, whatever the update's parallelism (moby/swarmkit
  * {@code orchestrator/global}). A new leader changes every node, so all routers would stop
- * together.
+ * together. Only our own wait for each other, and only since version 0.6.
  */
 public final class RouterUpdate {
   /** An update that takes longer may hang. */
