@@ -84,6 +84,7 @@ record LaterChanges(
           "The journal has no change since then. It may lack those of the managers' last two minutes.");
     }
     lines.addAll(warnings());
+    lines.addAll(warningsOfRunningTwice());
     return lines;
   }
 
@@ -97,8 +98,7 @@ record LaterChanges(
     done(DecisionKind.VOLUME)
         .forEach(it -> changes.put("volume " + it.subject().name(), it.reason()));
     done(DecisionKind.LEAVE).forEach(it -> changes.put("node " + it.subject().name(), it.reason()));
-    workers
-        .only(it -> it.launchedAt().isAfter(backup.createdAt()))
+    startedWorkers()
         .instances()
         .forEach(it -> changes.put("node " + it.id(), "it has launched or restarted"));
     newerWorkers().instances().forEach(it -> changes.put("node " + it.id(), "it has joined"));
@@ -122,6 +122,11 @@ record LaterChanges(
       lines.add(
           "warning: the workers do not trust the backup's CA, so none can return. Choose a later backup if there is one");
     }
+    return lines;
+  }
+
+  private List<String> warningsOfRunningTwice() {
+    List<String> lines = new ArrayList<>();
     Workers newer = newerWorkers();
     if (!newer.isEmpty()) {
       lines.add(
@@ -130,7 +135,19 @@ record LaterChanges(
       lines.add("To prevent that, terminate them before you restore.");
       lines.add(newer.howToReplace());
     }
+    Workers uncertain = startedWorkers().only(it -> !newer.instances().contains(it));
+    if (doubt.isPresent() && !uncertain.isEmpty()) {
+      lines.add(
+          "warning: unless they have only restarted, these workers cannot return, and each service on them may run twice:");
+      lines.add(uncertain.describe());
+      lines.add("To prevent that, terminate the new ones before you restore.");
+      lines.add(uncertain.howToReplace());
+    }
     return lines;
+  }
+
+  private Workers startedWorkers() {
+    return workers.only(it -> it.launchedAt().isAfter(backup.createdAt()));
   }
 
   /** Returns a warning if the backup and the workers may have no key in common. */

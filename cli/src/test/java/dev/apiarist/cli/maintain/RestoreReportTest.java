@@ -84,7 +84,16 @@ class RestoreReportTest {
     }
 
     @Test
+    void withoutTheJournalALaterWorkerMayBeNew() {
+      assertThat(String.join("\n", LaterChanges.read(journal, backup, workers).describe()))
+          .containsSubsequence("unless they have only restarted", "may run twice", "shop_db")
+          .doesNotContain(old.id().value());
+    }
+
+    @Test
     void aWorkerThatHasOnlyRestartedMayStay() {
+      record(DecisionKind.BACKUP, "manager", Map.of());
+
       assertThat(String.join("\n", LaterChanges.read(journal, backup, workers).describe()))
           .contains(newer.id() + ": it has launched or restarted")
           .doesNotContain("terminate");
