@@ -63,14 +63,14 @@ public record BackupScheduler(ClusterClients clients) {
     }
   }
 
-  /** Empty after a failure, which must not prevent the regular backup. */
+  /** Empty if the swarm cannot be read, which must not prevent the regular backup. */
   private Optional<SwarmInventory> observe(SwarmView swarm, BackupChanges changes) {
+    Optional<SwarmInventory> present = Optional.empty();
     try {
-      SwarmInventory present = SwarmInventory.read(swarm, clients.now());
-      if (changes.record(present) || isDue()) {
+      present = Optional.of(SwarmInventory.read(swarm, clients.now()));
+      if (changes.record(present.get()) || isDue()) {
         new LastPlacement(changes.memory()).save(swarm.api().state());
       }
-      return Optional.of(present);
     } catch (DependencyException failed) {
       changes
           .journal()
@@ -79,8 +79,8 @@ public record BackupScheduler(ClusterClients clients) {
               Outcome.WAITING,
               "its changes cannot be read: " + failed.reason(),
               Map.of());
-      return Optional.empty();
     }
+    return present;
   }
 
   private BackupChanges changes() {

@@ -49,20 +49,22 @@ record SurvivorSearch(
       if (!instance.state().equals("running")) {
         continue;
       }
+      Optional<Membership> membership;
       try {
-        Optional<Membership> membership = askAsSurvivor(instance);
-        if (membership.isPresent()) {
-          return check(instance, membership.get(), former.existing());
-        }
-        refusal =
-            new Refused(
-                instance.id()
-                    + " answers, but not as a manager. Reboot it, and run this command again. If that does not help, see docs/runbook.md#a-node-by-hand");
+        membership = askAsSurvivor(instance);
       } catch (DependencyException failed) {
-        if (!failed.code().managersUnreachable()) {
-          throw failed;
+        if (failed.code().managersUnreachable()) {
+          continue;
         }
+        throw failed;
       }
+      if (membership.isPresent()) {
+        return check(instance, membership.get(), former.existing());
+      }
+      refusal =
+          new Refused(
+              instance.id()
+                  + " answers, but not as a manager. Reboot it, and run this command again. If that does not help, see docs/runbook.md#a-node-by-hand");
     }
     return refusal;
   }
