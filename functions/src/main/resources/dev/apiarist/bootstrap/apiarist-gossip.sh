@@ -5,16 +5,21 @@
 : "${root?}"
 . ./lib.sh
 
-port=2378
+port=7947
 setting="\"network-diagnostic-port\":$port,"
 answered='' # missing nodes that need no further call, for example because they gossip under another address
 
-get() { curl -s -m 20 --noproxy '*' --unix-socket "$root/run/docker.sock" "http://engine$1"; }
+get() { curl -s -f -m 20 --noproxy '*' --unix-socket "$root/run/docker.sock" "http://engine$1"; }
+
+# ingress_network: prints the ID of the network that every node has. Users can give it another name.
+ingress_network() {
+  get /networks | grep -oE '"Id":"[a-z0-9]+"|"Ingress":true' | grep -m 1 -B 1 Ingress | cut -s -d '"' -f 4 | grep . || echo ingress
+}
 
 # missing: prints the addresses of the nodes that may be running, and are no peers of this engine.
 missing() {
   local peers
-  peers=$(get /networks/ingress) || return 0
+  peers=$(get "/networks/$(ingress_network)") || return 0
   get /nodes | grep -oE '"Status":\{"State":"(ready|unknown)"[^}]*"Addr":"[1-9][0-9.]*' | while read -r node; do
     [[ $peers == *"\"IP\":\"${node##*\"}\""* ]] || printf '%s\n' "${node##*\"}"
   done
@@ -48,7 +53,7 @@ reconnect() {
   nodes=$(missing)
   [[ -z $nodes ]] || nodes=$(sleep 10 && missing | grep -xF "$nodes")
   answered=$(grep -xF "$nodes" <<<"$answered")
-  nodes=$(grep -vxF "$answered" <<<"$nodes" | head -n 30)
+  nodes=$(grep -vxF "$answered" <<<"$nodes" | shuf -n 30)
   [[ -n $nodes ]] || return 0
   failed=$(call_all "$nodes")
   answered+=$'\n'$(grep -vxF "$failed" <<<"$nodes")
@@ -58,8 +63,11 @@ reconnect() {
 keep_connected() {
   close_port
   while :; do
-    reconnect
-    sleep 30
+    for _ in {1..10}; do
+      reconnect
+      sleep 30
+    done
+    answered='' # a node may have joined and left again between two looks
   done
 }
 

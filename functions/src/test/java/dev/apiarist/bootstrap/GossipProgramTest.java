@@ -26,7 +26,8 @@ class GossipProgramTest {
       request_once() { echo "$*" >>calls; }
       curl() {
         case ${!#} in
-        */ingress) echo '{"Peers":[{"Name":"a","IP":"10.0.0.1"}]}' ;;
+        */networks) echo '[{"Id":"n1","Ingress":false},{"Id":"n2","Ingress":true},{"Id":"n3"}]' ;;
+        */networks/n2) echo '{"Peers":[{"Name":"a","IP":"10.0.0.1"}]}' ;;
         */nodes) printf '{"Status":{"State":"%s","Message":"m","Addr":"%s"}},' NODES ;;
         *=10.0.0.3) echo FAIL ;;
         *) grep -q diagnostic-port etc/docker/daemon.json && echo "${!#}" >>calls && echo OK ;;
@@ -66,7 +67,7 @@ class GossipProgramTest {
   @Test
   void callsAMissingNodeOnce() throws IOException {
     assertThat(calls("ready 10.0.0.1 unknown 10.0.0.11"))
-        .containsExactly("-HUP", "http://127.0.0.1:2378/join?members=10.0.0.11", "-HUP");
+        .containsExactly("-HUP", "http://127.0.0.1:7947/join?members=10.0.0.11", "-HUP");
   }
 
   @Test
