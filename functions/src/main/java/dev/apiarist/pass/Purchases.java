@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a group may grow, and buys its nodes. No other class does. Plans get the same
@@ -54,12 +55,18 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
     /** A replacement exceeds the maximum and the ceiling only until the old node has left. */
     private Set<Limit> ignoredLimits() {
       return switch (this) {
-        case WORK -> Set.of();
-        case REQUEST -> Set.of(Limit.SHORTAGE);
-        case SAVING, REPAIR, AUTOMATIC_UPGRADE -> Set.of(Limit.MAXIMUM, Limit.CEILING);
-        case UPGRADE -> Set.of(Limit.MAXIMUM, Limit.CEILING, Limit.COOL_DOWN);
-        case UNDO_HAND_OVER -> Set.of(Limit.CEILING);
+        case SAVING, REPAIR -> Set.of(Limit.MAXIMUM, Limit.CEILING);
+        case WORK -> Set.of(Limit.RECENT_REPLACEMENT);
+        case REQUEST -> Set.of(Limit.RECENT_REPLACEMENT, Limit.SHORTAGE);
+        case UNDO_HAND_OVER -> Set.of(Limit.RECENT_REPLACEMENT, Limit.CEILING);
+        case AUTOMATIC_UPGRADE -> Set.of(Limit.RECENT_REPLACEMENT, Limit.MAXIMUM, Limit.CEILING);
+        case UPGRADE ->
+            Set.of(Limit.RECENT_REPLACEMENT, Limit.MAXIMUM, Limit.CEILING, Limit.COOL_DOWN);
       };
+    }
+
+    private Optional<Refusal> check(Limit limit, Supplier<Optional<Refusal>> refusal) {
+      return heeds(limit) ? refusal.get() : Optional.empty();
     }
 
     private boolean heeds(Limit limit) {
@@ -87,9 +94,9 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
   public Optional<Refusal> whyNot(Pool pool, Group size, int count, Purpose purpose) {
     return whyNoRoom(pool, size, count, purpose)
         .or(() -> recentReplacement(pool.name(), purpose))
-        .or(() -> shortage(size, purpose))
-        .or(() -> suspension(size))
-        .or(() -> coolDown(size, purpose));
+        .or(() -> purpose.check(Limit.SHORTAGE, () -> shortage(size)))
+        .or(() -> purpose.check(Limit.SUSPENSION, () -> suspension(size)))
+        .or(() -> purpose.check(Limit.COOL_DOWN, () -> coolDown(size)));
   }
 
   /**
@@ -141,18 +148,15 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
 
   /** A saving waits for an hour after a saving or a repair. A repair waits only after a repair. */
   public Optional<Refusal> recentReplacement(String pool, Purpose purpose) {
-    if ((purpose == Purpose.SAVING && memory.has(REPLACEMENT, pool))
-        || (purpose == Purpose.REPAIR && memory.has(REPAIR_PURCHASE, pool))) {
+    Kind<Boolean> earlier = purpose == Purpose.REPAIR ? REPAIR_PURCHASE : REPLACEMENT;
+    if (purpose.heeds(Limit.RECENT_REPLACEMENT) && memory.has(earlier, pool)) {
       return Optional.of(
           new Refusal(Limit.RECENT_REPLACEMENT, "it got a replacement within the last hour"));
     }
     return Optional.empty();
   }
 
-  private Optional<Refusal> shortage(Group size, Purpose purpose) {
-    if (!purpose.heeds(Limit.SHORTAGE)) {
-      return Optional.empty();
-    }
+  private Optional<Refusal> shortage(Group size) {
     String why = "AWS has no instances for group " + size.shortName();
     return Shortage.backOff(size, memory, clients.now())
         .map(until -> new Refusal(Limit.SHORTAGE, why, Optional.of(until)));
@@ -163,10 +167,7 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
         .map(why -> new Refusal(Limit.SUSPENSION, why));
   }
 
-  private Optional<Refusal> coolDown(Group size, Purpose purpose) {
-    if (!purpose.heeds(Limit.COOL_DOWN)) {
-      return Optional.empty();
-    }
+  private Optional<Refusal> coolDown(Group size) {
     return coolsDownUntil(size)
         .map(
             until ->
