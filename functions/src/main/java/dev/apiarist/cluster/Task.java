@@ -153,7 +153,7 @@ public record Task(
   }
 
   public boolean hasNoSuitableNode() {
-    return state == State.PENDING && error.startsWith(NO_SUITABLE_NODE);
+    return state == State.PENDING && TaskError.NO_NODE.matches(error);
   }
 
   /** Also while it shuts down (moby/swarmkit {@code manager/scheduler/nodeinfo.go}). */
@@ -175,7 +175,9 @@ public record Task(
     return state == State.PENDING && isActive() && node.isPresent();
   }
 
-  /** Returns whether it failed or was rejected, which counts against its node. */
+  /**
+   * Whether Swarm calls it failed or rejected. {@link Ending} says whether that is its own fault.
+   */
   public boolean hasFailed() {
     return state == State.FAILED || state == State.REJECTED;
   }
@@ -183,8 +185,13 @@ public record Task(
   /** Returns its error, or else its state, in a form that fits into a label or a message. */
   public String describeError() {
     return error.isEmpty()
-        ? "a task is " + state.name().toLowerCase(Locale.ROOT)
+        ? describe(state)
         : Excerpt.printable(Excerpt.of(Excerpt.withoutIdsInPaths(error), MAX_ERROR_LENGTH));
+  }
+
+  /** Returns what {@link #describeError} says of a task without an error. */
+  public static String describe(State state) {
+    return "a task is " + state.name().toLowerCase(Locale.ROOT);
   }
 
   public TaskError cause() {

@@ -22,7 +22,7 @@ public enum TaskError {
    * apiarist-volumes.sh}, or the engine's call to it ({@code daemon/volume/drivers/proxy.go}).
    */
   VOLUME_WAIT(
-      "VolumeDriver\\.Mount.*(it is not available yet|the engine has restarted|deadline exceeded)"),
+      "VolumeDriver\\.Mount.*(it is not available yet|its mount took too long|the engine has restarted|deadline exceeded)"),
 
   /** The kernel's ENOSPC and EIO. The engine reports these, whereas a program only exits. */
   DISK("(?i)no space left on device|input/output error"),
@@ -42,11 +42,15 @@ public enum TaskError {
    * cause is.
    */
   PULL_REFUSED(
-      "(?i)no such image|pull access denied|authoriz(e|ed|ation)\\b|basic auth|403 forbidden"),
+      "(?i)no such image|pull access denied|authentication required|error from registry: .*denied|authoriz(e|ed|ation)\\b|basic auth|403 forbidden"),
 
-  /** The words of containerd's pull, the codes of the registry's API, and its URL. */
+  /**
+   * From containerd's {@code core/remotes/docker}, the engine's {@code distribution} and {@code
+   * daemon/containerd/registry_errors.go}, and the registry's API.
+   */
   PULL_UNAVAILABLE(
-      "failed to resolve reference|error from registry|toomanyrequests|manifest unknown|no matching manifest|https?://\\S+/v2/"),
+      "failed to resolve reference|httpReadSeeker|error pulling image|received unexpected HTTP status|"
+          + "error from registry|toomanyrequests|manifest unknown|no matching manifest|https?://\\S+/v2/"),
 
   OTHER("");
 
@@ -71,11 +75,15 @@ public enum TaskError {
 
   public static TaskError of(String error) {
     for (TaskError cause : values()) {
-      if (cause.pattern.matcher(error).find()) {
+      if (cause.matches(error)) {
         return cause;
       }
     }
     return OTHER;
+  }
+
+  boolean matches(String error) {
+    return pattern.matcher(error).find();
   }
 
   /** Whether the image is missing or refused, or its registry does not answer. */

@@ -19,6 +19,10 @@ import java.util.stream.Stream;
  * @param times may shorten the times below
  */
 public record TaskFailures(Service service, List<Task> history, UsePolicy times, Instant now) {
+  /** Describes failures with status 0. */
+  public static final String CLEAN_EXITS =
+      "they exit, or fail their health check; if they are meant to exit, add the label apiarist.kind=worker";
+
   /** Swarm keeps five tasks of a slot, and one of them is the next attempt. */
   static final int REPEATED = 3;
 
@@ -50,6 +54,14 @@ public record TaskFailures(Service service, List<Task> history, UsePolicy times,
     Map<NodeId, Task> last = new LinkedHashMap<>();
     byNode(time).forEach((node, failed) -> last.put(node, failed.getLast()));
     return last;
+  }
+
+  /** Whether a task has ended as intended on another node since a time. */
+  public boolean completesBeside(NodeId node, Instant since) {
+    List<Task> failed = new Workload(service, current().toList()).failures(now);
+    return current()
+        .filter(it -> it.isComplete() && it.changed().isAfter(since) && !failed.contains(it))
+        .anyMatch(it -> !it.node().equals(Optional.of(node)));
   }
 
   /** Returns the last failed task of each node that seems to be at fault. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
@@ -12,12 +13,21 @@ import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.change.Rollback;
+import dev.apiarist.cluster.use.Usage;
+import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.fake.Agent;
+import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.request.RequestJournal;
+import dev.apiarist.request.ScalingPolicy;
+import dev.apiarist.request.ServiceScaler;
 import dev.apiarist.store.Alarms;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,12 +43,16 @@ import org.junit.jupiter.params.provider.CsvSource;
         ''     | false | REJECTED | true  | true  | No such image: api:1
         ''     | false | REJECTED | true  | false | toomanyrequests: Rate exceeded
         ''     | false | FAILED   | true  | false | starting container failed: not authorized to perform: logs:CreateLogStream
+        ''     | false | FAILED   | true  | false | VolumeDriver.Mount: use another name for the restored volume
+        ''     | false | REJECTED | true  | false | failed to register layer: no space left on device
         ''     | false | COMPLETE | true  | false | ''
         ''     | true  | COMPLETE | false | false | ''
         server | false | COMPLETE | true  | false | ''
         worker | false | COMPLETE | false | false | ''
         """)
 class TaskEndingsTest {
+  private static final Resources USE = Resources.ofMilliAndMib(100, 100);
+
   private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
   private final List<Node> nodes = cluster.workers(2).stream().map(cluster::node).toList();
   private final NodeId affected = nodes.getLast().id();
@@ -108,6 +122,48 @@ class TaskEndingsTest {
         new Workload(cluster.swarm.service(api), tasks)
             .kind(Optional.empty(), cluster.clock.instant());
     assertThat(tasks.stream().anyMatch(kind::isFailure)).isEqualTo(isFailure);
+  }
+
+  @Test
+  void scalingByTheUseOfTasksThatHaveDied() {
+    Map<String, String> scaled = new HashMap<>(labels);
+    scaled.putAll(
+        Map.of("apiarist.scaleMin", "2", "apiarist.scaleMax", "2", "apiarist.cpu", "70%"));
+    ServiceId api = cluster.swarm.createService("api", 0, scaled, List.of());
+    cluster.swarm.change(
+        api,
+        it ->
+            it.template(TaskTemplate.PLAIN.withReservation(USE))
+                .hostPort(new TaskTemplate.HostPort("tcp", 80)));
+    cluster.swarm.scale(api, 2);
+    cluster.measuresUsage = true;
+    beginToEndTasks();
+
+    List<String> reasons = Stream.generate(this::scaleAfterAMinute).limit(6).toList();
+
+    assertThat(reasons.stream().anyMatch(it -> it.contains("died"))).isEqualTo(isFailure);
+  }
+
+  private String scaleAfterAMinute() {
+    for (int tick = 0; tick < 12; tick++) {
+      cluster.clock.advance(Duration.ofSeconds(5));
+      cluster.swarm.tick();
+    }
+    Map<String, Usage.TaskUse> use = new HashMap<>();
+    cluster.swarm.tasks().forEach(it -> use.put(it.id(), new Usage.TaskUse(USE, 0)));
+    ClusterClients clients = cluster.cluster();
+    ClusterState state = new ClusterState(clients, new HashMap<>(), true);
+    state.usage(
+        new Usage(false, Map.of(), use, Map.of(), Map.of(), Map.of(), Map.of(), Usage.Curves.NONE));
+    ServiceScaler scaler =
+        new ServiceScaler(
+            ScalingPolicy.ServiceDefaults.STANDARD,
+            clients,
+            new RequestJournal("demo", clients, _ -> {}));
+    new ServiceAutoscaler(clients, scaler).run(state, (_, step) -> step.run());
+    return ServiceAutoscaler.reasons(
+            cluster.swarm.services(), cluster.clients().memory(), cluster.clock.instant())
+        .toString();
   }
 
   @Test

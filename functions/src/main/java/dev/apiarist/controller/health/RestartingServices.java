@@ -95,9 +95,7 @@ record RestartingServices(ClusterState state, Instant now) {
     String errors = RolloutMonitor.errors(failed);
     return Optional.of(
         "its tasks keep restarting%s: %s"
-            .formatted(
-                where(failed),
-                errors.isEmpty() ? "they exit, or fail their health check" : errors));
+            .formatted(where(failed), errors.isEmpty() ? TaskFailures.CLEAN_EXITS : errors));
   }
 
   private String where(List<Task> failed) {

@@ -3,6 +3,7 @@ package dev.apiarist.controller.repair;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.TaskFailures;
 import dev.apiarist.cluster.change.FailingNode;
@@ -45,7 +46,8 @@ record TaskFault(ClusterState state, Suspects suspects, Node node, FailingNode f
   }
 
   static String describe(String service, String error) {
-    return "it is Ready, but the tasks of %s keep failing on it (%s)".formatted(service, error);
+    return "it is Ready, but the tasks of %s keep failing on it (%s)"
+        .formatted(service, isCleanExit(error) ? TaskFailures.CLEAN_EXITS : error);
   }
 
   @Override
@@ -111,8 +113,22 @@ record TaskFault(ClusterState state, Suspects suspects, Node node, FailingNode f
   private boolean failsOnAnotherNode(Service service) {
     return now.isBefore(failing.since().plus(EXPERIMENT))
         && !isReleasedSince(service)
-        && suspects.failures(service).repeatedSince(failing.since()).keySet().stream()
-            .anyMatch(it -> !it.equals(node.id()) && !failing.alsoFailing().contains(it));
+        && (repeatsElsewhere(service) || recyclesItself(service));
+  }
+
+  /** A server that exits after some work does so wherever its load goes. */
+  private boolean recyclesItself(Service service) {
+    return isCleanExit(failing.error())
+        && suspects.failures(service).completesBeside(node.id(), failing.since());
+  }
+
+  private static boolean isCleanExit(String error) {
+    return error.equals(Task.describe(Task.State.COMPLETE));
+  }
+
+  private boolean repeatsElsewhere(Service service) {
+    return suspects.failures(service).repeatedSince(failing.since()).keySet().stream()
+        .anyMatch(it -> !it.equals(node.id()) && !failing.alsoFailing().contains(it));
   }
 
   private boolean isReleasedSince(Service service) {

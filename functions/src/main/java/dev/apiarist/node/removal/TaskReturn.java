@@ -1,6 +1,7 @@
 package dev.apiarist.node.removal;
 
 import dev.apiarist.autoscaling.stay.RestartOrder;
+import dev.apiarist.cluster.Ending;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -120,10 +121,11 @@ final class TaskReturn {
     }
   }
 
+  /** Also after a wait for a volume, which is no fault, Swarm chooses a node again. */
   private List<Task> ended(Removal.Move move, Instant createdSince) {
     boolean mayComplete = move.watch() == Removal.Watch.COMPLETES;
     return history(move.service()).stream()
-        .filter(task -> task.hasFailed() || (task.state() == Task.State.COMPLETE && !mayComplete))
+        .filter(task -> Ending.of(task, mayComplete).isFailure() || Ending.isAwaitingVolume(task))
         .filter(task -> task.createdAt().filter(at -> !at.isBefore(createdSince)).isPresent())
         .toList();
   }
