@@ -85,4 +85,14 @@ class JointRestartTest extends StackScenario {
 
     assertThat(stack.started()).filteredOn("seed:1"::equals).hasSizeLessThanOrEqualTo(2);
   }
+
+  @Test
+  void aLinkOfAChainMayFailMoreOftenThanSwarmLists() {
+    String db = " volume=data on=a" + SLOW;
+    deploy("db:1" + db, "api:1", "proxy:1");
+
+    deploy("db:2" + db, "api:2 needs=db delay=1" + SLOW, "proxy:2 needs=api delay=1 monitor=5");
+
+    assertThat(stack.started()).filteredOn("api:2"::equals).hasSizeGreaterThan(6);
+  }
 }
