@@ -199,4 +199,28 @@ class DeploymentTest extends StackScenario {
         .contains(
             "1 of 1 updated tasks run: Swarm waits for the delay and monitor of its update_config");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"web:1", "web:2"})
+  void aServerThatWasStoppedBeforeItsFirstSuccessIsNoFinishedJob(String web) {
+    String queue = " restart=on-failure monitor=5";
+    failToDeploy("queue:1" + queue, "web:1", "--check=false");
+    deploy("queue:2" + queue, "web:1", "--detach");
+    stack.pass(60);
+    stack.engine.swarm.complete(stack.id("queue"));
+    stack.pass(10);
+
+    assertThat(failToDeploy("queue:2" + queue, web))
+        .contains("except for shop_queue", "apiarist.kind");
+    assertThat(stack.started()).containsOnlyOnce("queue:2");
+  }
+
+  @Test
+  void aLongJobOfADetachedReleaseCountsAsFinished() {
+    String job = "seed:1 restart=on-failure completes=30";
+    deploy(job, "--detach");
+    stack.pass(60);
+
+    assertThat(deploy(job)).contains("counts as a job");
+  }
 }

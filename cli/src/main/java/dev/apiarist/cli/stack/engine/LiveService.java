@@ -185,6 +185,16 @@ public final class LiveService {
         .findFirst();
   }
 
+  /**
+   * Whether it has ended as a job would, but an earlier task kept running until Swarm stopped it.
+   */
+  public boolean mayBeStoppedServer(Duration watch) {
+    return workload().mayBeFinishedJob()
+        && tasks.stream()
+            .filter(it -> it.state() == Task.State.SHUTDOWN && it.container().isPresent())
+            .anyMatch(it -> it.changed().isAfter(it.created().plus(watch)));
+  }
+
   /** Whether a container runs, or is about to start. */
   public boolean hasContainerAtWork() {
     return tasks.stream()

@@ -159,10 +159,14 @@ record ServicePlanner(
     return good.filter(it -> situation.runs(live, it)).isPresent();
   }
 
-  /** Whether it was released as a server, and has since ended as a job would. */
+  /**
+   * Whether it was released as a server or has run like one, and has since ended as a job would.
+   */
   private boolean isInDoubt(LiveService live, Kind kind) {
+    if (!isReleased(live)) {
+      return kind == Kind.SERVER_OR_JOB && live.mayBeStoppedServer(situation.watch());
+    }
     return (kind == Kind.SERVER || kind == Kind.SERVER_OR_JOB)
-        && isReleased(live)
         && live.workload().mayBeFinishedJob();
   }
 

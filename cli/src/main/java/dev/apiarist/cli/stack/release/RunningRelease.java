@@ -99,6 +99,9 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
 
   private boolean works(LiveService live) {
     Kind kind = kind(live);
+    if (kind == Kind.SERVER_OR_JOB && live.mayBeStoppedServer(watch)) {
+      return false;
+    }
     Change change = kind == Kind.JOB && !isInLastSuccess(live) ? Change.START : Change.NONE;
     return ProgressCheck.asItIs(live, kind, change, watch, state.now()).isDone();
   }
