@@ -223,4 +223,11 @@ class DeploymentTest extends StackScenario {
 
     assertThat(deploy(job)).contains("counts as a job");
   }
+
+  @Test
+  void aNewDatabaseIsNotExcusedByItsOwnClient() {
+    failToDeploy("db:1 volume=data on=a health starts=12 crashes=2", "web:1 depends_on=db");
+
+    assertThat(stack.started()).filteredOn("db:1"::equals).hasSize(3);
+  }
 }

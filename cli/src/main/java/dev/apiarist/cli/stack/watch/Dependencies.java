@@ -42,7 +42,7 @@ final class Dependencies {
   }
 
   private Set<String> collect(String name, Set<String> found) {
-    for (String needed : direct(service(name).expected())) {
+    for (String needed : direct(service(name))) {
       if (found.add(needed)) {
         collect(needed, found);
       }
@@ -54,15 +54,18 @@ final class Dependencies {
    * Swarm ignores {@code depends_on}, so many files lack it. Any service may then need one that
    * stores data, and a new service may need any other new one.
    */
-  private List<String> direct(Expectation client) {
-    if (!client.dependsOn().isEmpty()) {
-      return client.dependsOn().stream().filter(services::containsKey).toList();
+  private List<String> direct(WatchedService client) {
+    Set<String> named = client.expected().dependsOn();
+    if (!named.isEmpty()) {
+      return named.stream().filter(services::containsKey).toList();
     }
-    return starting.stream().filter(it -> mayNeed(client, service(it))).toList();
+    return starting.stream()
+        .filter(it -> client.mayNeed(service(it)) && probablyNeeds(client.expected(), service(it)))
+        .toList();
   }
 
   /** A wrong guess delays a rollback, so a service that may wait for ever is left out. */
-  private boolean mayNeed(Expectation client, WatchedService other) {
+  private boolean probablyNeeds(Expectation client, WatchedService other) {
     if (other.expected().change() == Change.CREATE) {
       return client.change() == Change.CREATE;
     }

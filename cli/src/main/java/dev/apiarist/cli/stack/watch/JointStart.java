@@ -63,7 +63,7 @@ final class JointStart {
     }
     Optional<String> other =
         starting.stream()
-            .filter(it -> mayNeed(client, it) && mayServeSoon(it, state))
+            .filter(it -> client.mayNeed(it) && mayServeSoon(it, state))
             .map(it -> it.spec().name())
             .findFirst();
     other.ifPresent(_ -> client.tolerateTasks(state));
@@ -72,10 +72,6 @@ final class JointStart {
 
   private boolean isOver() {
     return waiter.remaining().compareTo(reserve) <= 0;
-  }
-
-  private static boolean mayNeed(WatchedService client, WatchedService other) {
-    return !other.equals(client) && !other.expected().dependsOn().contains(client.spec().name());
   }
 
   /** So a chain of services starts link by link, but two that crash do not cover for each other. */

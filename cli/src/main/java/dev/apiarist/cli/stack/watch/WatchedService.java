@@ -61,6 +61,11 @@ final class WatchedService {
     return expected;
   }
 
+  /** Whether a guess may say that it needs another service. No service needs its own client. */
+  boolean mayNeed(WatchedService other) {
+    return !other.equals(this) && !other.expected.dependsOn().contains(spec.name());
+  }
+
   /** Returns the service, unless someone other than Swarm has changed it. */
   Optional<LiveService> find(StackState state) {
     return state.find(spec.name()).filter(it -> it.isReverted() || !isChanged(it));
