@@ -27,6 +27,14 @@ final class World {
   /** After so many seconds, Swarm has started all that can run. */
   private static final int START = 45;
 
+  private static final int TIMEOUT = 60;
+
+  /** A new service gets three attempts, after one during which the others were starting. */
+  private static final int ATTEMPTS = 4;
+
+  /** Swarm needs at most so many seconds to replace a task. */
+  private static final int RESTART = 2;
+
   final Verdicts verdicts = new Verdicts();
   private final TestStack stack = new TestStack();
   private final FakeEngine engine = stack.engine;
@@ -112,12 +120,22 @@ final class World {
     stack.intercept(call -> planted.answer(call, connection));
     command.failing().forEach(engine.registry::fail);
     String[] arguments =
-        Stream.concat(Stream.of("--watch=3", "--timeout=60"), planted.arguments(command))
+        Stream.concat(
+                Stream.of("--watch=3", "--timeout=" + timeout(command)), planted.arguments(command))
             .toArray(String[]::new);
     TestStack.Result result =
         command.isDeployment() ? stack.deploy(arguments) : stack.rollBack(arguments);
     engine.registry.recover();
     return result;
+  }
+
+  /** The timeout has room for the attempts of a service that crashes after a slow start. */
+  private static int timeout(Action.Command command) {
+    return command.file().stream()
+        .map(ServiceLine::words)
+        .filter(it -> it.has("crashes"))
+        .mapToInt(it -> ATTEMPTS * (RESTART + it.number("starts", 0) + it.number("crashes", 1)))
+        .reduce(TIMEOUT, Math::max);
   }
 
   private void judge(Outcome run) {
