@@ -230,4 +230,14 @@ class DeploymentTest extends StackScenario {
 
     assertThat(stack.started()).filteredOn("db:1"::equals).hasSize(3);
   }
+
+  @Test
+  void aBrokenVersionThatSwarmHasRestoredDoesNotFailItsFix() {
+    String db = " volume=data on=a starts=2 delay=1 monitor=2";
+    String api = " health needs=db replicas=2 delay=1 monitor=2 failure_action=rollback";
+    failToDeploy("db:1" + db, "api:1 crashes=2" + api);
+
+    assertThat(deploy("db:2" + db, "api:2" + api, "--watch=3")).contains("shop_api: is resumed");
+    assertThat(stack.running()).containsExactly("api:2", "api:2", "db:2");
+  }
 }

@@ -115,6 +115,7 @@ public final class Watch {
 
   /** Returns whether the service needs no more waiting. */
   private boolean look(WatchedService service, StackState state, Optional<String> starting) {
+    service.ignoreRestoredTasks(state);
     showFailures(service, state);
     ProgressCheck check = service.check(state);
     Progress progress = check.progress();

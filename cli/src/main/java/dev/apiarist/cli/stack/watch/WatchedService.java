@@ -25,7 +25,9 @@ final class WatchedService {
   private final Expectation expected;
   private final Optional<LiveService> before;
   private final Duration watch;
-  private final Set<String> endedBefore;
+
+  /** The tasks that say nothing about the release, such as those that had ended before it. */
+  private final Set<String> unrelated;
 
   /** The tasks that existed while a dependency was starting. */
   private final Set<String> excused = new HashSet<>();
@@ -45,12 +47,12 @@ final class WatchedService {
     this.expected = expected;
     this.before = before;
     this.watch = watch;
-    endedBefore =
+    unrelated =
         before.stream()
             .flatMap(it -> it.tasks().stream())
             .filter(Task::hasEnded)
             .map(Task::id)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
   }
 
   Spec spec() {
@@ -90,7 +92,7 @@ final class WatchedService {
 
   /** No dependency explains why a node has rejected a task. */
   boolean counts(Task task) {
-    return !endedBefore.contains(task.id())
+    return !unrelated.contains(task.id())
         && (!mayFail(task.id()) || task.state() == Task.State.REJECTED);
   }
 
@@ -121,12 +123,20 @@ final class WatchedService {
     }
   }
 
+  /** If Swarm has reverted the update, the earlier version may crash for reasons of its own. */
+  void ignoreRestoredTasks(StackState state) {
+    LiveService live = in(state);
+    if (isChanged(live)) {
+      live.currentTasks().map(Task::id).forEach(unrelated::add);
+    }
+  }
+
   /** Returns the tasks that have failed since the last call. */
   List<Task> takeNewFailures(StackState state) {
     List<Task> fresh =
         in(state).tasks().stream()
             .filter(expected.kind()::isFailure)
-            .filter(it -> !endedBefore.contains(it.id()) && !failed.contains(it.id()))
+            .filter(it -> !unrelated.contains(it.id()) && !failed.contains(it.id()))
             .toList();
     fresh.forEach(it -> failed.add(it.id()));
     fresh.stream().filter(in(state)::isCurrent).forEach(attempts::add);
