@@ -185,4 +185,16 @@ class RollbackTest extends StackScenario {
             "Release 3 has failed: the check: it has exited with status 1")
         .doesNotContain("the log of", "hunter2");
   }
+
+  @Test
+  void namesAServerThatWasStoppedBeforeTheMigrationFailed() {
+    String queue = "queue:1 restart=on-failure";
+    String seed = "seed:1 restart=on-failure completes";
+    deploy(queue, seed);
+    stack.engine.swarm.complete(stack.id("queue"));
+    stack.pass(10);
+
+    assertThat(failToDeploy("migrate:2 migration crashes", queue, seed))
+        .contains("shop_queue has exited", "except for shop_queue\n");
+  }
 }

@@ -97,7 +97,8 @@ public final class RollbackPlanner {
     }
     if (scope instanceof RollbackScope.Deployed deployed && !deployed.reached().contains(name)) {
       return skip(name, "stays, because this deployment has not changed it")
-          .filter(_ -> !situation.runs(live.get(), target) || situation.isBroken(live.get()));
+          .filter(_ -> !situation.runs(live.get(), target) || situation.isBroken(live.get()))
+          .or(() -> stoppedServer(live.get()));
     }
     return restore(saved.get(), live.get());
   }
@@ -124,11 +125,15 @@ public final class RollbackPlanner {
 
   /** Names a service that has the target's version, but has exited although it may be a server. */
   private Optional<Step> stoppedServer(LiveService live) {
+    if (!live.workload().mayBeFinishedJob()
+        || live.service().isScheduled()
+        || risks.kind(live.spec()) == Kind.JOB) {
+      return Optional.empty();
+    }
     return skip(
-            live.name(),
-            "has exited, and may be a job. If it is a server: docker service update --force "
-                + live.name())
-        .filter(_ -> live.workload().mayBeFinishedJob() && risks.kind(live.spec()) != Kind.JOB);
+        live.name(),
+        "has exited, and may be a job. If it is a server: docker service update --force "
+            + live.name());
   }
 
   /** Recreates a server that the failed deployment has replaced, unless its data may be newer. */
