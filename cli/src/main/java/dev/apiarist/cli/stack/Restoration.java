@@ -105,7 +105,7 @@ final class Restoration {
   Result result() {
     Situation now = session.waiter().read(session::observe);
     List<Failure> all = new ArrayList<>(faults);
-    Set<String> exceptions = new TreeSet<>();
+    Set<String> exceptions = new TreeSet<>(removedMeanwhile(now));
     for (Step skipped : plan.steps().filter(Step.Skip.class::isInstance).toList()) {
       Optional<LiveService> live = now.state().find(skipped.subject());
       if (live.isPresent() || target.find(skipped.subject()).isPresent()) {
@@ -115,6 +115,13 @@ final class Restoration {
     }
     all.forEach(it -> exceptions.add(it.subject()));
     return new Result(target, exceptions, all);
+  }
+
+  /** A job of the target that fails during the rollback is removed, although no step names it. */
+  private List<String> removedMeanwhile(Situation now) {
+    return target.services().keySet().stream()
+        .filter(it -> situation.state().find(it).isPresent() && now.state().find(it).isEmpty())
+        .toList();
   }
 
   private static Optional<Failure> fault(LiveService live, Situation now) {

@@ -167,4 +167,14 @@ class InheritedStackTest extends StackScenario {
     assertThat(failToDeploy("web:2", changed)).contains("the release has failed");
     assertThat(stack.running()).containsExactly("web:1");
   }
+
+  @Test
+  void aRollbackNamesAnOldJobThatFailsAndIsRemovedMeanwhile() {
+    String setup = "setup:1 restart=none crashes=15";
+    inherit("web:1", setup);
+
+    assertThat(failToDeploy("web:2 crashes failure_action=rollback", setup))
+        .contains("It is rolled back to release 1, except for shop_setup");
+    assertThat(stack.services()).containsExactly("web");
+  }
 }
