@@ -11,6 +11,7 @@ import dev.apiarist.cli.stack.release.Releases;
 import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Workload;
+import dev.apiarist.cluster.Workload.Kind;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -105,13 +106,23 @@ final class ReleaseRecord {
         (name, it) ->
             new Release.Entry(
                 execution.specs.getOrDefault(name, it.spec()),
-                Optional.ofNullable(execution.seenKinds.get(name)).or(it::seenKind),
+                seenKind(it, execution),
                 it.dependsOn()));
     return new Release(
         planned.number(),
         Release.State.SUCCEEDED,
         planned.origin(),
         withUnpruned(services, execution));
+  }
+
+  /** An old fault shows nothing new about the kind of its service. */
+  private Optional<Kind> seenKind(Release.Entry entry, Execution execution) {
+    String name = entry.spec().name();
+    boolean hasFailed = execution.faults.stream().anyMatch(it -> it.subject().equals(name));
+    if (hasFailed && history.lastSuccess().filter(it -> it.hasNeverSeenWorking(name)).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(execution.seenKinds.get(name)).or(entry::seenKind);
   }
 
   /** A service that is left out would later count as a change by hand, and make another release. */

@@ -197,4 +197,32 @@ class RollbackTest extends StackScenario {
     assertThat(failToDeploy("migrate:2 migration crashes", queue, seed))
         .contains("shop_queue has exited", "except for shop_queue\n");
   }
+
+  @ParameterizedTest
+  @CsvSource({"web:1 needs=api", "web:1 needs=api port=80 health"})
+  void aDetachedReleaseThatBrokeAnUnchangedServiceIsNoTarget(String web) {
+    deploy("api:1", web);
+    deploy("api:2 starts=9999", web, "--detach");
+    stack.pass(10);
+    stack.engine.swarm.complete(stack.id("web"));
+    stack.pass(120);
+
+    failToDeploy("api:3 crashes", web);
+
+    assertThat(stack.running()).containsExactly("api:1", "web:1");
+  }
+
+  @Test
+  void aServiceThatHasNeverWorkedStaysAnOldFaultInLaterReleases() {
+    String legacy = "legacy:1 crashes";
+    stack.deployByHand("web:1", legacy);
+    stack.pass(20);
+    failToDeploy("web:2", legacy);
+    deploy("web:3", legacy, "--detach");
+    stack.pass(60);
+
+    failToDeploy("web:4 crashes", legacy);
+
+    assertThat(stack.running()).contains("web:3");
+  }
 }

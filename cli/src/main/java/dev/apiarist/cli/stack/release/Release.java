@@ -82,6 +82,18 @@ public record Release(
     return find(live.name()).filter(it -> merger.runs(live, it.spec())).isPresent();
   }
 
+  /**
+   * Whether it shows that a service has never worked. One that works gets its kind saved, but only
+   * if its specification leaves the kind open.
+   */
+  public boolean hasNeverSeenWorking(String service) {
+    return !isFromVersion04
+        && find(service)
+            .filter(it -> it.seenKind().isEmpty())
+            .filter(it -> Workload.declaredKind(it.spec().service()).isEmpty())
+            .isPresent();
+  }
+
   public boolean hasSucceeded() {
     return state == State.SUCCEEDED;
   }

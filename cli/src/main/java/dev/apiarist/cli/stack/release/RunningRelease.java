@@ -57,10 +57,25 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
             it -> isInLastSuccess(it) || history.mayKeepFault(it, state, merger) || works(it));
   }
 
+  /**
+   * Whether an unchanged service fails, and may have worked before. Swarm lists too few tasks to
+   * show when its failures began. A job only runs again if it had failed already.
+   */
+  private boolean mayBeBrokenByChanges(LiveService live) {
+    Kind kind = kind(live);
+    return isInLastSuccess(live)
+        && kind != Kind.JOB
+        && live.currentTasks().anyMatch(kind::isFailure)
+        && !works(live)
+        && !live.expectsNoNode(state)
+        && !history.lastSuccess().orElseThrow().hasNeverSeenWorking(live.name());
+  }
+
   /** Scheduled jobs are written last, so a command that has timed out has left them out. */
   private boolean hasFinished(Release pending) {
     return !pending.origin().hasCheck()
         && changesWork()
+        && services().noneMatch(this::mayBeBrokenByChanges)
         && pending.services().values().stream()
             .map(Release.Entry::spec)
             .filter(it -> !it.service().isScheduled())
