@@ -225,4 +225,16 @@ class RollbackTest extends StackScenario {
 
     assertThat(stack.running()).contains("web:3");
   }
+
+  @Test
+  void aReleaseThatBrokeAnUnchangedServiceDoesNotPassByBeingRepeated() {
+    String web = "web:1 needs=api delay=1";
+    String api = "api:2 starts=9999 monitor=60";
+    deploy("api:1", web);
+    stack.engine.time.after(20, () -> stack.engine.swarm.complete(stack.id("web")));
+    assertThat(failToDeploy(api, web, "--no-rollback")).contains("has failed: shop_web");
+
+    assertThat(failToDeploy(api, web)).contains("It is rolled back to release 1");
+    assertThat(stack.running()).containsExactly("api:1", "web:1");
+  }
 }

@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.engine.Changes;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.files.WantedService;
+import dev.apiarist.cli.stack.release.History;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cli.stack.watch.Expectation.Change;
@@ -118,10 +119,7 @@ record ServicePlanner(
         isReleased(live)
             && (isRollback || good.orElseThrow().has(wanted.spec(), situation.merger()));
     // An old fault must not undo the fix of another service.
-    boolean failsRelease =
-        isReleased
-            ? progress.isDone()
-            : !situation.history().mayKeepFault(live, situation.state(), situation.merger());
+    boolean failsRelease = !hasOldFault(live, isReleased, progress);
     Optional<String> retry = reasonToRetry(wanted, live, kind, progress);
     if (retry.isPresent()) {
       refuse(wanted, situation.volumes().risk(situation.complete(wanted.spec()), live, true));
@@ -134,6 +132,14 @@ record ServicePlanner(
     }
     Expectation expected = expect(wanted, kind, changeUnderWay(live, isReleased), failsRelease);
     return new Step.Keep(live.spec(), wanted.login(), expected, describe(live, progress));
+  }
+
+  private boolean hasOldFault(LiveService live, boolean isReleased, Progress progress) {
+    History history = situation.history();
+    return isReleased
+        ? !progress.isDone()
+            && !history.isBrokenByNewest(live, situation.state(), situation.merger())
+        : history.mayKeepFault(live, situation.state(), situation.merger());
   }
 
   private Optional<String> reasonToRetry(

@@ -55,6 +55,18 @@ public record History(
         && (live.expectsNoNode(state) || kindOf(live.spec(), lastSuccess(), state) == Kind.JOB);
   }
 
+  /** Whether the newest release has failed because of a service, and is not rolled back. */
+  public boolean isBrokenByNewest(LiveService live, StackState state, SpecMerger merger) {
+    if (releases.isEmpty() || !releases.getFirst().hasFailedFor(live.name())) {
+      return false;
+    }
+    Release failed = releases.getFirst();
+    // Scheduled jobs are written last, so it has left them out.
+    return state.services().values().stream()
+        .filter(it -> failed.find(it.name()).isPresent() && !it.service().isScheduled())
+        .allMatch(it -> failed.isRunBy(it, merger));
+  }
+
   public long nextNumber() {
     return releases.isEmpty() ? 1 : releases.getFirst().number() + 1;
   }

@@ -108,6 +108,11 @@ public record Release(
         number, State.FAILED, origin, services, Excerpt.of(why, LONGEST_CAUSE), isFromVersion04);
   }
 
+  /** A cause begins with the name of the service that has failed. */
+  boolean hasFailedFor(String service) {
+    return cause.startsWith(service + ":");
+  }
+
   /** Returns a sentence with the cause of its failure, if that is saved. */
   public Optional<String> describeFailure() {
     return cause.isEmpty()
