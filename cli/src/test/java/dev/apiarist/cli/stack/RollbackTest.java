@@ -237,4 +237,15 @@ class RollbackTest extends StackScenario {
     assertThat(failToDeploy(api, web)).contains("It is rolled back to release 1");
     assertThat(stack.running()).containsExactly("api:1", "web:1");
   }
+
+  @Test
+  void theSavedCauseNamesTheUpstreamThatFailsBesideItsProxy() {
+    deploy("cache:1", "proxy:1", "web:1");
+
+    failToDeploy("cache:2", "proxy:2 needs=web delay=1", "web:2 starts=9 crashes=3");
+
+    assertThat(new ReleaseList(new Releases(swarm()).read()).text())
+        .contains("Release 2 has failed: shop_proxy", "shop_web: a task has failed")
+        .doesNotContain("shop_cache");
+  }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Waits until services work, all at the same time. */
 public final class Watch {
@@ -136,7 +137,7 @@ public final class Watch {
       resumeIfSafe(service, live, progress, starting);
       return false;
     }
-    fail(service, progress);
+    fail(service, progress, state);
     return true;
   }
 
@@ -145,16 +146,31 @@ public final class Watch {
     for (WatchedService service : List.copyOf(watched.values())) {
       Progress progress = service.check(state).progress();
       if (!progress.isDone()) {
-        fail(service, progress);
+        fail(service, progress, state);
       }
     }
   }
 
-  private void fail(WatchedService service, Progress progress) {
+  private void fail(WatchedService service, Progress progress, StackState state) {
     String name = service.spec().name();
     remove(name);
+    String others = service.expected().failsRelease() ? otherFailures(state) : "";
     owner.failed(
-        new Failure(name, owner.redact(progress.text()), progress.failed()), service.expected());
+        new Failure(name, owner.redact(progress.text() + others), progress.failed()),
+        service.expected());
+  }
+
+  /** The first service whose failure counts may only be the client of the one that is broken. */
+  private String otherFailures(StackState state) {
+    return watched.values().stream()
+        .filter(it -> it.expected().failsRelease())
+        .flatMap(
+            it ->
+                it
+                    .openFailure(state)
+                    .map(task -> ". Also " + it.spec().name() + ": " + TaskTexts.failure(task))
+                    .stream())
+        .collect(Collectors.joining());
   }
 
   private void showFailures(WatchedService service, StackState state) {

@@ -6,6 +6,7 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.watch.Expectation.Change;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -145,6 +146,11 @@ final class WatchedService {
 
   boolean hasHadFailures() {
     return !failed.isEmpty();
+  }
+
+  /** Returns its last failed attempt, unless a task has passed since. */
+  Optional<Task> openFailure(StackState state) {
+    return check(state).progress().hasPassed() ? Optional.empty() : Workload.lastEnded(attempts);
   }
 
   Set<String> failedTasks() {
