@@ -13,7 +13,7 @@ get() { curl -s -f -m 20 --noproxy '*' --unix-socket "$root/run/docker.sock" "ht
 
 # ingress_network: prints the ID of the network that every node has. Users can give it another name.
 ingress_network() {
-  get /networks | grep -oE '"Id":"[a-z0-9]+"|"Ingress":true' | grep -m 1 -B 1 Ingress | cut -s -d '"' -f 4 | grep . || echo ingress
+  get /networks | grep -oE '"Id":"[a-z0-9]+"|"Ingress":true' | grep -m 1 -B 1 Ingress | sed -n 's/"Id":"\(.*\)"/\1/p' | grep . || echo ingress
 }
 
 # missing: prints the addresses of the nodes that may be running, and are no peers of this engine.
@@ -53,7 +53,7 @@ reconnect() {
   nodes=$(missing)
   [[ -z $nodes ]] || nodes=$(sleep 10 && missing | grep -xF "$nodes")
   answered=$(grep -xF "$nodes" <<<"$answered")
-  nodes=$(grep -vxF "$answered" <<<"$nodes" | shuf -n 30)
+  nodes=$(grep -vxF "$answered" <<<"$nodes" | head -n 30)
   [[ -n $nodes ]] || return 0
   failed=$(call_all "$nodes")
   answered+=$'\n'$(grep -vxF "$failed" <<<"$nodes")
