@@ -34,10 +34,10 @@ public final class UnsharedFiles {
     }
     return """
         to reach its files, let it sleep in place of its program (%2$s):
-               docker service update --entrypoint sleep --args 86400 --no-healthcheck --init %1$s
+               docker service update --entrypoint sleep --args %3$s --no-healthcheck --init %1$s
                ./apiarist exec %1$s -- sh
                docker service rollback --detach %1$s\
         """
-        .formatted(service.name(), PAGE);
+        .formatted(service.name(), PAGE, Spec.SLEEP_SECONDS);
   }
 }

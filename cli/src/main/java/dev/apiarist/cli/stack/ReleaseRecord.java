@@ -11,7 +11,6 @@ import dev.apiarist.cli.stack.release.Releases;
 import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Workload;
-import dev.apiarist.cluster.Workload.Kind;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -64,7 +63,8 @@ final class ReleaseRecord {
   }
 
   private static Release.Entry entry(Spec spec, Expectation expected) {
-    return new Release.Entry(spec, Optional.of(expected.kind()), expected.dependsOn());
+    return new Release.Entry(
+        spec, Optional.of(expected.kind()), expected.dependsOn(), !expected.failsRelease());
   }
 
   /** Whether the files differ from the last successful release. */
@@ -106,23 +106,14 @@ final class ReleaseRecord {
         (name, it) ->
             new Release.Entry(
                 execution.specs.getOrDefault(name, it.spec()),
-                seenKind(it, execution),
-                it.dependsOn()));
+                Optional.ofNullable(execution.seenKinds.get(name)).or(it::seenKind),
+                it.dependsOn(),
+                execution.faults.stream().anyMatch(fault -> fault.subject().equals(name))));
     return new Release(
         planned.number(),
         Release.State.SUCCEEDED,
         planned.origin(),
         withUnpruned(services, execution));
-  }
-
-  /** An old fault shows nothing new about the kind of its service. */
-  private Optional<Kind> seenKind(Release.Entry entry, Execution execution) {
-    String name = entry.spec().name();
-    boolean hasFailed = execution.faults.stream().anyMatch(it -> it.subject().equals(name));
-    if (hasFailed && history.lastSuccess().filter(it -> it.hasNeverSeenWorking(name)).isPresent()) {
-      return Optional.empty();
-    }
-    return Optional.ofNullable(execution.seenKinds.get(name)).or(entry::seenKind);
   }
 
   /** A service that is left out would later count as a change by hand, and make another release. */

@@ -177,4 +177,26 @@ class InheritedStackTest extends StackScenario {
         .contains("It is rolled back to release 1, except for shop_setup");
     assertThat(stack.services()).containsExactly("web");
   }
+
+  @Test
+  void aJobThatWasLeftRunsWhenItsSecretIsKnownToChange() {
+    String seed = "seed:1 completes job secret=password";
+    inherit("web:1 secret=password", seed);
+    deploy("web:1 secret=password", seed);
+
+    deploy("web:1 secret=password-000000000002", seed + "-000000000002");
+
+    assertThat(stack.started()).filteredOn("seed:1"::equals).hasSize(2);
+  }
+
+  @Test
+  void aJobThatHadWorkedIsNoOldFaultWhenItIsAddedAgain() {
+    String seed = "seed:1 restart=none completes=5 needs=web:1";
+    deploy("web:1");
+    deploy("web:1", seed);
+    deploy("web:2", "--prune");
+
+    assertThat(failToDeploy("web:3", seed)).contains("the release has failed");
+    assertThat(stack.running()).containsExactly("web:2");
+  }
 }

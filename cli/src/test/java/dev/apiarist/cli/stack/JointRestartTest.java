@@ -95,4 +95,22 @@ class JointRestartTest extends StackScenario {
 
     assertThat(stack.started()).filteredOn("api:2"::equals).hasSizeGreaterThan(6);
   }
+
+  @Test
+  void aLateCrashIsNotForgivenBecauseAnotherServiceWasStarting() {
+    deploy("api:1", "web:1");
+
+    failToDeploy("api:2" + SLOW, "web:2 crashes=20 monitor=2 delay=1", "--watch=3");
+
+    assertThat(stack.running()).containsExactly("api:1", "web:1");
+  }
+
+  @Test
+  void aClientMayNeedTheNewVersionWhileTheOldOneServes() {
+    deploy("api:1 start-first" + SLOW, "web:1");
+
+    deploy("api:2 start-first" + SLOW, "web:2 needs=api:2 monitor=5");
+
+    assertThat(stack.running()).containsExactly("api:2", "web:2");
+  }
 }

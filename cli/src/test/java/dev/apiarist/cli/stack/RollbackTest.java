@@ -248,4 +248,15 @@ class RollbackTest extends StackScenario {
         .contains("Release 2 has failed: shop_proxy", "shop_web: a task has failed")
         .doesNotContain("shop_cache");
   }
+
+  @Test
+  void aServiceThatWasPutToSleepIsNoTarget() {
+    deploy("db:1");
+    stack.deployByHand("db:1 asleep");
+    stack.pass(60);
+
+    failToDeploy("db:2 crashes");
+
+    assertThat(stack.spec("db").isPutToSleep()).isFalse();
+  }
 }

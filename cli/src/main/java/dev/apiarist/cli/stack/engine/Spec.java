@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The specification of a service. It is immutable, and keeps every field of the engine's JSON. */
 public final class Spec {
+  /** See {@link #isPutToSleep}. */
+  public static final String SLEEP_SECONDS = "86400";
+
   /** The label by which a write differs that only resumes an update. */
   static final String RESUMED = "apiarist.resumed";
 
@@ -182,6 +185,12 @@ public final class Spec {
     Json.listAt(spec, TEMPLATE, "ContainerSpec", "Secrets")
         .forEach(it -> secrets.add(Json.objectAt(it)));
     return secrets;
+  }
+
+  /** Whether it runs what {@code exec} advises in place of a program that crashes. */
+  public boolean isPutToSleep() {
+    return Json.textsAt(json, TEMPLATE, "ContainerSpec", "Command").equals(List.of("sleep"))
+        && Json.textsAt(json, TEMPLATE, "ContainerSpec", "Args").equals(List.of(SLEEP_SECONDS));
   }
 
   /** Also switches that of the image off. */

@@ -26,7 +26,7 @@ public record Stored(String kind, Map<String, @Nullable Object> json) {
   }
 
   /** Two versions of a long name have the same prefix, but neither is the plain name. */
-  static boolean isVersionOf(String plainName, String name) {
+  public static boolean isVersionOf(String plainName, String name) {
     Pattern version = Pattern.compile(Pattern.quote(versionPrefix(plainName)) + "[0-9a-f]{12}");
     return version.matcher(name).matches() && !version.matcher(plainName).matches();
   }

@@ -3,10 +3,12 @@ package dev.apiarist.cli.stack.plan;
 import dev.apiarist.cli.stack.engine.Changes;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.engine.Stored;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -22,7 +24,9 @@ record InheritedJobs(Situation situation, Consumer<String> warnings) {
       return wanted;
     }
     Spec plain = wanted.spec().withPlainSecretsOf(live.get().spec());
-    if (!startsRun(wanted.spec(), live.get()) || startsRun(plain, live.get())) {
+    if (!startsRun(wanted.spec(), live.get())
+        || startsRun(plain, live.get())
+        || hasNewContent(wanted.spec(), live.get().spec())) {
       return wanted;
     }
     warnings.accept(
@@ -30,6 +34,16 @@ record InheritedJobs(Situation situation, Consumer<String> warnings) {
                 .formatted(wanted.name())
             + TaskTexts.ifServer(plain.service()));
     return new WantedService(plain, wanted.login(), wanted.dependsOn());
+  }
+
+  /** Another version in the last release proves that a secret has changed. */
+  private boolean hasNewContent(Spec wanted, Spec live) {
+    Collection<String> plainNames = live.configsAndSecrets().values();
+    return situation.history().lastSuccess().stream()
+        .flatMap(it -> it.services().values().stream())
+        .flatMap(it -> it.spec().configsAndSecrets().values().stream())
+        .filter(it -> !wanted.configsAndSecrets().containsValue(it))
+        .anyMatch(it -> plainNames.stream().anyMatch(plain -> Stored.isVersionOf(plain, it)));
   }
 
   /** Whether it may be a job that has done its work, or is doing it. */

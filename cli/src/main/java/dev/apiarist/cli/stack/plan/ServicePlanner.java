@@ -4,7 +4,7 @@ import dev.apiarist.cli.stack.engine.Changes;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.files.WantedService;
-import dev.apiarist.cli.stack.release.History;
+import dev.apiarist.cli.stack.release.OldFaults;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cli.stack.watch.Expectation.Change;
@@ -40,7 +40,8 @@ record ServicePlanner(
   private Step create(WantedService wanted, Kind kind) {
     Spec next = situation.complete(wanted.spec());
     refuse(wanted, new SpecChecks(situation).refusalOfWrite(next));
-    Expectation expected = expect(wanted, kind, Change.CREATE, !isRemovedJob(wanted, kind));
+    boolean failsRelease = wanted.isMigration() || !oldFaults().includeRemoved(wanted.spec(), kind);
+    Expectation expected = expect(wanted, kind, Change.CREATE, failsRelease);
     if (!wanted.isMigration()) {
       return new Step.Write(wanted.spec(), wanted.login(), false, expected, "will be created");
     }
@@ -75,26 +76,12 @@ record ServicePlanner(
         (isRollback ? "will be restored: " : verb) + live.spec().describeChangesTo(next));
   }
 
-  /** A deployment removes a job that has failed. That does not make the job new to the next one. */
-  private boolean isRemovedJob(WantedService wanted, Kind kind) {
-    return (kind == Kind.JOB || kind == Kind.SLEEPING_JOB)
-        && !wanted.isMigration()
-        && isAsReleased(wanted.spec());
-  }
-
   private boolean keepsOldFault(WantedService wanted, LiveService live) {
-    return isReleased(live) && isAsReleased(wanted.spec()) && situation.hasFault(live);
+    return isReleased(live) && oldFaults().isAsReleased(wanted.spec()) && situation.hasFault(live);
   }
 
-  /** Whether it equals its last released version, except that plain secrets get versions. */
-  private boolean isAsReleased(Spec wanted) {
-    return situation
-        .history()
-        .successes()
-        .flatMap(it -> it.find(wanted.name()).stream())
-        .limit(1)
-        .anyMatch(
-            it -> situation.merger().areSame(wanted.withPlainSecretsOf(it.spec()), it.spec()));
+  private OldFaults oldFaults() {
+    return new OldFaults(situation.history(), situation.state(), situation.merger());
   }
 
   /** Without a new login, tasks stay on nodes that meet the new constraints. */
@@ -118,7 +105,6 @@ record ServicePlanner(
     boolean isReleased =
         isReleased(live)
             && (isRollback || good.orElseThrow().has(wanted.spec(), situation.merger()));
-    // An old fault must not undo the fix of another service.
     boolean failsRelease = !hasOldFault(live, isReleased, progress);
     Optional<String> retry = reasonToRetry(wanted, live, kind, progress);
     if (retry.isPresent()) {
@@ -135,11 +121,9 @@ record ServicePlanner(
   }
 
   private boolean hasOldFault(LiveService live, boolean isReleased, Progress progress) {
-    History history = situation.history();
     return isReleased
-        ? !progress.isDone()
-            && !history.isBrokenByNewest(live, situation.state(), situation.merger())
-        : history.mayKeepFault(live, situation.state(), situation.merger());
+        ? !progress.isDone() && oldFaults().includeReleased(live)
+        : oldFaults().includeUnreleased(live);
   }
 
   private Optional<String> reasonToRetry(

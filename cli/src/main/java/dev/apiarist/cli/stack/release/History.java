@@ -1,8 +1,6 @@
 package dev.apiarist.cli.stack.release;
 
-import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
-import dev.apiarist.cli.stack.engine.SpecMerger;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
@@ -38,33 +36,6 @@ public record History(
   /** Returns the newest release, if its command has not seen the result. */
   public Optional<Release> pending() {
     return releases.stream().findFirst().filter(it -> it.state() == Release.State.UNFINISHED);
-  }
-
-  /**
-   * Whether a fault of a service is an old one, although no successful release has its version. An
-   * unfinished release may have added it, or given its secrets their versions.
-   */
-  public boolean mayKeepFault(LiveService live, StackState state, SpecMerger merger) {
-    Optional<Spec> saved =
-        lastSuccess().flatMap(it -> it.find(live.name())).map(Release.Entry::spec);
-    if (saved.isEmpty()) {
-      return lastSuccess().isPresent() && live.expectsNoNode(state);
-    }
-    // A server may crash because its secret has another content. A good job keeps its secrets.
-    return merger.areSame(live.spec().withPlainSecretsOf(saved.get()), saved.get())
-        && (live.expectsNoNode(state) || kindOf(live.spec(), lastSuccess(), state) == Kind.JOB);
-  }
-
-  /** Whether the newest release has failed because of a service, and is not rolled back. */
-  public boolean isBrokenByNewest(LiveService live, StackState state, SpecMerger merger) {
-    if (releases.isEmpty() || !releases.getFirst().hasFailedFor(live.name())) {
-      return false;
-    }
-    Release failed = releases.getFirst();
-    // Scheduled jobs are written last, so it has left them out.
-    return state.services().values().stream()
-        .filter(it -> failed.find(it.name()).isPresent() && !it.service().isScheduled())
-        .allMatch(it -> failed.isRunBy(it, merger));
   }
 
   public long nextNumber() {

@@ -59,8 +59,11 @@ public record Release(
    * A service in a release.
    *
    * @param seenKind what it turned out to be, if its specification leaves that open
+   * @param hasOldFault whether it did not work before this release, and has not been seen working
+   *     in it
    */
-  public record Entry(Spec spec, Optional<Kind> seenKind, Set<String> dependsOn) {
+  public record Entry(
+      Spec spec, Optional<Kind> seenKind, Set<String> dependsOn, boolean hasOldFault) {
     public Entry {
       seenKind =
           seenKind.filter(
@@ -80,18 +83,6 @@ public record Release(
   /** Whether a service runs its version, with any replicas. */
   public boolean isRunBy(LiveService live, SpecMerger merger) {
     return find(live.name()).filter(it -> merger.runs(live, it.spec())).isPresent();
-  }
-
-  /**
-   * Whether it shows that a service has never worked. One that works gets its kind saved, but only
-   * if its specification leaves the kind open.
-   */
-  public boolean hasNeverSeenWorking(String service) {
-    return !isFromVersion04
-        && find(service)
-            .filter(it -> it.seenKind().isEmpty())
-            .filter(it -> Workload.declaredKind(it.spec().service()).isEmpty())
-            .isPresent();
   }
 
   public boolean hasSucceeded() {

@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -70,7 +71,8 @@ final class ReleaseFormat {
           new Release.Entry(
               new Spec(Json.objectAt(json, "services", name)),
               Kind.read(Json.textAt(json, "", "kinds", name)),
-              Set.copyOf(Json.textsAt(json, "dependsOn", name))));
+              Set.copyOf(Json.textsAt(json, "dependsOn", name)),
+              Json.textsAt(json, "oldFaults").contains(name)));
     }
     Release.Origin origin =
         new Release.Origin(
@@ -102,12 +104,18 @@ final class ReleaseFormat {
                   .ifPresent(kind -> kinds.put(name, kind.name().toLowerCase(Locale.ROOT)));
               dependsOn.put(name, it.dependsOn().stream().sorted().toList());
             });
+    List<String> oldFaults =
+        release.services().values().stream()
+            .filter(Release.Entry::hasOldFault)
+            .map(it -> it.spec().name())
+            .toList();
     Release.Origin origin = release.origin();
     return pack(
         Json.object(
             "services", specs,
             "kinds", kinds,
             "dependsOn", dependsOn,
+            "oldFaults", oldFaults,
             "cause", release.cause(),
             "time", origin.time().toString(),
             "author", origin.author(),

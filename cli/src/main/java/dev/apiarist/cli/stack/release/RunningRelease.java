@@ -52,30 +52,30 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
 
   /** An old fault must not make a rollback skip the versions that serve. */
   private boolean changesWork() {
+    OldFaults oldFaults = new OldFaults(history, state, merger);
     return services()
-        .allMatch(
-            it -> isInLastSuccess(it) || history.mayKeepFault(it, state, merger) || works(it));
+        .allMatch(it -> isInLastSuccess(it) || oldFaults.includeUnreleased(it) || works(it));
   }
 
   /**
-   * Whether an unchanged service fails, and may have worked before. Swarm lists too few tasks to
-   * show when its failures began. A job only runs again if it had failed already.
+   * Whether an unchanged service fails, and worked before. A job only runs again if it had failed
+   * already.
    */
-  private boolean mayBeBrokenByChanges(LiveService live) {
+  private boolean mayBeBrokenBy(Release pending, LiveService live) {
     Kind kind = kind(live);
     return isInLastSuccess(live)
         && kind != Kind.JOB
         && live.currentTasks().anyMatch(kind::isFailure)
         && !works(live)
         && !live.expectsNoNode(state)
-        && !history.lastSuccess().orElseThrow().hasNeverSeenWorking(live.name());
+        && pending.find(live.name()).filter(Release.Entry::hasOldFault).isEmpty();
   }
 
   /** Scheduled jobs are written last, so a command that has timed out has left them out. */
   private boolean hasFinished(Release pending) {
     return !pending.origin().hasCheck()
         && changesWork()
-        && services().noneMatch(this::mayBeBrokenByChanges)
+        && services().noneMatch(it -> mayBeBrokenBy(pending, it))
         && pending.services().values().stream()
             .map(Release.Entry::spec)
             .filter(it -> !it.service().isScheduled())
@@ -93,7 +93,8 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
 
   /** A service that does not work keeps its saved version. */
   private boolean isGoodChangeByHand(LiveService live) {
-    return !isUnproven(live) && (works(live) || saved(live).isEmpty());
+    boolean serves = works(live) && !live.spec().isPutToSleep();
+    return !isUnproven(live) && (serves || saved(live).isEmpty());
   }
 
   private boolean isUnproven(LiveService live) {
@@ -133,7 +134,8 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
     return new Release.Entry(
         live.spec(),
         Optional.of(kind(live)).filter(_ -> works(live)),
-        saved(live).map(Release.Entry::dependsOn).orElse(Set.of()));
+        saved(live).map(Release.Entry::dependsOn).orElse(Set.of()),
+        !works(live));
   }
 
   private Optional<Release.Entry> saved(LiveService live) {

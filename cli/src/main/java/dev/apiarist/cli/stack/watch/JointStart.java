@@ -42,7 +42,7 @@ final class JointStart {
   /** Notes which services are starting. Each look begins with this. */
   void observe(Collection<WatchedService> services, StackState state) {
     List<WatchedService> before = starting;
-    starting = services.stream().filter(it -> it.isStarting(state)).toList();
+    starting = services.stream().filter(it -> it.isNewVersionStarting(state)).toList();
     if (started.addAll(before.stream().filter(it -> !starting.contains(it)).toList())) {
       services.forEach(it -> it.in(state).tasks().forEach(task -> earlyTasks.add(task.id())));
       // Swarm lists only the last five tasks of a replica.

@@ -11,10 +11,14 @@ import dev.apiarist.cluster.Workload.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What a watch remembers about a service from one look to the next. */
@@ -31,14 +35,20 @@ final class WatchedService {
   private final Set<String> unrelated;
 
   /** The tasks that existed while a dependency was starting. */
-  private final Set<String> excused = new HashSet<>();
+  private final Set<String> excusedForGood = new HashSet<>();
 
   /** The tasks that existed while any other service was starting. See {@link JointStart}. */
-  private final Set<String> tolerated = new HashSet<>();
+  private final Set<String> toleratedForNow = new HashSet<>();
 
   private final Set<String> failed = new HashSet<>();
+  private final Map<String, Instant> runningSince = new HashMap<>();
   private final List<Task> attempts = new ArrayList<>();
   private boolean wasResumed;
+
+  /**
+   * How long a task must run. A failure that does not count can make that longer than the watch.
+   */
+  private Duration proof;
 
   /**
    * @param before the service before it was written
@@ -48,6 +58,7 @@ final class WatchedService {
     this.expected = expected;
     this.before = before;
     this.watch = watch;
+    proof = watch;
     unrelated =
         before.stream()
             .flatMap(it -> it.tasks().stream())
@@ -88,7 +99,7 @@ final class WatchedService {
     LiveService live = in(state);
     Change change = isChanged(live) ? Change.UPDATE : expected.change();
     return new ProgressCheck(
-        live, expected.kind(), change, this::counts, List.copyOf(attempts), watch, state.now());
+        live, expected.kind(), change, this::counts, List.copyOf(attempts), proof, state.now());
   }
 
   /** No dependency explains why a node has rejected a task. */
@@ -98,21 +109,21 @@ final class WatchedService {
   }
 
   private boolean mayFail(String task) {
-    return excused.contains(task) || tolerated.contains(task);
+    return excusedForGood.contains(task) || toleratedForNow.contains(task);
   }
 
   /** Lets its present tasks fail, if they get a successor soon. */
   void excuseTasks(StackState state) {
-    addPresentTasks(state, excused);
+    addPresentTasks(state, excusedForGood);
   }
 
   /** Like {@link #excuseTasks}, but only until {@link #countToleratedTasks}. */
   void tolerateTasks(StackState state) {
-    addPresentTasks(state, tolerated);
+    addPresentTasks(state, toleratedForNow);
   }
 
   void countToleratedTasks() {
-    tolerated.clear();
+    toleratedForNow.clear();
   }
 
   private void addPresentTasks(StackState state, Set<String> tasks) {
@@ -141,7 +152,28 @@ final class WatchedService {
             .toList();
     fresh.forEach(it -> failed.add(it.id()));
     fresh.stream().filter(in(state)::isCurrent).forEach(attempts::add);
+    noteStarts(in(state));
+    fresh.stream().filter(it -> mayFail(it.id())).forEach(this::outlast);
     return fresh;
+  }
+
+  private void noteStarts(LiveService live) {
+    Set<String> earlier =
+        before.stream()
+            .flatMap(it -> it.tasks().stream())
+            .map(Task::id)
+            .collect(Collectors.toSet());
+    live.currentTasks()
+        .filter(it -> it.isRunning() && !earlier.contains(it.id()))
+        .forEach(it -> runningSince.putIfAbsent(it.id(), it.changed()));
+  }
+
+  /** Only a task that lives longer shows that the cause was another service. */
+  private void outlast(Task failure) {
+    Duration life =
+        Duration.between(
+            runningSince.getOrDefault(failure.id(), failure.changed()), failure.changed());
+    proof = Collections.max(List.of(proof, life.plus(life.dividedBy(2))));
   }
 
   boolean hasHadFailures() {
@@ -178,6 +210,10 @@ final class WatchedService {
 
   /** Whether it cannot serve yet, and nothing says that it never will. */
   boolean isStarting(StackState state) {
+    return isStarting(state, _ -> true);
+  }
+
+  private boolean isStarting(StackState state, Predicate<Task> mayServe) {
     LiveService live = in(state);
     if (live.neededTasks() == 0
         || !failed.stream().allMatch(this::mayFail)
@@ -187,7 +223,12 @@ final class WatchedService {
     }
     return live.currentTasks().noneMatch(expected.kind()::isSuccess)
         && (expected.kind() == Kind.JOB
-            || live.tasks().stream().noneMatch(it -> serves(it, state.now())));
+            || live.tasks().stream().filter(mayServe).noneMatch(it -> serves(it, state.now())));
+  }
+
+  /** The same, even while old tasks serve: a new client may need the new version. */
+  boolean isNewVersionStarting(StackState state) {
+    return isStarting(state, in(state)::isCurrent);
   }
 
   private boolean isLeftAsItIs(LiveService live) {

@@ -152,7 +152,7 @@ public final class Containers implements Agent {
   private boolean serves(Task task, String service) {
     Program program = program(task);
     int start = program.hasHealthCheck() ? 0 : program.words().number("starts", 0);
-    return program.service().equals(service)
+    return List.of(program.service(), program.toString()).contains(service)
         && !task.changed().plusSeconds(start).isAfter(time.instant());
   }
 }
