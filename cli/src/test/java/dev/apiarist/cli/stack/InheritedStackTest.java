@@ -170,7 +170,7 @@ class InheritedStackTest extends StackScenario {
 
   @Test
   void aRollbackNamesAnOldJobThatFailsAndIsRemovedMeanwhile() {
-    String setup = "setup:1 restart=none crashes=15";
+    String setup = "setup:1 restart=none crashes=5";
     inherit("web:1", setup);
 
     assertThat(failToDeploy("web:2 crashes failure_action=rollback", setup))

@@ -195,7 +195,8 @@ class RollbackTest extends StackScenario {
     stack.pass(10);
 
     assertThat(failToDeploy("migrate:2 migration crashes", queue, seed))
-        .contains("shop_queue has exited", "except for shop_queue\n");
+        .contains("shop_queue has exited")
+        .endsWith("except for shop_queue");
   }
 
   @ParameterizedTest
@@ -239,13 +240,13 @@ class RollbackTest extends StackScenario {
   }
 
   @Test
-  void theSavedCauseNamesTheUpstreamThatFailsBesideItsProxy() {
+  void theSavedCauseNamesBothAProxyAndItsCrashingUpstream() {
     deploy("cache:1", "proxy:1", "web:1");
 
     failToDeploy("cache:2", "proxy:2 needs=web delay=1", "web:2 starts=9 crashes=3");
 
     assertThat(new ReleaseList(new Releases(swarm()).read()).text())
-        .contains("Release 2 has failed: shop_proxy", "shop_web: a task has failed")
+        .contains("shop_proxy: a task has failed", "shop_web: a task has failed")
         .doesNotContain("shop_cache");
   }
 
