@@ -35,7 +35,7 @@ record ServiceCopy(Spec original) {
     Optional<String> unshared = UnsharedFiles.find(original);
     if (unshared.isPresent()) {
       throw new CommandException(
-          "a new task may not get the files that %1$s has in %2$s\n  -> use its running task: ./apiarist exec %1$s -- COMMAND\n  -> if no task keeps running: %3$s"
+          "a new task may not get the files that %1$s has in %2$s\n  -> use its running task: ./apiarist exec %1$s -- COMMAND\n  -> if no task keeps running, %3$s"
               .formatted(
                   original.name(), unshared.get(), UnsharedFiles.advice(original.service())));
     }

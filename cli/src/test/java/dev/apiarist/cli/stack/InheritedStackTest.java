@@ -63,7 +63,7 @@ class InheritedStackTest extends StackScenario {
         Map.of("apiarist.instance", "i-0123456789abcdef0"));
     inherit("web:1", GPU);
 
-    assertThat(failToDeploy("web:2", GPU)).contains("timed out");
+    assertThat(failToDeploy("web:2", GPU)).contains("timed out", "no node for 10 minutes");
     stack.pass(420);
     assertThat(failToDeploy("web:2", GPU, "--timeout=5")).contains("except for shop_gpu");
   }

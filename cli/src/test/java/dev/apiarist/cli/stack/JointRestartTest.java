@@ -106,6 +106,16 @@ class JointRestartTest extends StackScenario {
   }
 
   @Test
+  void aLateCrashDoesNotSpreadWhileAJobRuns() {
+    String web = " replicas=4 health starts=15 monitor=2";
+    deploy("web:1" + web);
+
+    failToDeploy("web:2 crashes=8 delay=30" + web, "report:1 job completes=100");
+
+    assertThat(stack.started()).filteredOn("web:2"::equals).hasSize(2);
+  }
+
+  @Test
   void aClientMayNeedTheNewVersionWhileTheOldOneServes() {
     deploy("api:1 start-first" + SLOW, "web:1");
 

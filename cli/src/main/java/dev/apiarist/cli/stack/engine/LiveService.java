@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** A service as the swarm has it, with its tasks. */
 public final class LiveService {
   /** Apiarist needs far less time to add a node for a pending task. */
-  private static final Duration LAUNCH = Duration.ofMinutes(10);
+  public static final Duration LAUNCH = Duration.ofMinutes(10);
 
   private final Map<String, @Nullable Object> json;
   private final Map<String, @Nullable Object> tasksById = new HashMap<>();

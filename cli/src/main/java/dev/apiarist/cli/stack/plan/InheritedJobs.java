@@ -30,7 +30,7 @@ record InheritedJobs(Situation situation, Consumer<String> warnings) {
       return wanted;
     }
     warnings.accept(
-        "%1$s: it is left with its present secrets, so that the job does not run again. To run it with those of the files: docker service rm %1$s, and deploy again"
+        "%1$s: it is left with its present secrets, so that the job does not run again unless you change it or a shared secret. To run it now: docker service rm %1$s, and deploy again"
                 .formatted(wanted.name())
             + TaskTexts.ifServer(plain.service()));
     return new WantedService(plain, wanted.login(), wanted.dependsOn());

@@ -54,7 +54,9 @@ final class JointStart {
    * Lets the present tasks of a service fail if another one is starting, and names that service.
    */
   Optional<String> tolerate(WatchedService client, StackState state) {
-    if (client.isAbandoned(state) || (isOver() && !client.hasWorkingTask(state))) {
+    if (client.isAbandoned(state)
+        || client.spreadsFailure(state)
+        || (isOver() && !client.hasWorkingTask(state))) {
       client.countToleratedTasks();
       return Optional.empty();
     }

@@ -130,7 +130,11 @@ public final class Watch {
       return true;
     }
     if (progress.state() == Progress.State.WAITING) {
-      waiter.waitFor(live.name(), owner.redact(progress.text()) + aboutRoom(live, state));
+      waiter.waitFor(
+          live.name(),
+          owner.redact(progress.text())
+              + aboutRoom(live, state)
+              + aboutOldFault(service, live, state));
       return service.staysWithoutNode(state) && !owner.isNodeLaunching();
     }
     if (progress.state() == Progress.State.STALLED && service.mayBeResumed()) {
@@ -196,6 +200,16 @@ public final class Watch {
           "Swarm has stopped its update, which is resumed when "
               + starting.map(it -> it + " has started").orElse("a task works"));
     }
+  }
+
+  private static String aboutOldFault(WatchedService service, LiveService live, StackState state) {
+    boolean mayGetNode =
+        !service.expected().failsRelease() && live.hasNoNode() && !live.expectsNoNode(state);
+    return mayGetNode
+        ? "; it is awaited until it has had no node for "
+            + LiveService.LAUNCH.toMinutes()
+            + " minutes"
+        : "";
   }
 
   private String aboutRoom(LiveService live, StackState state) {

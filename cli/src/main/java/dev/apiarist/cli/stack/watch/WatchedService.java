@@ -44,6 +44,7 @@ final class WatchedService {
   private final Map<String, Instant> runningSince = new HashMap<>();
   private final List<Task> attempts = new ArrayList<>();
   private boolean wasResumed;
+  private int attemptsBeforeResume;
 
   /**
    * How long a task must run. A failure that does not count can make that longer than the watch.
@@ -195,6 +196,18 @@ final class WatchedService {
     return isChanged(live) || live.givenUp(expected.kind()).isPresent();
   }
 
+  /**
+   * Whether Swarm keeps replacing old tasks, because a new one has failed only after its {@code
+   * monitor}.
+   */
+  boolean spreadsFailure(StackState state) {
+    LiveService live = in(state);
+    return attempts.size() > attemptsBeforeResume
+        && live.isUpdateInProgress()
+        && !live.service().updateConfig().goesOnAfterFailure((int) live.neededTasks())
+        && live.tasks().stream().anyMatch(it -> it.isRunning() && !live.isCurrent(it));
+  }
+
   boolean hasWorkingTask(StackState state) {
     return in(state)
         .currentTasks()
@@ -250,5 +263,6 @@ final class WatchedService {
 
   void resumed() {
     wasResumed = true;
+    attemptsBeforeResume = attempts.size();
   }
 }
