@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.EvacuationConstraints;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.LifecycleTestCluster;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,38 @@ class ConstraintCleanupTest {
 
     assertThat(web().constraints()).containsExactly(EvacuationConstraints.EVERYWHERE);
     assertThat(running()).isEqualTo(before);
+  }
+
+  @Test
+  void keepsTheConstraintForStuckTasksWhileTheStackIsLocked() {
+    ServiceId web =
+        cluster.swarm.createService("web", 4, Map.of(StackDeployment.NAMESPACE, "shop"), List.of());
+    cluster.swarm.settle();
+    cluster.swarm.change(web, it -> it.constraints(List.of(EvacuationConstraints.EVERYWHERE)));
+    cluster.swarm.settle();
+    cluster.swarm.lockStack("shop", Instant.MAX);
+    cluster.pass();
+    assertThat(web().constraints()).containsExactly(EvacuationConstraints.EVERYWHERE);
+
+    cluster.swarm.lockStack("shop", Instant.EPOCH);
+    cluster.pass();
+
+    assertThat(web().constraints()).isEmpty();
+  }
+
+  @Test
+  void endsAnEvacuationAlthoughTheStackIsLocked() {
+    cluster.swarm.createService(
+        "web",
+        4,
+        Map.of(StackDeployment.NAMESPACE, "shop", EvacuationConstraints.LABEL, "gone 2 null"),
+        List.of("node.id!=gone"));
+    cluster.swarm.settle();
+    cluster.swarm.lockStack("shop", Instant.MAX);
+
+    cluster.pass();
+
+    assertThat(web().constraints()).isEmpty();
   }
 
   private Service web() {
