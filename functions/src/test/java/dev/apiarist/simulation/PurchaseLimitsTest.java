@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.pass.Purchases;
+import dev.apiarist.pass.Shortage;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.LeaseKeys;
 import java.time.Duration;
@@ -20,6 +21,16 @@ class PurchaseLimitsTest {
       group name=web min=2 max=2
       service name=web replicas=4 cpu=900
       sick at=1 node=1 exits=10
+      """;
+
+  private static final String FAILED_HAND_OVER =
+      """
+      cluster seed=1 managers=1 balanceZones
+      group name=web min=0 max=10 spot priority=10
+      group name=demand min=0 max=10
+      service name=web replicas=6 cpu=900 start=30
+      bad-boot at=0 group=demand
+      spot-storm at=0 life=300 for=1200
       """;
 
   @Test
@@ -58,21 +69,45 @@ class PurchaseLimitsTest {
 
   @Test
   void aHandOverIsNotUndoneDuringAnInstanceRefresh() {
-    World world =
-        start(
-            """
-            cluster seed=1 managers=1 balanceZones
-            group name=web min=0 max=10 spot priority=10
-            group name=demand min=0 max=10
-            service name=web replicas=6 cpu=900 start=30
-            bad-boot at=0 group=demand
-            spot-storm at=0 life=300 for=1200
-            """);
+    World world = start(FAILED_HAND_OVER);
     world.asg.setRefreshing(web(world), true);
-    assertThat(journalAt(world, 1200)).noneMatch(it -> it.contains("again: the launches"));
+    assertThat(isUndoneAt(world, 1200)).isFalse();
 
     world.asg.setRefreshing(web(world), false);
-    assertThat(journalAt(world, 1320)).anyMatch(it -> it.contains("again: the launches"));
+    assertThat(isUndoneAt(world, 1320)).isTrue();
+  }
+
+  @Test
+  void aHandOverIsNotUndoneDuringTheCoolDown() {
+    World world = start(FAILED_HAND_OVER);
+    coolDown(world, 3000);
+    assertThat(isUndoneAt(world, 1200)).isFalse();
+
+    world.leases.forget(LeaseKeys.coolDown(web(world)));
+    assertThat(isUndoneAt(world, 1320)).isTrue();
+  }
+
+  @Test
+  void aHandOverIsNotUndoneDuringAShortage() {
+    World world = start(FAILED_HAND_OVER);
+    List<String> types = world.machines.pool("web").view().own().instanceTypes();
+    Shortage shortage = new Shortage(world.clock.instant().plusSeconds(3000), 1, types);
+    world.everySecond =
+        () -> {
+          if (world.journal.decisions().stream()
+              .anyMatch(it -> it.reason().contains("another group gets the work"))) {
+            world.clients().memory().put(Shortage.KIND, "web", shortage);
+          }
+        };
+    assertThat(isUndoneAt(world, 1200)).isFalse();
+
+    world.everySecond = () -> {};
+    world.clients().memory().forget(Shortage.KIND, "web");
+    assertThat(isUndoneAt(world, 1320)).isTrue();
+  }
+
+  private static boolean isUndoneAt(World world, int second) {
+    return journalAt(world, second).stream().anyMatch(it -> it.contains("again: the launches"));
   }
 
   private static void coolDown(World world, int seconds) {
