@@ -74,6 +74,7 @@ class SavedFactsTest {
             "SURVIVOR_ANSWER": {"outcome": "REFUSED", "text": "no manager is left"},
             "SURVIVOR_ORDER": {"id": "1", "lost": ["existing"], "dryRun": false},
             "UNSAVED": {"since": "2027-01-02T04:00:00Z"},
+            "VOLUME_ASKED": {},
             "VOLUME_PERCENT": {"percent": "85"}
           }
           """);

@@ -15,6 +15,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.controller.volume.VolumeNote.Handling;
 import dev.apiarist.controller.volume.VolumeStep.Action;
@@ -346,6 +347,9 @@ public record VolumeReconciler(
             Action.DETACH, Optional.empty(), "no task has used it for ten minutes");
       }
       VolumeStep step = VolumeStep.next(volume, age(volume), isWritten, state.nodes(), tasks);
+      if (step.action() == Action.ATTACH && mayLackImage()) {
+        return VolumeStep.of(Action.NONE, "its task must pull its image first");
+      }
       if (step.action() != Action.FORCE || isWritten || volume.state() != State.ATTACHED) {
         return step;
       }
@@ -356,6 +360,18 @@ public record VolumeReconciler(
       return new ZoneReturn(state.nodes(), holder, clock.instant()).isExpected(tasks)
           ? VolumeStep.of(Action.WAIT, "its node may be about to return with its zone")
           : step;
+    }
+
+    /**
+     * While pulls fail, Swarm tries another node every few seconds. A volume that followed would
+     * keep the controller running. A node asks for the volume only when it has the image.
+     */
+    private boolean mayLackImage() {
+      return !memory.has(VolumeRequests.VOLUME_ASKED, id)
+          && use.service()
+              .flatMap(it -> Workload.lastEnded(state.swarm().tasksOf(it.id())))
+              .filter(task -> task.cause().isOfPull())
+              .isPresent();
     }
 
     /** EC2's list may be older than the last change. */

@@ -33,6 +33,10 @@ public record VolumeRequests(LeaseStore leases, InstantSource clock, ControllerT
   public static final Kind<Boolean> VOLUME_WANTED =
       Kind.present("VOLUME_WANTED", Duration.ofMinutes(2)).in("volumes");
 
+  /** A node has just asked for a volume that no node has, by the volume's ID. */
+  static final Kind<Boolean> VOLUME_ASKED =
+      Kind.present("VOLUME_ASKED", Duration.ofSeconds(30)).in("volumes");
+
   /**
    * How long EC2 waits before it forces a reboot:
    * https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/ec2-instance-reboot.html
@@ -55,6 +59,9 @@ public record VolumeRequests(LeaseStore leases, InstantSource clock, ControllerT
   public VolumeNote mount(String instance, String subject, boolean canFormat) {
     ControllerMemory memory = new ControllerMemory(leases, clock.instant());
     VolumeNote note = memory.get(VolumeNote.VOLUME, subject).orElse(UNKNOWN);
+    if (note.instance().isEmpty() && !note.volume().isEmpty()) {
+      memory.put(VOLUME_ASKED, note.volume(), true);
+    }
     if (!note.instance().equals(instance)) {
       controller.wake();
       return note;
