@@ -79,6 +79,7 @@ record LaterChanges(
     if (!list().isEmpty()) {
       lines.add("The backup lacks these changes:");
       list().forEach((what, how) -> lines.add(Excerpt.printable("  " + what + ": " + how)));
+      lines.add("It may also lack changes of the managers' last two minutes.");
     } else if (doubt.isEmpty()) {
       lines.add(
           "The journal has no change since then. It may lack those of the managers' last two minutes.");

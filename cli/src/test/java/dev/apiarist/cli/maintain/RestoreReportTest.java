@@ -126,6 +126,7 @@ class RestoreReportTest {
               "service shop_db",
               "volume " + VOLUME,
               "secret key",
+              "last two minutes",
               "none can return",
               "shop_db now uses")
           .containsSubsequence(
