@@ -138,6 +138,29 @@ class TerminationHandlerManagersTest {
     }
 
     @Test
+    void staysAlthoughItWasRestoredUntilAnotherManagerTakesTasks() {
+      NodeId node = cluster.node(leaving).id();
+      NodeChange activation = NodeChange.availability(Node.Availability.ACTIVE);
+      cluster.swarm.changeNode(node, activation);
+      ServiceId tool =
+          cluster.swarm.createService("tool", 1, Map.of(), List.of("node.role==manager"));
+      cluster.swarm.kill(node);
+      cluster.instances.assignAddress(cluster.instances.get(leaving).network(), "10.0.1.9");
+      cluster.pass();
+      cluster.swarm.setAddress(node, "10.0.1.9");
+      cluster.swarm.revive(node);
+      cluster.swarm.settle();
+      cluster.run(Duration.ofMinutes(5));
+      assertThat(cluster.state(leaving)).isEqualTo("InService");
+
+      cluster.swarm.changeNode(cluster.node(managers.get(2)).id(), activation);
+      cluster.run(Duration.ofMinutes(5));
+
+      assertThat(cluster.state(leaving)).isEqualTo("gone");
+      assertThat(cluster.swarm.serving(tool)).isEqualTo(1);
+    }
+
+    @Test
     void isNotRemovedWhileAnotherIsUnreachable() {
       cluster.asg.suspend(cluster.managers, "Launch");
       cluster.swarm.setReachable(cluster.node(managers.get(2)).id(), false);

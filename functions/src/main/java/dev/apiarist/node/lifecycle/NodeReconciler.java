@@ -110,17 +110,39 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
             .flatMap(each -> each.instance().stream())
             .noneMatch(state::isMember)
         && Quorum.whyNotRemove(nodes, node, false, group.desired()).isEmpty()) {
-      Optional<Blocker> blocker = new RemovalCheck(state.swarmState(), clients.now()).blocker(node);
+      Optional<String> blocker =
+          new RemovalCheck(state.swarmState(), clients.now())
+              .blocker(node)
+              .map(Blocker::describe)
+              .or(() -> lastActiveManager(state, node));
       if (blocker.isPresent()) {
         report(
             instance,
             Outcome.REFUSED,
-            "it was restored from a backup, but must stay: " + blocker.get().describe());
+            "it was restored from a backup, but must stay: " + blocker.get());
       } else {
         record(instance, node, "it is replaced, because it was restored from a backup");
         clients.groups().terminate(instance.id());
       }
     }
+  }
+
+  /** A manager that was activated by hand gets a successor that is drained. */
+  private Optional<String> lastActiveManager(ClusterState state, Node node) {
+    boolean hasSuccessor =
+        policy.availabilityAfterJoin(Node.Role.MANAGER) == Node.Availability.ACTIVE
+            || state.nodes().stream()
+                .anyMatch(
+                    it ->
+                        it.manager().isPresent()
+                            && it.isSchedulable()
+                            && !it.id().equals(node.id()));
+    boolean hasTasks =
+        state.tasks().stream()
+            .anyMatch(it -> it.isDesired() && it.node().equals(Optional.of(node.id())));
+    return hasTasks && !hasSuccessor
+        ? Optional.of("no other manager takes tasks: see docs/access.md#tools-on-managers")
+        : Optional.empty();
   }
 
   private boolean isCordonOverdue(Node node) {
