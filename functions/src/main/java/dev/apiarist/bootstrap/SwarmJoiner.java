@@ -375,7 +375,7 @@ public final class SwarmJoiner {
 
   private void alarm(List<String> tried) {
     String reason =
-        "no manager answers at %s. Apiarist does not create a second swarm. %s: see docs/recovery.md"
+        "none of %s answers as a manager with a leader. Apiarist does not create a second swarm. %s: see docs/recovery.md"
             .formatted(tried, FormerManagers.ADVICE);
     clients
         .journals()

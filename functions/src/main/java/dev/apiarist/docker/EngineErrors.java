@@ -18,7 +18,8 @@ public final class EngineErrors {
   private EngineErrors() {}
 
   static DependencyException of(int status, String body, String request) {
-    String message = message(body);
+    // The engine's advice would create a second swarm.
+    String message = message(body).replaceFirst(" Use \"docker swarm init\".*", "");
     return new DependencyException(code(status, message), request + ": " + status + " " + message);
   }
 

@@ -406,7 +406,7 @@ public record ClusterStatus(
       return Problem.see(
           "managers",
           failed.reason(),
-          "wait if the cluster is new. Otherwise ./apiarist restore brings the swarm back; ",
+          "wait if the cluster is new. Otherwise ./apiarist restore CLUSTER brings the swarm back; ",
           "docs/recovery.md#all-managers-are-lost");
     }
     return Problem.see(

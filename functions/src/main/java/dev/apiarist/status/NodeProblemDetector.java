@@ -177,7 +177,7 @@ final class NodeProblemDetector {
           service.name(),
           "this global service runs nowhere: only drained nodes meet " + constraints,
           node.role() == Node.Role.MANAGER && node.instance().isPresent()
-              ? "remove the constraint or set managers.availability: active"
+              ? "remove the constraint or set managers.availability: active, and activate the present managers"
               : "docker node update --availability active " + node.id());
     }
   }

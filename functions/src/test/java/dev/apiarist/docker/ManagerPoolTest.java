@@ -85,6 +85,15 @@ class ManagerPoolTest {
     }
 
     @Test
+    void passesOnNoAdviceToCreateASwarm() {
+      String refusal =
+          "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\".";
+
+      assertThat(EngineErrors.of(503, refusal, "GET /nodes"))
+          .hasMessageEndingWith("not a swarm manager.");
+    }
+
+    @Test
     void doesNotCallADeadLeaderAgain() {
       DockerSwarmClient manager = swarm.manager();
       manager.services();

@@ -95,7 +95,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private void useSurvivor(Cluster cluster, LostManagers managers) {
     var _ = managers.group(); // refuses an unknown cluster
     System.out.println(
-        "One manager will go on alone, and the others are replaced. Changes that had not reached it are lost, and its own tasks restart.");
+        "If the swarm has no leader, one manager will go on alone, and the others are replaced. Changes that had not reached it are lost, and its own tasks restart.");
     if (!isDryRun && !isConfirmed) {
       System.out.println("In a script, pass --yes.");
       Prompt.standard().requireName(cluster.name(), "recover from its last manager");
@@ -149,6 +149,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private static void restoreManager(LostManagers managers, Backup backup) {
     System.out.println("restoring " + backup.name());
+    System.out.println("If you interrupt this command, run it again to go on.");
     managers.launchInAllSubnets();
     Restore restore = new Restore(managers, managers.leases(), backup, System.out);
     Instant end = Instant.now().plus(TIMEOUT);

@@ -177,7 +177,8 @@ public final class GroupCompatibility {
       if (allowed.stream().flatMap(it -> it.nodes().stream()).noneMatch(Node::isSchedulable)) {
         return List.of(
             new Obstacle(
-                ONLY_MANAGERS, "remove the constraint or set managers.availability: active"));
+                ONLY_MANAGERS,
+                "remove the constraint or set managers.availability: active, and activate the present managers"));
       }
       relevant = allowed;
     }
