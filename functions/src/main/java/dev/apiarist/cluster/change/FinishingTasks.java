@@ -4,7 +4,6 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.UnfinishedWork;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

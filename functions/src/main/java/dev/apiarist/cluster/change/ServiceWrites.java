@@ -4,7 +4,6 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
-import dev.apiarist.cluster.UnfinishedWork;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;

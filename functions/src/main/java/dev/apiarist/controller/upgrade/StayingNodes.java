@@ -7,7 +7,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.UnfinishedWork;
+import dev.apiarist.cluster.change.UnfinishedWork;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterState;

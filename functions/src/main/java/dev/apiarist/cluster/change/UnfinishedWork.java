@@ -1,5 +1,11 @@
-package dev.apiarist.cluster;
+package dev.apiarist.cluster.change;
 
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
