@@ -141,8 +141,7 @@ record LaterChanges(
       lines.add(
           "warning: unless they have only restarted, these workers cannot return, and each service on them may run twice:");
       lines.add(uncertain.describe());
-      lines.add("To prevent that, terminate the new ones before you restore.");
-      lines.add(uncertain.howToReplace());
+      lines.add("After the restore, this command names those that have not returned.");
     }
     return lines;
   }

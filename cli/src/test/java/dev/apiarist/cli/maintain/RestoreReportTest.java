@@ -92,8 +92,6 @@ class RestoreReportTest {
 
     @Test
     void aWorkerThatHasOnlyRestartedMayStay() {
-      record(DecisionKind.BACKUP, "manager", Map.of());
-
       assertThat(String.join("\n", LaterChanges.read(journal, backup, workers).describe()))
           .contains(newer.id() + ": it has launched or restarted")
           .doesNotContain("terminate");
