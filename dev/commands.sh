@@ -101,6 +101,7 @@ run_bench() {
     warm) start_java "$class_path" dev.apiarist.benchmarks.Warm "${@:2}" ;;
     plan) start_java "$class_path" dev.apiarist.benchmarks.Plans "${@:2}" ;;
     busy) start_java "$class_path" -Xmx2g -XX:+UseSerialGC dev.apiarist.benchmarks.BusyPasses ;;
+    router) start_java "$class_path" dev.apiarist.benchmarks.RouterCost ;;
     fleet) start_java "$class_path" dev.apiarist.benchmarks.Fleets "${@:2}" ;;
     *) start_java "$class_path" dev.apiarist.benchmarks.function.ColdStart "$@" ;;
   esac

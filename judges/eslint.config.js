@@ -5,4 +5,8 @@ export default [
   js.configs.recommended,
   { languageOptions: { globals: { console: 'readonly', URL: 'readonly' } } },
   { files: ['e2e/**'], languageOptions: { sourceType: 'commonjs', globals: { process: 'readonly' } } },
+  {
+    files: ['e2e/**/traffic/*'],
+    languageOptions: { globals: { Buffer: 'readonly', clearInterval: 'readonly', setInterval: 'readonly', setTimeout: 'readonly' } },
+  },
 ];

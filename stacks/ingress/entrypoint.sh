@@ -8,6 +8,9 @@ for name in MAXCONN BALANCE TIMEOUT_CLIENT TIMEOUT_SERVER TIMEOUT_TUNNEL; do
   [ -n "$(printenv "$name")" ] || unset "$name"
 done
 
+# The routes read these. Routers of earlier versions lack them, and keep smaller values.
+export DRAIN_SECONDS=3600 BUFFER_BYTES=65536 MAX_HEADERS=256
+
 # Makes a list of HAProxy for each secret dfp_users_NAME, which has users as name:password,name:password. The label
 # usersSecret=NAME uses it. /dev/shm is in memory, so no password is on a disk.
 users=${TMPDIR:-/dev/shm}/users.cfg
@@ -75,7 +78,7 @@ await_turn() {
 leave() {
   trap '' TERM USR1
   await_turn
-  sed 's/^  monitor-uri.*/&\n  monitor fail if TRUE/' routes.cfg >haproxy.cfg
+  sed 's/^  monitor-uri.*/&\n  monitor fail if TRUE/; s/^\(  acl has_successor\) .*/\1 always_false/' routes.cfg >haproxy.cfg
   port="$(sed -n '/^  bind/{s/.*://p;q;}' haproxy.cfg)"
   for _ in 1 2 3 4 5 6 7 8 9 10; do # HAProxy ignores the signal while it starts or reloads
     kill -USR2 "$proxy"
@@ -84,6 +87,7 @@ leave() {
   done
   sleep "$LEAVE_SECONDS"
   kill -USR1 "$proxy"
+  { sleep 60 && kill "$proxy"; } & # open connections would keep the node without a router for DRAIN_SECONDS
   wait "$proxy"
   exit 0
 }

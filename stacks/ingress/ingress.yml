@@ -20,6 +20,8 @@ services:
       TIMEOUT_CLIENT: "${TIMEOUT_CLIENT:-}"
       TIMEOUT_SERVER: "${TIMEOUT_SERVER:-}"
       TIMEOUT_TUNNEL: "${TIMEOUT_TUNNEL:-}"
+    sysctls:
+      net.ipv4.tcp_retries2: "${TCP_RETRIES2:-15}" # the default of Linux
     networks: [proxy]
     ports:
       - target: 80

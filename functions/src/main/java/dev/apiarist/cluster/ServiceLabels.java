@@ -15,6 +15,7 @@ public final class ServiceLabels {
           httpsOnly redirectWhenHttpProto redirectUnlessHttpsProto denyHttp
           users usersSecret usersPassEncrypted ignoreAuthorization allowedMethods deniedMethods
           timeoutServer timeoutTunnel sessionType balance maxConnections sslVerifyNone
+          protocol reuseConnections repeatRequests redirectStatus
           alertName alertIf alertFor alertLabels alertAnnotations alertPersistent\
           """
               .split("\\s+"));

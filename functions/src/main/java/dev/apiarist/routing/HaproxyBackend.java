@@ -1,5 +1,6 @@
 package dev.apiarist.routing;
 
+import dev.apiarist.cluster.Service;
 import dev.apiarist.routing.RouteLabels.Format;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,14 @@ import java.util.Optional;
  * @param name a name that no other backend has
  * @param text its sections in HAProxy's configuration
  * @param limitsAccess whether it refuses or redirects some requests
+ * @param clientTimeout how long a visitor may be silent; empty for the default
  */
-record HaproxyBackend(String name, String service, String text, boolean limitsAccess) {
+record HaproxyBackend(
+    String name,
+    String service,
+    String text,
+    boolean limitsAccess,
+    Optional<String> clientTimeout) {
   /** {@link HaproxyConfiguration} sets the header, unless a trusted proxy has. */
   private static final String IS_HTTPS = "{ req.hdr(x-forwarded-proto,1) -i https }";
 
@@ -31,28 +38,9 @@ record HaproxyBackend(String name, String service, String text, boolean limitsAc
     if (port.isEmpty()) {
       throw new IllegalArgumentException("its label apiarist.port is missing");
     }
-    List<String> lines = new ArrayList<>();
-    labels.option("balance", Format.BALANCE).ifPresent(it -> lines.add("balance " + it));
-    labels.timeout("timeoutServer").ifPresent(it -> lines.add("timeout server " + it));
-    labels.timeout("timeoutTunnel").ifPresent(it -> lines.add("timeout tunnel " + it));
-    if (labels.option("sessionType", Format.SESSION_TYPE).isPresent()) {
-      // All routers make the same cookies from the addresses of the tasks.
-      lines.add("cookie " + name + " insert indirect nocache httponly dynamic");
-      lines.add("dynamic-cookie-key " + name);
-    }
-    List<String> limits = new ArrayList<>();
-    // Before the password, so that nobody sends it without encryption.
-    if (labels.isOn("httpsOnly")
-        || labels.isOn("redirectWhenHttpProto")
-        || labels.isOn("redirectUnlessHttpsProto")) {
-      limits.add("http-request redirect scheme https if !" + IS_HTTPS);
-    }
-    if (labels.isOn("denyHttp")) {
-      limits.add("http-request deny if !" + IS_HTTPS);
-    }
-    methods(labels, "allowedMethods", "unless { method", limits);
-    // Some servers take "put" for PUT.
-    methods(labels, "deniedMethods", "if { method,upper -m str", limits);
+    List<String> lines = options(labels, name);
+    List<String> limits = limits(labels);
+    // After the redirect to HTTPS, so that nobody sends a password without encryption.
     Optional<UserList> users = UserList.of(labels);
     if (users.isPresent()) {
       limits.add(
@@ -62,32 +50,79 @@ record HaproxyBackend(String name, String service, String text, boolean limitsAc
     }
     lines.addAll(limits);
     replacePaths(labels, lines);
-    lines.add(
-        "server-template t %d tasks.%s:%s resolvers docker init-addr libc,none check inter 1s fall 1 rise 1%s%s"
-            .formatted(
-                servers(labels.service().tasks().orElse(0)),
-                service,
-                port,
-                labels
-                    .option("maxConnections", Format.CONNECTIONS)
-                    .map(it -> " maxconn " + it)
-                    .orElse(""),
-                labels.isOn("sslVerifyNone") ? " ssl verify none" : ""));
-    return new HaproxyBackend(
-        name,
-        service,
+    lines.add(serverTemplate(labels, port));
+    String text =
         users.map(UserList::text).orElse("")
             + "backend "
             + name
             + "\n  "
             + String.join("\n  ", lines)
-            + "\n",
-        !limits.isEmpty());
+            + "\n";
+    // The request of a two-way stream never ends.
+    Optional<String> clientTimeout =
+        speaksHttp2(labels) ? labels.timeout("timeoutServer") : Optional.empty();
+    return new HaproxyBackend(name, service, text, !limits.isEmpty(), clientTimeout);
+  }
+
+  private static List<String> options(RouteLabels labels, String name) {
+    List<String> lines = new ArrayList<>();
+    labels.option("balance", Format.BALANCE).ifPresent(it -> lines.add("balance " + it));
+    labels.timeout("timeoutServer").ifPresent(it -> lines.add("timeout server " + it));
+    labels.timeout("timeoutTunnel").ifPresent(it -> lines.add("timeout tunnel " + it));
+    if (labels.option("sessionType", Format.SESSION_TYPE).isPresent()) {
+      // All routers make the same cookies from the addresses of the tasks.
+      lines.add("cookie " + name + " insert indirect nocache httponly dynamic");
+      lines.add("dynamic-cookie-key " + name);
+    }
+    if (labels.isSwitchedOff("reuseConnections")) {
+      lines.add("option http-server-close");
+    }
+    if (labels.isSwitchedOff("repeatRequests")) {
+      lines.add("retry-on conn-failure");
+    }
+    return lines;
+  }
+
+  private static List<String> limits(RouteLabels labels) {
+    List<String> limits = new ArrayList<>();
+    if (labels.isOn("httpsOnly")
+        || labels.isOn("redirectWhenHttpProto")
+        || labels.isOn("redirectUnlessHttpsProto")) {
+      String code =
+          labels.option("redirectStatus", Format.REDIRECT).map(" code "::concat).orElse("");
+      limits.add("http-request redirect scheme https" + code + " if !" + IS_HTTPS);
+    }
+    if (labels.isOn("denyHttp")) {
+      limits.add("http-request deny if !" + IS_HTTPS);
+    }
+    methods(labels, "allowedMethods", "unless { method", limits);
+    // Some servers take "put" for PUT.
+    methods(labels, "deniedMethods", "if { method,upper -m str", limits);
+    return limits;
+  }
+
+  private static String serverTemplate(RouteLabels labels, String port) {
+    Service service = labels.service();
+    String line =
+        "server-template t %d tasks.%s:%s resolvers docker init-addr libc,none check inter 1s fall 1 rise 1"
+                .formatted(servers(service.tasks().orElse(0)), service.name(), port)
+            + labels
+                .option("maxConnections", Format.CONNECTIONS)
+                .map(" maxconn "::concat)
+                .orElse("");
+    if (labels.isOn("sslVerifyNone")) {
+      return line + " ssl verify none" + (speaksHttp2(labels) ? " alpn h2" : "");
+    }
+    return line + (speaksHttp2(labels) ? " proto h2" : "");
+  }
+
+  private static boolean speaksHttp2(RouteLabels labels) {
+    return labels.option("protocol", Format.PROTOCOL).equals(Optional.of("h2"));
   }
 
   /**
    * Returns for how many tasks HAProxy keeps room. The number doubles, because each change reloads
-   * the routers, which ends the WebSockets of all services.
+   * the routers, and connections outlast only some reloads.
    */
   private static long servers(long tasks) {
     long servers = MIN_SERVERS;

@@ -45,8 +45,10 @@ final class HaproxyConfiguration {
   private static final String BEGINNING =
       """
       global
-        hard-stop-after 60s
         maxconn "${MAXCONN-0}"
+      """
+          + LongConnections.GLOBAL
+          + """
       resolvers docker
         nameserver dns 127.0.0.11:53
         accepted_payload_size 8192
@@ -63,11 +65,13 @@ final class HaproxyConfiguration {
         clitcpka-idle 60s
         timeout http-request 10s
         timeout http-keep-alive 75s
-        option forwardfor
         option idle-close-on-response
         option redispatch 1
         retries 3
         retry-on conn-failure empty-response
+      """
+          + LongConnections.DEFAULTS
+          + """
       userlist dfp_users_statistics
       frontend web
         bind :80
@@ -76,13 +80,14 @@ final class HaproxyConfiguration {
         stats uri /.apiarist/stats
         stats http-request auth realm statistics unless { http_auth(dfp_users_statistics) }
       """
+          + LongConnections.SKIP_RULES
           + ("  " + PathSpellings.NO_PARENT_SEGMENTS + "\n")
-          + PathSpellings.READ
           + """
             http-request deny deny_status 400 if { req.fhdr(host) -m found } !{ req.fhdr(host) -m reg '^([[:alnum:]._-]*|\\[[[:xdigit:]:.]+])(:[0-9]*)?$' }
             http-request deny deny_status 400 if !{ req.fhdr(host) -m found } !{ url -m beg / } !{ url * }
             http-request replace-header Host '^(.*[^.])[.]+(:[0-9]*)?$' '\\1\\2'
             http-request del-header '^(x[-_]forwarded[-_].*|forwarded|x[-_]real[-_]ip)$' -m reg unless { env(TRUST_FORWARDED_HEADERS) -m str true }
+            http-request add-header X-Forwarded-For %[src]
             http-request disable-l7-retry unless METH_GET
             http-request set-header X-Forwarded-Proto https if { dst_port 443 } !{ req.hdr(x-forwarded-proto) -m found }
             http-request set-header X-Forwarded-Proto http unless { req.hdr(x-forwarded-proto) -m found }
@@ -145,8 +150,14 @@ final class HaproxyConfiguration {
 
   String text() {
     StringBuilder text = new StringBuilder(BEGINNING).append(FailureLog.RULES);
-    routes.values().stream().sorted(ORDER).forEach(route -> text.append(rules(route)));
-    text.append(NOT_FOUND);
+    List<HttpRoute> ordered = routes.values().stream().sorted(ORDER).toList();
+    text.append(
+        ordered.stream().anyMatch(HaproxyConfiguration::guardsPath) ? PathSpellings.READ : "");
+    // The last timeout counts, but the first backend.
+    ordered.reversed().forEach(route -> text.append(clientTimeout(route)));
+    text.append(LongConnections.PASS_ON);
+    ordered.forEach(route -> text.append(rules(route)));
+    text.append(NOT_FOUND).append(LongConnections.NEWEST_PROCESS);
     routes.values().stream()
         .map(HttpRoute::backend)
         .distinct()
@@ -156,23 +167,43 @@ final class HaproxyConfiguration {
     return text.toString();
   }
 
+  private static String clientTimeout(HttpRoute route) {
+    return route
+        .backend()
+        .clientTimeout()
+        .map(it -> LongConnections.clientTimeout(it, condition(route)))
+        .orElse("");
+  }
+
   private static String rules(HttpRoute route) {
+    String rule = "  use_backend %s if %s\n".formatted(route.backend().name(), condition(route));
+    if (!guardsPath(route)) {
+      return rule;
+    }
+    return rule
+        + "  use_backend ambiguous.path if "
+        + PathSpellings.condition(target(route), route.prefix())
+        + "\n";
+  }
+
+  /** Another spelling of such a path must not get the access of a shorter route. */
+  private static boolean guardsPath(HttpRoute route) {
+    return !route.path().isEmpty() && route.backend().limitsAccess();
+  }
+
+  private static String condition(HttpRoute route) {
+    String target = target(route);
+    String path = route.path().isEmpty() ? "" : target + "{ path " + route.path() + " } || ";
+    return path + target + "{ path_beg " + route.prefix() + " }";
+  }
+
+  /** Returns the conditions for the port and the host. */
+  private static String target(HttpRoute route) {
     String target = route.port().isEmpty() ? "" : "{ dst_port " + route.port() + " } ";
     if (!route.host().isEmpty()) {
       String match = route.host().startsWith("*") ? "-m end " : "";
       target += "{ req.hdr(host),host_only -i " + match + route.host().replace("*", "") + " } ";
     }
-    String path = route.path().isEmpty() ? "" : target + "{ path " + route.path() + " } || ";
-    String rule =
-        "  use_backend %s if %s%s{ path_beg %s }\n"
-            .formatted(route.backend().name(), path, target, route.prefix());
-    if (route.path().isEmpty() || !route.backend().limitsAccess()) {
-      return rule;
-    }
-    // Another spelling of the path must not get the access of a shorter route.
-    return rule
-        + "  use_backend ambiguous.path if "
-        + PathSpellings.condition(target, route.prefix())
-        + "\n";
+    return target;
   }
 }

@@ -57,6 +57,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
     for (String key : labels.keySet()) {
       UnsupportedLabels.reason(service, key, numbers).ifPresent(ignored::add);
     }
+    labels.keySet().removeIf(key -> UnsupportedLabels.hasWrongPrefix(service, key));
     if (numbers.size() > 1 && !hasRouteWithoutNumber(labels, numbers)) {
       numbers.remove("");
     }

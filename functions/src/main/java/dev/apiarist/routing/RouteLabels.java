@@ -35,6 +35,10 @@ record RouteLabels(
           "denyHttp",
           "srcPort");
 
+  /** Docker Flow Proxy lacks these. With its prefix they were ignored before 0.6, and still are. */
+  static final Set<String> OWN =
+      Set.of("protocol", "reuseConnections", "repeatRequests", "redirectStatus");
+
   /** The longest timeout that HAProxy accepts is 24 days. */
   private static final Duration MAX_TIMEOUT = Duration.ofDays(10);
 
@@ -55,6 +59,8 @@ record RouteLabels(
     static final Format SOURCE_PORT = new Format("80|443", "80 or 443");
     static final Format PATH_TYPE = new Format("path_beg", "path_beg");
     static final Format REQUEST_MODE = new Format("http", "http");
+    static final Format PROTOCOL = new Format("h1|h2", "h1, or h2 for gRPC");
+    static final Format REDIRECT = new Format("30[12378]", "301, 302, 303, 307 or 308");
     static final Format SESSION_TYPE = new Format("sticky-server", "sticky-server");
     static final Format METHODS =
         new Format("[A-Za-z]{1,20}(\\s*,\\s*[A-Za-z]{1,20}){0,19}", "methods such as GET,POST");
@@ -103,6 +109,11 @@ record RouteLabels(
     return on.orElse(false);
   }
 
+  /** Reads a switch that is on by default. A value that is not valid is ignored. */
+  boolean isSwitchedOff(String key) {
+    return !orIgnored(key, Quantities.readSwitch(text(key)), "true or false").orElse(true);
+  }
+
   /** Returns a value that no access depends on. One that is not valid is ignored. */
   Optional<String> option(String key, Format format) {
     String text = text(key).strip();
@@ -134,7 +145,7 @@ record RouteLabels(
     return new IllegalArgumentException("its label " + service.labelKey(label(key)) + " " + reason);
   }
 
-  private Optional<String> orIgnored(String key, Optional<String> value, String expected) {
+  private <T> Optional<T> orIgnored(String key, Optional<T> value, String expected) {
     if (value.isEmpty() && !isEmpty(key)) {
       ignored.add(refusal(key, expected(key, expected)).getMessage());
     }

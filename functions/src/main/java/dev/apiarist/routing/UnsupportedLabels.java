@@ -38,8 +38,10 @@ final class UnsupportedLabels {
           serviceCert: use the label com.docker.aws.lb.arn
           serviceDomainAlgo serviceDomainMatchAll: *.example.com includes all subdomains
           timeoutClient: set TIMEOUT_CLIENT for the router
+          connectionMode: see the label apiarist.reuseConnections
+          httpsRedirectCode: use the label apiarist.redirectStatus
           aclName addHeader addReqHeader balanceGroup checkResolvers checkTcp clitcpka:
-          connectionMode debug debugFormat discoveryType httpsPort httpsRedirectCode replicas:
+          debug debugFormat discoveryType httpsPort replicas:
           serviceGroup serviceName userDef:
           """);
 
@@ -70,6 +72,9 @@ final class UnsupportedLabels {
     if (RouteLabels.LIMITS.contains(name) && !number.isEmpty() && !numbers.contains(number)) {
       throw new IllegalArgumentException(label + " needs a label port" + number);
     }
+    if (hasWrongPrefix(service, key)) {
+      return Optional.of(label + " has no effect on its route: write " + LabelKeys.PREFIX + key);
+    }
     if (ServiceLabels.isKnown(name) || OTHER.matcher(name).matches()) {
       return Optional.empty();
     }
@@ -84,6 +89,11 @@ final class UnsupportedLabels {
           label + " is not supported, so it has no route" + advice(LIMITS.getOrDefault(name, "")));
     }
     return Optional.of(label + " has no effect on its route");
+  }
+
+  static boolean hasWrongPrefix(Service service, String key) {
+    return RouteLabels.OWN.contains(ServiceLabels.withoutNumber(key))
+        && !service.labels().containsKey(LabelKeys.PREFIX + key);
   }
 
   private static String advice(String text) {

@@ -44,6 +44,8 @@ class HaproxyBackendTest {
           timeoutTunnel         | 3600          | timeout tunnel 3600s
           sessionType           | sticky-server | cookie web insert indirect nocache httponly dynamic
           redirectWhenHttpProto | true          | http-request redirect scheme https if !{ req.hdr(x-forwarded-proto,1) -i https }
+          reuseConnections      | false         | option http-server-close
+          repeatRequests        | off           | retry-on conn-failure
           denyHttp              | true          | http-request deny if !{ req.hdr(x-forwarded-proto,1) -i https }
           allowedMethods        | GET, delete   | http-request deny unless { method GET  DELETE }
           deniedMethods         | PUT           | http-request deny if { method,upper -m str PUT }
@@ -70,6 +72,8 @@ class HaproxyBackendTest {
     "timeoutTunnel, 9999999",
     "sessionType, none",
     "maxConnections, -1",
+    "protocol, h2 backup",
+    "reuseConnections, never",
   })
   void ignoresAnInvalidValueThatProtectsNothing(String label, String value) {
     assertThat(lines(Map.of(label, value))).isEqualTo(lines(Map.of()));

@@ -43,7 +43,7 @@ class HaproxyConfigurationTest {
   private List<String> rules() {
     return haproxy()
         .lines()
-        .filter(line -> line.startsWith("  use_backend "))
+        .filter(line -> line.startsWith("  use_backend ") && !line.contains("newest.process"))
         .map(line -> line.substring("  use_backend ".length()))
         .toList();
   }
@@ -66,6 +66,23 @@ class HaproxyConfigurationTest {
               server-template t 20 tasks.hello1:8080 resolvers docker init-addr libc,none check inter 1s fall 1 rise 1
             """);
     assertThat(refused).isEmpty();
+  }
+
+  @Test
+  void ignoresLabelsThatEarlierVersionsIgnored() {
+    service(
+        "web",
+        "com.df.port=80",
+        "com.df.servicePath=/",
+        "com.df.protocol=h2",
+        "com.df.httpsOnly=true",
+        "com.df.httpsRedirectCode=301");
+
+    assertThat(haproxy()).contains("backend web").doesNotContain("proto h2", "code 301");
+    assertThat(refused)
+        .singleElement()
+        .asString()
+        .contains("write apiarist.protocol", "apiarist.redirectStatus");
   }
 
   @Test

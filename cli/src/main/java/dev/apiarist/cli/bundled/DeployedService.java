@@ -27,6 +27,11 @@ record DeployedService(Optional<LiveService> live) {
     return assignment("Env", name);
   }
 
+  Optional<String> sysctl(String name) {
+    return Optional.of(Json.textAt(spec(), "", "TaskTemplate", "ContainerSpec", "Sysctls", name))
+        .filter(it -> !it.isEmpty());
+  }
+
   Optional<String> flag(String name) {
     return assignment("Args", name);
   }

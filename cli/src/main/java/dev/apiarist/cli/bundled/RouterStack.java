@@ -102,6 +102,11 @@ public record RouterStack() implements BundledStack {
         .matches("|roundrobin|leastconn|source|random")) {
       throw new CommandException("BALANCE must be roundrobin, leastconn, source or random");
     }
+    if (!settings
+        .keep("TCP_RETRIES2", router.sysctl("net.ipv4.tcp_retries2"))
+        .matches("[5-9]|1[0-5]")) {
+      throw new CommandException("TCP_RETRIES2 must be a number from 5 to 15");
+    }
     if (settings.keep(TRUST, router.variable(TRUST)).equals("true")) {
       settings.warnIfKept(TRUST, "visitors who bypass your proxy can forge their address");
     }

@@ -61,6 +61,7 @@ class RouterStackTest {
     "TIMEOUT_SERVER=90s, TIMEOUT_SERVER must be a whole number",
     "HAPROXY_IMAGE=1.dkr.ecr.test/haproxy:missing, the nodes cannot start",
     "LEAVE_SECONDS=long, LEAVE_SECONDS must be a number",
+    "TCP_RETRIES2=0, TCP_RETRIES2 must be a number from 5",
     "MAXCONN=many, MAXCONN must be a whole number",
     "BALANCE=least, BALANCE must be",
   })

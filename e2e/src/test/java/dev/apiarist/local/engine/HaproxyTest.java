@@ -48,6 +48,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the entry point of {@code stacks/ingress} with this machine's HAProxy. */
 @Tag("integration")
@@ -83,6 +85,7 @@ class HaproxyTest {
   private volatile String protocol = "";
   private final List<Process> sites = new ArrayList<>();
   private Process router;
+  private HttpClient.Version version = HttpClient.Version.HTTP_1_1;
 
   @BeforeEach
   void startTheRouter(TestInfo test) throws IOException {
@@ -160,8 +163,11 @@ class HaproxyTest {
     await("/hello/v3", "hello3 /hello/v3");
   }
 
-  @Test
-  void selectsTheHostReplacesPathsAndRedirectsToHttps() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void selectsTheHostReplacesPathsAndRedirectsToHttps(HttpClient.Version version)
+      throws IOException {
+    this.version = version;
     service(
         "shop",
         Map.of(
@@ -177,8 +183,10 @@ class HaproxyTest {
     assertThat(get("/shop")).isEqualTo("404");
   }
 
-  @Test
-  void limitsAccessToAService() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void limitsAccessToAService(HttpClient.Version version) throws IOException {
+    this.version = version;
     service(
         "wiki",
         Map.of(
@@ -227,8 +235,10 @@ class HaproxyTest {
     assertThat(curl(port, "/hello/v1", "--request", "POST")).endsWith("502");
   }
 
-  @Test
-  void refusesAPathThatLeadsOutOfItsRoute() {
+  @ParameterizedTest
+  @EnumSource
+  void refusesAPathThatLeadsOutOfItsRoute(HttpClient.Version version) {
+    this.version = version;
     assertThat(List.of("/..", "/%2e%2E", "/..%2f", "/..;a=b", "\\..\\", "/x/../.."))
         .allSatisfy(
             parent ->
@@ -237,8 +247,10 @@ class HaproxyTest {
     assertThat(curl(port, "/hello/v1/..a/b../?c=/../", "--path-as-is")).endsWith("200");
   }
 
-  @Test
-  void protectsAPathAndAHostInEverySpelling() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void protectsAPathAndAHostInEverySpelling(HttpClient.Version version) throws IOException {
+    this.version = version;
     int site =
         lenientSite(
             Map.of(
@@ -294,8 +306,11 @@ class HaproxyTest {
                 assertThat(request(port, "[::1]:80", path)).isEqualTo("[::1]:80 " + path + " 200"));
   }
 
-  @Test
-  void opensOnlyTheExactPathOfAnExceptionToAPassword() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void opensOnlyTheExactPathOfAnExceptionToAPassword(HttpClient.Version version)
+      throws IOException {
+    this.version = version;
     int site =
         lenientSite(
             Map.of(
@@ -311,18 +326,22 @@ class HaproxyTest {
     assertThat(curl(port, "/public", "--request", "put")).endsWith("403");
   }
 
-  private static String withoutHost(int port, String target) {
+  private String withoutHost(int port, String target) {
     return request(port, "", target, "--http1.0");
   }
 
   /** The site gives its secret to this request, but not through the router. */
   private void assertProtected(int site, String host, String path) {
     assertThat(request(site, host, path)).isEqualTo("secret 200");
-    assertThat(request(port, host, path)).matches("(?s).*40[01]");
+    // HTTP/2 refuses a malformed request with a reset, which has no status.
+    String refusals = version == HttpClient.Version.HTTP_2 ? "(?s).*40[01]|000" : "(?s).*40[01]";
+    assertThat(request(port, host, path)).matches(refusals);
   }
 
-  @Test
-  void takesTheProtocolFromThePort() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void takesTheProtocolFromThePort(HttpClient.Version version) throws IOException {
+    this.version = version;
     servicesThatNeedHttps();
 
     curl(port, "/hello/v1", "-H", "X-Forwarded-Proto: https");
@@ -333,9 +352,11 @@ class HaproxyTest {
     assertThat(curl(port, "/bank", "-H", "X-Forwarded-Proto: https")).endsWith("403");
   }
 
-  @Test
+  @ParameterizedTest
+  @EnumSource
   @Tag(BEHIND_A_PROXY)
-  void takesTheProtocolFromAProxyInFrontOfIt() throws IOException {
+  void takesTheProtocolFromAProxyInFrontOfIt(HttpClient.Version version) throws IOException {
+    this.version = version;
     servicesThatNeedHttps();
 
     assertThat(curl(port, "/shop", "-H", "X-Forwarded-Proto: https")).isEqualTo("shop /shop200");
@@ -352,16 +373,20 @@ class HaproxyTest {
     await("/bank", "403");
   }
 
-  @Test
-  void removesTheHeadersWithWhichAVisitorCouldHideHisAddress() {
+  @ParameterizedTest
+  @EnumSource
+  void removesTheHeadersWithWhichAVisitorCouldHideHisAddress(HttpClient.Version version) {
+    this.version = version;
     curl(port, "/hello/v1", "-H", FORGED.get(0), "-H", FORGED.get(1), "-H", FORGED.get(2));
 
     assertThat(forwarded).isEqualTo("[127.0.0.1] null null");
   }
 
-  @Test
+  @ParameterizedTest
+  @EnumSource
   @Tag(BEHIND_A_PROXY)
-  void keepsTheHeadersOfAProxyInFrontOfIt() {
+  void keepsTheHeadersOfAProxyInFrontOfIt(HttpClient.Version version) {
+    this.version = version;
     curl(port, "/hello/v1", "-H", FORGED.get(0), "-H", FORGED.get(2));
 
     assertThat(forwarded).isEqualTo("[192.0.2.1, 127.0.0.1] null [for=a]");
@@ -457,6 +482,75 @@ class HaproxyTest {
                 LIMIT,
                 () -> requests.stream().anyMatch(it -> it.rates().getOrDefault("shop", 0.0) > 0)))
         .isTrue();
+  }
+
+  @Test
+  void followsTheLabelsForRedirectsAndRepetitions() throws IOException {
+    service(
+        "shop",
+        Map.of(
+            "apiarist.servicePath",
+            "/shop",
+            "apiarist.httpsOnly",
+            "true",
+            "apiarist.redirectStatus",
+            "308",
+            "apiarist.repeatRequests",
+            "false"));
+    await("/shop", "308");
+
+    stopping.set(true);
+
+    assertThat(curl(tlsPort, "/shop")).endsWith("502");
+  }
+
+  @Test
+  @Tag(BEHIND_A_PROXY)
+  void usesTheNewestRoutesOnAConnectionFromBeforeAReload() throws IOException {
+    service("late", Map.of("com.df.servicePath", "/late"));
+    assertThat(Polling.until(LIMIT, () -> curl(port, "/late").endsWith("200"))).isTrue();
+    int before = pulls.get();
+    assertThat(Polling.until(LIMIT, () -> pulls.get() > before)).isTrue();
+
+    assertThat(get("/late")).isEqualTo("late /late");
+    assertThat(forwarded).startsWith("[127.0.0.1] ");
+  }
+
+  @Test
+  @Tag(SHORT_PAUSES)
+  void leavesInTimeDespiteAnOpenRequest() throws IOException, InterruptedException {
+    AtomicBoolean hasArrived = new AtomicBoolean();
+    addService(
+        "endless", Map.of("com.df.servicePath", "/endless"), serve(_ -> hasArrived.set(true)));
+    service("late", Map.of("com.df.servicePath", "/late"));
+    await("/late", "late /late");
+    Thread.startVirtualThread(() -> get("/endless"));
+    assertThat(Polling.until(LIMIT, hasArrived::get)).isTrue();
+
+    router.destroy();
+
+    assertThat(router.waitFor(LIMIT)).isTrue();
+  }
+
+  @Test
+  void writesRoutesThatARouterOfAnEarlierVersionAccepts() throws IOException {
+    service(
+        "rpc",
+        Map.of(
+            "apiarist.servicePath",
+            "/rpc",
+            "apiarist.protocol",
+            "h2",
+            "apiarist.timeoutServer",
+            "10m",
+            "apiarist.reuseConnections",
+            "false"));
+    Path file = Files.writeString(folder.resolve("earlier.cfg"), routes);
+
+    Command.Result withoutVariables =
+        Command.run(LIMIT, Map.of(), List.of("haproxy", "-c", "-f", file.toString()));
+
+    assertThat(withoutVariables.status()).isZero();
   }
 
   @Test
@@ -605,15 +699,18 @@ class HaproxyTest {
   }
 
   /** Sends a request to www.example.com. */
-  private static String curl(int port, String path, String... options) {
+  private String curl(int port, String path, String... options) {
     return request(port, "www.example.com", path, options);
   }
 
   /** Sends a host and a path exactly as they are. */
-  private static String request(int port, String host, String path, String... options) {
+  private String request(int port, String host, String path, String... options) {
     List<String> command = new ArrayList<>(List.of("curl", "-s", "-H", ("Host: " + host).strip()));
     command.addAll(List.of("--request-target", path));
     command.addAll(List.of("-w", "%{http_code} %{redirect_url}", "http://127.0.0.1:" + port));
+    if (version == HttpClient.Version.HTTP_2 && (port == this.port || port == tlsPort)) {
+      command.add("--http2-prior-knowledge");
+    }
     command.addAll(List.of(options));
     return Command.run(LIMIT, Map.of(), command).output();
   }

@@ -118,14 +118,26 @@ public record IngressConfig(
   }
 
   static IngressConfig read(Section section) {
-    return new IngressConfig(
-        section.required("group", "the name of a group with `min: 1`", Name::new),
-        section.values("ports", List.of("80", "443"), Port::parse),
-        section.value("publish", PortRange::parse),
-        section.values("from", List.of("0.0.0.0/0"), Ipv4Block::parse),
-        section.text("domain"),
-        section.text("zone"),
-        section.text("certificate"));
+    IngressConfig config =
+        new IngressConfig(
+            section.required("group", "the name of a group with `min: 1`", Name::new),
+            section.values("ports", List.of("80", "443"), Port::parse),
+            section.value("publish", PortRange::parse),
+            section.values("from", List.of("0.0.0.0/0"), Ipv4Block::parse),
+            section.text("domain"),
+            section.text("zone"),
+            section.text("certificate"));
+    if (readHttp2(section) && config.ports.stream().noneMatch(config::terminatesTls)) {
+      throw new Conflict(
+          List.of("ingress.zone", "ingress.certificate", "ingress.ports"),
+          "http2: browsers use it only with HTTPS: add zone or certificate, and keep 443 in ports");
+    }
+    return config;
+  }
+
+  /** Reads from the section {@code ingress} whether port 443 offers HTTP/2. */
+  public static boolean readHttp2(Section section) {
+    return section.isTrue("http2", false);
   }
 
   /** Whether the load balancer decrypts a port's traffic. */

@@ -17,6 +17,7 @@ import software.amazon.awscdk.services.ec2.IVpc;
 import software.amazon.awscdk.services.ec2.Peer;
 import software.amazon.awscdk.services.ec2.Port;
 import software.amazon.awscdk.services.ec2.SecurityGroup;
+import software.amazon.awscdk.services.elasticloadbalancingv2.AlpnPolicy;
 import software.amazon.awscdk.services.elasticloadbalancingv2.BaseNetworkListenerProps;
 import software.amazon.awscdk.services.elasticloadbalancingv2.HealthCheck;
 import software.amazon.awscdk.services.elasticloadbalancingv2.ListenerCertificate;
@@ -43,6 +44,7 @@ final class IngressLoadBalancer extends Construct {
   IngressLoadBalancer(
       Construct scope,
       IngressConfig config,
+      boolean offersHttp2,
       ResourceNames resourceNames,
       IVpc vpc,
       ISecurityGroup workers) {
@@ -58,7 +60,7 @@ final class IngressLoadBalancer extends Construct {
             .securityGroups(List.of(securityGroup(workers)))
             .build();
     NagExemptions.loadBalancer(loadBalancer);
-    config.ports().forEach(this::listen);
+    config.ports().forEach(it -> listen(it, offersHttp2));
     // The permission to register targets depends on this tag.
     Tags.of(this).add("apiarist:cluster", resourceNames.cluster().value());
     config.zone().ifPresent(this::addRecords);
@@ -144,7 +146,7 @@ final class IngressLoadBalancer extends Construct {
     };
   }
 
-  private void listen(IngressConfig.Port port) {
+  private void listen(IngressConfig.Port port, boolean offersHttp2) {
     BaseNetworkListenerProps.Builder listener =
         BaseNetworkListenerProps.builder()
             .port(port.number())
@@ -156,6 +158,9 @@ final class IngressLoadBalancer extends Construct {
           .protocol(Protocol.TLS)
           .certificates(List.of(ListenerCertificate.fromArn(certificate)))
           .sslPolicy(SslPolicy.RECOMMENDED_TLS);
+      if (offersHttp2) {
+        listener.alpnPolicy(AlpnPolicy.HTTP2_PREFERRED);
+      }
     }
     loadBalancer.addListener("Port" + port.number(), listener.build());
   }

@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Version;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
+import dev.apiarist.infra.config.IngressConfig;
 import dev.apiarist.infra.config.MachineImage.Pipeline;
 import dev.apiarist.settings.Section;
 import java.util.List;
@@ -77,6 +78,8 @@ public final class Swarm extends Construct {
                     new IngressLoadBalancer(
                         this,
                         ingress,
+                        IngressConfig.readHttp2(
+                            Section.lenient("", config.settings()).section("ingress")),
                         resourceNames,
                         network.vpc(),
                         securityGroups.of(Node.Role.WORKER)));

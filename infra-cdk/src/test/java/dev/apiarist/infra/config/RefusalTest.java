@@ -432,6 +432,7 @@ class RefusalTest {
         error("group: web, domain: 'https://shop.example.com'", "is not a domain such as shop."),
         error("group: web, zone: Z0123", "ingress: zone: Z0123: add the name that its records"),
         error("group: web, zone: example.com", "zone: example.com: is not the ID of a Route 53"),
+        error("group: web, http2: true", "http2: browsers use it only with HTTPS"),
         error("group: web, certificate: mine", "certificate: mine: is not the ARN of a"),
         error(
             "group: web, ports: [80], certificate: " + CERTIFICATE,

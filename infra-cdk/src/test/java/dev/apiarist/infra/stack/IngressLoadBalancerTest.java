@@ -211,11 +211,21 @@ class IngressLoadBalancerTest {
     }
 
     @Test
+    void offersHttp2OnlyIfAsked() {
+      StackView stack = Stacks.of(HEAD + ", domain: example.com, zone: Z01, http2: true}}");
+
+      assertThat(stack.named(LISTENER, "Protocol", "TLS").list("AlpnPolicy"))
+          .containsExactly("HTTP2Preferred");
+      assertThat(stack.text()).containsOnlyOnce("AlpnPolicy");
+    }
+
+    @Test
     void usesAnExistingCertificate() {
       String arn = "arn:aws:acm:eu-west-1:123456789012:certificate/0a1b2c3d";
       StackView stack = Stacks.of(HEAD + ", certificate: '" + arn + "'}}");
 
       assertThat(stack.named(LISTENER, "Protocol", "TLS").json("Certificates")).contains(arn);
+      assertThat(stack.text()).doesNotContain("AlpnPolicy");
       assertThat(stack.all("AWS::CertificateManager::Certificate")).isEmpty();
       assertThat(stack.all("AWS::Route53::RecordSet")).isEmpty();
     }

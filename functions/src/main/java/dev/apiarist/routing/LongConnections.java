@@ -1,0 +1,85 @@
+package dev.apiarist.routing;
+
+/** HAProxy's settings for streams, WebSockets and HTTP/2. */
+final class LongConnections {
+  /**
+   * At a reload, open connections stay with the old process, which takes about 20 MB. Only
+   * stacks/ingress/entrypoint.sh sets the variables. Before version 0.6, it did not limit its own
+   * wait for those processes.
+   *
+   * <p>Browsers open WebSockets over HTTP/1: https://github.com/haproxy/haproxy/issues/3355. With
+   * the default window of HTTP/2, an upload sends only 64 KB in a round trip. HAProxy 3.1 enlarges
+   * the window itself.
+   */
+  static final String GLOBAL =
+      """
+        hard-stop-after "${DRAIN_SECONDS-60}s"
+        mworker-max-reloads 20
+        tune.bufsize "${BUFFER_BYTES-16384}"
+        tune.http.maxhdr "${MAX_HEADERS-101}"
+        .if version_atleast(2.6)
+        h2-workaround-bogus-websocket-clients
+        .endif
+        .if version_before(3.1)
+        tune.h2.initial-window-size 1048576
+        .endif
+      """;
+
+  /**
+   * The probes find a dead worker after 20 seconds, unless data is still on its way to it. Each
+   * router gets the tasks in another order, so only their addresses give all routers the same hash.
+   */
+  static final String DEFAULTS =
+      """
+        option srvtcpka
+        srvtcpka-idle 10s
+        srvtcpka-intvl 2s
+        srvtcpka-cnt 5
+        .if version_atleast(3.0)
+        hash-type consistent
+        default-server hash-key addr
+        .endif
+      """;
+
+  /**
+   * After a long response, an old process can get one more request on the same connection. It no
+   * longer resolves names, so its addresses may belong to other services by then. It therefore
+   * passes the request to the newest process, unchanged. These rules must precede all others. A
+   * client with HTTP/2 is told at the reload to connect again.
+   */
+  static final String SKIP_RULES =
+      """
+        .if defined(DRAIN_SECONDS)
+        bind unix@newest.sock accept-proxy
+        .endif
+        acl is_outdated stopping
+        acl has_successor env(DRAIN_SECONDS) -m found
+        http-request allow if is_outdated has_successor { fc_http_major 1 }
+      """;
+
+  /** Must precede all routes: see {@link #SKIP_RULES}. */
+  static final String PASS_ON =
+      "  use_backend newest.process if is_outdated has_successor { fc_http_major 1 }\n";
+
+  /** The newest process applies the timeouts, and repeats requests. */
+  static final String NEWEST_PROCESS =
+      """
+      backend newest.process
+        timeout server 1h
+        timeout tunnel 1h
+        retry-on conn-failure
+        server newest unix@newest.sock send-proxy
+      """;
+
+  private LongConnections() {}
+
+  /** Returns the rule that lets the visitor's side of a stream be silent for so long. */
+  static String clientTimeout(String timeout, String condition) {
+    return """
+          .if version_atleast(2.9)
+          http-request set-timeout client %s if %s
+          .endif
+        """
+        .formatted(timeout, condition);
+  }
+}
