@@ -221,7 +221,7 @@ class HaproxyConfigurationTest {
     assertThat(rules()).hasSize(1);
     assertThat(refused)
         .containsExactly(
-            "web: its label com.df.connectionMode has no effect on its route;"
+            "web: its label com.df.connectionMode has no effect on its route: see the label apiarist.reuseConnections;"
                 + " its label com.df.serviceCert has no effect on its route: use the label"
                 + " com.docker.aws.lb.arn; its label com.df.timeoutServer must be a time such as"
                 + " 90s or 5m, up to 10d, not long");
