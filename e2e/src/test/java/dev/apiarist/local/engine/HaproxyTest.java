@@ -303,7 +303,7 @@ class HaproxyTest {
     assertThat(List.of("/a%20b+c", "//a/./b;c", "/a%2Fadmin", "/Administration", "/?a=%zz/admin"))
         .allSatisfy(
             path ->
-                assertThat(request(port, "[::1]:80", path)).isEqualTo("[::1]:80 " + path + " 200"));
+                assertThat(request(port, "[::1]:81", path)).isEqualTo("[::1]:81 " + path + " 200"));
   }
 
   @ParameterizedTest
@@ -322,7 +322,7 @@ class HaproxyTest {
 
     assertThat(List.of("//public/admin", "/public/%zz/../../admin", "/public/%00/../../admin"))
         .allSatisfy(path -> assertProtected(site, "www.example.com", path));
-    assertThat(request(port, "a.de.:80", "/public/a")).isEqualTo("a.de:80 /public/a 200");
+    assertThat(request(port, "a.de.:81", "/public/a")).isEqualTo("a.de:81 /public/a 200");
     assertThat(curl(port, "/public", "--request", "put")).endsWith("403");
   }
 
