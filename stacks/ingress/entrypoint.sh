@@ -9,7 +9,8 @@ for name in MAXCONN BALANCE TIMEOUT_CLIENT TIMEOUT_SERVER TIMEOUT_TUNNEL; do
 done
 
 # The routes read these. Routers of earlier versions lack them, and keep smaller values.
-export DRAIN_SECONDS=3600 BUFFER_BYTES=65536 MAX_HEADERS=256
+# Larger buffers cost CPU for each request: measure with `./apiarist bench router`.
+export DRAIN_SECONDS=3600 BUFFER_BYTES=40960 MAX_HEADERS=256
 
 # Makes a list of HAProxy for each secret dfp_users_NAME, which has users as name:password,name:password. The label
 # usersSecret=NAME uses it. /dev/shm is in memory, so no password is on a disk.

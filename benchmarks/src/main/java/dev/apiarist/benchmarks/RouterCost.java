@@ -31,7 +31,7 @@ public final class RouterCost {
 
   /** As in stacks/ingress/entrypoint.sh. */
   private static final Map<String, String> VARIABLES =
-      Map.of("DRAIN_SECONDS", "3600", "BUFFER_BYTES", "65536", "MAX_HEADERS", "256");
+      Map.of("DRAIN_SECONDS", "3600", "BUFFER_BYTES", "40960", "MAX_HEADERS", "256");
 
   private static final String PLAIN =
       """
