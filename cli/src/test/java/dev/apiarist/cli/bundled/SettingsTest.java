@@ -20,6 +20,7 @@ class SettingsTest {
   private static String unusual(String name) {
     return switch (name) {
       case "BALANCE" -> "source";
+      case "TCP_RETRIES2" -> "5";
       case "ENDPOINT_MODE" -> "dnsrr";
       case "PORT_MODE" -> "host";
       case "MONITORING_CONSTRAINT" -> "node.hostname != b";
