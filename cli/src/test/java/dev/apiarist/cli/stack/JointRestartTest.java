@@ -116,6 +116,18 @@ class JointRestartTest extends StackScenario {
   }
 
   @Test
+  void aLateCrashIsRolledBackSoonAfterItsDependencyHasStarted() {
+    String web = " replicas=4 health starts=15 monitor=2 depends_on=db";
+    deploy("db:1", "web:1" + web);
+    Instant start = stack.engine.time.instant();
+
+    failToDeploy("db:2 health starts=100", "web:2 crashes=8" + web);
+
+    assertThat(stack.running()).containsOnly("db:1", "web:1");
+    assertThat(stack.engine.time.instant()).isBefore(start.plusSeconds(300));
+  }
+
+  @Test
   void aClientMayNeedTheNewVersionWhileTheOldOneServes() {
     deploy("api:1 start-first" + SLOW, "web:1");
 

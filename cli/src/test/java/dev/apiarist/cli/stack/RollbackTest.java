@@ -260,4 +260,12 @@ class RollbackTest extends StackScenario {
 
     assertThat(stack.spec("db").isPutToSleep()).isFalse();
   }
+
+  @Test
+  void warnsIfTheOnlyTargetSleeps() {
+    stack.deployByHand("db:1 asleep");
+    stack.pass(60);
+
+    assertThat(failToDeploy("db:2 crashes")).contains("it only runs sleep");
+  }
 }

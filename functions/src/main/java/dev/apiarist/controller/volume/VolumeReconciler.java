@@ -364,7 +364,8 @@ public record VolumeReconciler(
 
     /**
      * While pulls fail, Swarm tries another node every few seconds. A volume that followed would
-     * keep the controller running. A node asks for the volume only when it has the image.
+     * keep the controller running. A node asks for the volume only when it has the image: see
+     * {@code Prepare} in moby's daemon/cluster/executor/container/controller.go.
      */
     private boolean mayLackImage() {
       return !memory.has(VolumeRequests.VOLUME_ASKED, id)
