@@ -3,7 +3,12 @@ package dev.apiarist.bootstrap;
 import java.time.Duration;
 import java.util.Map;
 
-/** A response to a booting instance. */
+/**
+ * A response to a booting instance.
+ *
+ * <p>An instance retries after 202 and 503, and stops after 400, 403 and 409. It retries a 403
+ * without a {@code code} for two minutes, because a new IAM role may not have propagated yet.
+ */
 public sealed interface EnrollResponse {
   /**
    * The text that the instance asked for, such as its script. It can contain a secret URL.

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP API: authenticates, rate-limits and dispatches requests. Paths, status codes and
- * messages are those of Docker Scaler (docs/moving-from-docker-scaler.md lists the differences).
+ * messages are those of Docker Scaler (docs/api.md lists the differences).
  */
 public final class HttpApi {
   private static final String OWNER = "owner";

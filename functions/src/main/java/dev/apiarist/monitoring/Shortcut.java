@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * Docker Flow Monitor's shortcuts for conditions, with the metric names of current exporters. In
  * the texts, {@code SERVICE}, {@code REPLICAS} and {@code V0} to {@code V2} are placeholders for
- * the service's name, its replicas and the shortcut's values. docs/scaling-services.md lists the
- * differences from the original.
+ * the service's name, its replicas and the shortcut's values. docs/labels.md lists the differences
+ * from the original.
  */
 public enum Shortcut {
   SERVICE_MEM_LIMIT(

@@ -28,7 +28,7 @@ public record OutOfDateNodes(
    * The version of the node script. Raise it only for a change that running nodes need, because the
    * next upgrade replaces them all. Nodes without the label have version 1: their volume driver
    * cannot format encrypted volumes, and their firewall ignores {@code swarm.dataPort}. Version 2
-   * lacks what docs/nodes.md describes.
+   * lacks what docs/bootstrap.md describes.
    */
   public static final int SCRIPT_VERSION = 3;
 

@@ -15,7 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Estimates the properties of a group's next node from its current nodes. */
+/**
+ * Estimates the properties of a group's next node from its current nodes.
+ *
+ * <p>An empty group uses its earlier nodes of the same instance types. A type that has never run
+ * gets EC2's specification, with 7.5% less memory.
+ */
 public final class NodeTemplateEstimate {
   /** Nodes of one size differ a little in their memory, and so does the estimate for a new one. */
   public static final double SAME_SIZE = 0.96;

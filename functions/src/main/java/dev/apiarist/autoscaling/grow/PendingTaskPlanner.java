@@ -33,7 +33,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Plans the nodes for pending tasks, and explains what happens to each task. */
+/**
+ * Plans the nodes for pending tasks, and explains what happens to each task.
+ *
+ * <p>The resources of a stopping task count as free for up to a minute, so a rolling update adds no
+ * nodes. Headroom adds no node during a surge, because Swarm has not yet chosen which tasks stop.
+ */
 public final class PendingTaskPlanner {
   private static final int MAX_NAMED_SERVICES = 5;
 

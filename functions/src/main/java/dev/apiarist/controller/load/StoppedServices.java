@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * zero}. Apiarist did, if the journal shows that it scaled the service to zero, and the service has
  * not run since. That happened in version 0.3, or while the service was pinned. Any other stop is
  * its user's, who may be copying its volume.
+ *
+ * <p>The journal lasts 30 days, so a stop is remembered once it is found. If the swarm gets a new
+ * leader before that, the stop may count as the user's.
  */
 public record StoppedServices(ClusterClients clients, ControllerMemory memory) {
   /** By service ID. It saves further searches, and outlasts the journal. */

@@ -18,7 +18,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the nodes that keep failing tasks. An object serves one pass. */
+/**
+ * Finds the nodes that keep failing tasks. An object serves one pass.
+ *
+ * <p>A version works elsewhere if it has run on another node since before the failures, and for at
+ * least 5 minutes. A task that its health check stops often exits with 0. That is a failure for a
+ * server with the label {@code apiarist.kind=server}, or with a health check in its stack file. For
+ * other servers, it counts if tasks keep ending within five minutes on only one node, and live far
+ * longer on another.
+ */
 final class Suspects {
   /** Each costs a call. A failing node shows in any of its services, so a sample is enough. */
   private static final int MAX_SERVICES = 20;

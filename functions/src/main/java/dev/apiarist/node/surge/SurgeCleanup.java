@@ -40,6 +40,11 @@ import java.util.function.Predicate;
  * while a node is leaving, not before it is drained. Swarm chooses the tasks to remove by their
  * nodes, and might stop running tasks while it keeps others that do not run ({@link
  * Surge#keptFirst}). A surge stays as long as that could happen.
+ *
+ * <p>If Swarm would remove only the replacements of drained tasks, the surge ends in the pass of
+ * the drain. Above 12 tasks, Swarm breaks ties by chance, so the surge ends that early only without
+ * a tie. From 30 minutes after the timeout, each additional task that keeps failing is removed
+ * between two of its attempts.
  */
 public record SurgeCleanup(JournalWriter.Factory journals, InstantSource clock) {
   private static final Duration REPEAT_AFTER = Duration.ofMinutes(1);
