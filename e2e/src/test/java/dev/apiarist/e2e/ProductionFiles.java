@@ -11,10 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The files of docs/production.md and docs/recipes.md by name, with a reader's changes. */
+/** The files of docs/production.md and docs/secrets.md by name, with a reader's changes. */
 record ProductionFiles(Map<String, String> texts) {
   private static final ManualPage PRODUCTION = new ManualPage("production.md");
-  private static final ManualPage RECIPES = new ManualPage("recipes.md");
+  private static final ManualPage RECIPES = new ManualPage("secrets.md");
   private static final String STACK = "shop.yml";
   private static final String SQL = "sql.yml";
   private static final String WITH_SECRETS = "with-secrets.sh";

@@ -234,7 +234,7 @@ class UsageProgramTest {
     assertThat(machine.usage.requests).hasSize(1);
   }
 
-  /** DynamoDB charges a write for each KB. docs/costs.md calculates with one. */
+  /** DynamoDB charges a write for each KB. docs/benchmarks.md calculates with one. */
   @Test
   void needsOneKilobyteForThirtyLargeContainers() throws IOException {
     machine.program("df", "echo 10% 15000000 10%");

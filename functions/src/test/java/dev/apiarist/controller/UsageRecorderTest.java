@@ -357,7 +357,7 @@ class UsageRecorderTest {
     assertThat(stored).containsExactly(true, false, false, true, true, false, true);
   }
 
-  /** The figures of docs/costs.md. DynamoDB charges for each KB of a write. */
+  /** The figures of docs/benchmarks.md. DynamoDB charges for each KB of a write. */
   @Test
   void thirtyServicesTakeFourKilobytesAndTheirWeekTwentyFive() {
     Random random = new Random(1);
