@@ -162,14 +162,16 @@ class ManualTest {
     }
   }
 
-  @Test
-  void listsEachDesignDecision() throws IOException {
-    String index = Files.readString(ROOT.resolve("docs/adr/README.md"));
+  @ParameterizedTest
+  @CsvSource({"docs", "docs/adr"})
+  void listsEachPage(String folder) throws IOException {
+    String index = Files.readString(ROOT.resolve(folder).resolve("README.md"));
 
-    try (Stream<Path> files = Files.list(ROOT.resolve("docs/adr"))) {
+    try (Stream<Path> files = Files.list(ROOT.resolve(folder))) {
       assertThat(files.map(it -> String.valueOf(it.getFileName())))
+          .filteredOn(name -> name.endsWith(".md"))
           .filteredOn(name -> !name.equals("README.md") && !index.contains("(" + name + ")"))
-          .as("missing from docs/adr/README.md")
+          .as("missing from %s/README.md", folder)
           .isEmpty();
     }
   }
