@@ -1,8 +1,8 @@
 package dev.apiarist.simulation;
 
 /**
- * The exceptions to the {@link Invariant}s. Each is a limit that the manual documents, so users
- * know it too. Never document a fault to make a story pass: fix the controller.
+ * The exceptions to the {@link Invariant}s. Each is a limit that the manual's reference documents,
+ * so users know it too. Never document a fault to make a story pass: fix the controller.
  */
 enum Excuse {
   /** A pass does not see what changes after it has read the state. */
@@ -30,44 +30,44 @@ enum Excuse {
   /** The drain starts within 90 seconds of a Spot warning. */
   SPOT("rescheduling.md#behind-the-load-balancer"),
   /** EC2 interrupts a Spot instance. */
-  INTERRUPTED("runbook.md#the-controller-found-something-controller-alarm"),
+  INTERRUPTED("rescheduling.md#nodes-that-cannot-come-back"),
   /** No other node can serve a port before the drain. */
   ONLY_HOST("rescheduling.md#behind-the-load-balancer"),
   /** Each wait for the load balancer lasts at most a third of {@code timeouts.drain}. */
   LONGEST_WAIT("rescheduling.md#behind-the-load-balancer"),
   /** While the functions do not run, no group grows, and a worker is terminated without a drain. */
-  FUNCTIONS_FAIL("recovery.md#the-functions-do-not-run"),
+  FUNCTIONS_FAIL("rules.md#without-the-functions"),
   /** A node that is cut off loses its block volume by force. */
-  CUT_OFF("data.md#rules-and-limits"),
+  CUT_OFF("service-rules.md#block-volumes"),
   /**
    * A node that needs or releases a block volume wakes the controller. One pass for each request,
    * and only for tasks that keep failing.
    */
   VOLUME_NEEDED("concepts.md#what-starts-the-controller"),
   /** A service is not scaled while its update is running or paused. */
-  NOT_DURING_UPDATE("scaling-services.md#up-and-down"),
+  NOT_DURING_UPDATE("service-rules.md#scaling"),
   /** A service that a user scales to 0 stays off. */
-  SWITCHED_OFF("scaling-services.md#bounds-and-steps"),
+  SWITCHED_OFF("service-rules.md#scaling"),
   /** A full node hides how much CPU its tasks need. */
-  FULL_NODE("scaling-services.md#scale-by-cpu-or-memory"),
+  FULL_NODE("service-rules.md#cpu-and-memory"),
   /** Missing data never scales a service down. */
-  MISSING_DATA("scaling-services.md#up-and-down"),
+  MISSING_DATA("service-rules.md#scaling"),
   /** Relief waits for a pause or a window, and the removal of an empty node does not. */
-  RELIEF_WAITS("pausing.md#when-apiarist-may-move-tasks"),
-  AT_MAXIMUM("planning.md#adding-nodes"),
-  AT_CEILING("costs.md#a-ceiling"),
+  RELIEF_WAITS("rules.md#pauses-and-windows"),
+  AT_MAXIMUM("rules.md#when-a-group-does-not-grow"),
+  AT_CEILING("rules.md#when-a-group-does-not-grow"),
   /** The temporary nodes of an upgrade or replacement may exceed the ceiling. */
-  TEMPORARY_NODE("costs.md#a-ceiling"),
+  TEMPORARY_NODE("rules.md#when-a-group-does-not-grow"),
   /** A task waits while no group that could run it gets a new node. */
-  LAUNCHES_FAIL("runbook.md#capacity-does-not-change-capacity"),
-  FITS_NO_GROUP("planning.md#adding-nodes"),
+  LAUNCHES_FAIL("rules.md#when-a-group-does-not-grow"),
+  FITS_NO_GROUP("rules.md#adding-nodes"),
   /** Some services get no additional task to release a stuck task. */
-  STUCK("planning.md#stuck-tasks"),
+  STUCK("rules.md#stuck-tasks"),
   /**
    * Stuck tasks are not released during an update. Only while the update is paused, or itself waits
    * for room that no group can add, or has just got it.
    */
-  STUCK_IN_UPDATE("runbook.md#capacity-does-not-change-capacity"),
+  STUCK_IN_UPDATE("rules.md#stuck-tasks"),
   /** An update waits for a task on a Down node for as long as that node stays. */
   UPDATE_GOES_ON("rescheduling.md#nodes-that-cannot-come-back"),
   /**
@@ -87,11 +87,11 @@ enum Excuse {
   /** A run that has lasted for an hour is stopped like any other task. */
   ENDLESS_RUN("rules.md#sleeping-jobs"),
   /** A leaving node stays paused during the first hour of a run. */
-  AWAITS_RUN("planning.md#nodes-with-scheduled-jobs"),
+  AWAITS_RUN("rules.md#scheduled-runs"),
   /** An upgrade waits for a job for up to a day. */
-  AWAITS_JOB("upgrade.md#waiting-for-a-job"),
+  AWAITS_JOB("rules.md#waiting-for-a-job"),
   /** The failures of a service that was failing before the move do not bring the node back. */
-  FAILS_REPEATEDLY("rescheduling.md#the-watch"),
+  FAILS_REPEATEDLY("rules.md#what-the-watch-counts"),
   /** The tasks of a service may complete, if they did so before the move. */
   COMPLETES("rescheduling.md#the-watch"),
   /** A rollback cannot help a single replica that no longer starts even on its own node. */
@@ -103,41 +103,41 @@ enum Excuse {
    */
   OUT_OF_TIME("rescheduling.md#when-a-node-comes-back"),
   /** A foreign node comes back if its tasks would still overload other nodes after 15 minutes. */
-  WOULD_OVERLOAD("moving.md#take-over"),
+  WOULD_OVERLOAD("rules.md#takeovers"),
   /** A node keeps the availability that an operator has chosen. */
   OPERATOR("rescheduling.md#when-a-node-comes-back"),
   /** A node stays with a task that a paused or failing release might not replace. */
-  FAILED_RELEASE("planning.md#nodes-that-stay"),
+  FAILED_RELEASE("rules.md#nodes-that-stay"),
   /** Managers are not replaced or taken over while a release has stalled. */
   MANAGER_WAITS("rules.md#stalled-releases"),
   /** A group may exceed its maximum by one node while its nodes are replaced. */
-  ONE_MORE("upgrade.md#what-happens"),
-  MUST_STAY("planning.md#nodes-that-stay"),
+  ONE_MORE("rules.md#upgrades"),
+  MUST_STAY("rules.md#nodes-that-stay"),
   /**
    * After 23 hours, Apiarist cannot tell whether a Down node has a volume. Only for a node that had
    * another reason to stay until then.
    */
-  DOWN_FOR_LONG("planning.md#nodes-that-stay"),
+  DOWN_FOR_LONG("rules.md#nodes-that-stay"),
   /** A node stays while it is the last healthy target of a port. */
   LAST_TARGET("rescheduling.md#behind-the-load-balancer"),
   /** A group with sizes keeps three nodes for a service with three or more replicas. */
-  THREE_NODES("planning.md#how-sizes-are-chosen"),
+  THREE_NODES("rules.md#sizes"),
   /** Nodes whose tasks reserve nothing rarely leave, and rarely take other tasks. */
-  UNKNOWN_NEED("planning.md#tasks-without-reservations"),
+  UNKNOWN_NEED("rules.md#tasks-that-are-not-measured"),
   /** A group that may not get a working node keeps those that it has. */
-  IN_DOUBT("outages.md#a-group-in-doubt"),
+  IN_DOUBT("rules.md#a-group-in-doubt"),
   /** A node that fails its tasks stays paused if it must stay, or if no other does its work. */
-  STAYS_PAUSED("outages.md#a-node-that-fails-its-tasks"),
+  STAYS_PAUSED("rules.md#a-node-that-fails-its-tasks"),
   /** Such a node stays active without repair, if a service needs it, or if others fail too. */
-  NOT_REPAIRED("outages.md#a-node-that-fails-its-tasks"),
+  NOT_REPAIRED("rules.md#a-node-that-fails-its-tasks"),
   /** A group with {@code scaleDown: advise} keeps its nodes. */
-  ADVISE("planning.md#removing-nodes"),
+  ADVISE("rules.md#unneeded-nodes"),
   /** Apiarist leaves foreign nodes alone until a takeover. */
-  FOREIGN("moving.md#bring-your-swarm"),
+  FOREIGN("rules.md#takeovers"),
   /** One foreign manager stays beside a cluster's two managers. */
-  LAST_FOREIGN_MANAGER("moving.md#take-over"),
+  LAST_FOREIGN_MANAGER("rules.md#takeovers"),
   /** An upgrade stops when a new node does not join. */
-  DID_NOT_JOIN("upgrade.md#when-it-stops");
+  DID_NOT_JOIN("rules.md#upgrades");
 
   /** A page in {@code docs/}, and the anchor of a heading. */
   final String section;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.Anchors;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,9 +46,11 @@ class InvariantTest {
 
   @ParameterizedTest
   @EnumSource
-  void anExcuseNamesASectionOfTheManual(Excuse excuse) throws IOException {
+  void anExcuseNamesASectionOfTheReference(Excuse excuse) throws IOException {
     String page = excuse.section.replaceFirst("#.*", "");
+    String index = Files.readString(Path.of("../docs/README.md"));
 
+    assertThat(index.substring(index.indexOf("## Reference"))).contains("(" + page + ")");
     assertThat(Anchors.in(Path.of("../docs", page)))
         .map(anchor -> page + "#" + anchor)
         .contains(excuse.section);
