@@ -11,3 +11,4 @@ dependencies:
   - mypy=2.3.0
   - ruff=0.16.9
   - actionlint=1.7.12
+  - mdbook=0.5.2

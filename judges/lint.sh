@@ -12,10 +12,10 @@ mypy
 programs=(../functions/src/main/resources/dev/apiarist/bootstrap/{roles,grace}.py ../functions/src/test/python/*.py)
 ruff check --config pyproject.toml --target-version py39 "${programs[@]}"
 ruff format --check --config pyproject.toml --target-version py39 "${programs[@]}"
-mypy "${programs[@]}"
+mypy "${programs[@]}" ../dev/build_site.py
 shop=../e2e/src/test/resources/dev/apiarist/e2e/swarm/shop
-ruff check --config pyproject.toml "$shop"
-ruff format --check --config pyproject.toml "$shop"
+ruff check --config pyproject.toml "$shop" ../dev/build_site.py
+ruff format --check --config pyproject.toml "$shop" ../dev/build_site.py
 (cd .. && eslint --config judges/eslint.config.js --max-warnings 0 judges e2e/src)
 tsc
 (cd .. && actionlint .github/workflows/*.yml)
