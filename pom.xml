@@ -43,6 +43,7 @@
     <cdk-nag.version>2.37.55</cdk-nag.version>
     <jackson.version>2.22.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
+    <jmustache.version>1.16</jmustache.version>
     <commonmark.version>0.27.1</commonmark.version>
     <dynamodb-local.version>2.6.1</dynamodb-local.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
@@ -305,6 +306,11 @@
         <groupId>io.github.cdklabs</groupId>
         <artifactId>cdknag</artifactId>
         <version>${cdk-nag.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.samskivert</groupId>
+        <artifactId>jmustache</artifactId>
+        <version>${jmustache.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -571,6 +577,7 @@
                 <failOnMissing>true</failOnMissing>
                 <licenseMerges>
                   <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                  <licenseMerge>BSD-3-Clause|The (New) BSD License</licenseMerge>
                   <licenseMerge>MIT|MIT License|Bouncy Castle Licence</licenseMerge>
                 </licenseMerges>
               </configuration>

@@ -70,6 +70,11 @@
       <artifactId>sts</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- Fills in the files of `init`. -->
+    <dependency>
+      <groupId>com.samskivert</groupId>
+      <artifactId>jmustache</artifactId>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

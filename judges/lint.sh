@@ -18,4 +18,8 @@ ruff check --config pyproject.toml "$shop" ../dev/build_site.py
 ruff format --check --config pyproject.toml "$shop" ../dev/build_site.py
 (cd .. && eslint --config judges/eslint.config.js --max-warnings 0 judges e2e/src)
 tsc
-(cd .. && actionlint .github/workflows/*.yml)
+(cd .. && actionlint .github/workflows/*.yml examples/shop/.github/workflows/*.yml)
+cfn-lint ../examples/shop/deploy/aws.yml
+ruff check --config pyproject.toml ../examples/shop
+ruff format --check --config pyproject.toml ../examples/shop
+mypy --ignore-missing-imports ../examples/shop/hello.py

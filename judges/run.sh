@@ -12,6 +12,7 @@ for config in "$PWD"/../compat/0.5/{apiarist,existing-vpc}.yaml; do
   # The tests of infra-cdk let the CDK check the templates.
   CDK_VALIDATION=false ../apiarist synth --config "$config" --out "$PWD/target/stacks/$(basename "$config" .yaml)"
 done
+CDK_VALIDATION=false ../apiarist synth --config "$PWD/../examples/shop/apiarist.yaml" --out "$PWD/target/stacks/shop"
 
 status=0
 "$PYTHON" template.py target/stacks/*/*.template.json || status=1

@@ -17,6 +17,7 @@ jobs:
           - {test: update, arguments: --week UpdateIT}
           - {test: recovery, arguments: --week RecoveryIT}
           - {test: volume, arguments: --week VolumeRecoveryIT}
+          - {test: init, arguments: --week InitIT}
           - {test: traffic, arguments: --week TrafficIT}
     runs-on: ubuntu-24.04
     timeout-minutes: 150

@@ -1,5 +1,6 @@
 package dev.apiarist.cli;
 
+import dev.apiarist.cli.init.InitCommand;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.HttpsSettings;
@@ -79,7 +80,11 @@ public final class Main {
     // Without a locale, as in many CI containers, Java would print ? for all but ASCII.
     System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
-    System.exit(run(commands(), arguments));
+    CommandLine commands = commands();
+    if (InstalledName.isWanted(System.getenv(), List.of(arguments))) {
+      InstalledName.use(commands);
+    }
+    System.exit(run(commands, arguments));
   }
 
   static int run(CommandLine commandLine, String... arguments) {
@@ -109,6 +114,7 @@ public final class Main {
     List<CommandGroup> groups = new ArrayList<>();
     Collections.addAll(
         groups,
+        CommandGroup.of("Start a project", InitCommand.withFlags()),
         CommandGroup.of(
             "Try it on this machine", new DemoCommand(), new UpCommand(), new DownCommand()),
         CommandGroup.of(
@@ -170,7 +176,7 @@ public final class Main {
             new AdoptCommand(),
             new TakeoverCommand(),
             new LeaveCommand()),
-        CommandGroup.of("Set up your shell", new CompletionCommand()));
+        CommandGroup.of("Set up your shell", new InstallCommand(), new CompletionCommand()));
     if (!isRelease) {
       groups.add(DevelopmentCommands.group());
     }

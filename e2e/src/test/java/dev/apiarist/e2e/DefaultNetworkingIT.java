@@ -47,7 +47,7 @@ class DefaultNetworkingIT {
       metrics: {usage: false}
       """;
 
-  /** As the web service of docs/production.md, but a health check costs seconds here. */
+  /** As the web service of examples/shop, but a health check costs seconds here. */
   private static final String STACK =
       """
       version: "3.8"

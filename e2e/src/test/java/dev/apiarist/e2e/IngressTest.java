@@ -189,7 +189,7 @@ class IngressTest {
     }
   }
 
-  /** Follows docs/first-application.md with {@code stacks/demo}. */
+  /** Follows docs/local.md#deploy-an-application with {@code stacks/demo}. */
   private static void doesMoreWithMoreWorkers(SmallCloud cloud, WebhookApi page) {
     cloud.copy(Path.of("../stacks/demo"), "/demo");
     deploy(cloud, "PYTHON_IMAGE=" + cloud.images().publishProgram("python3"), "/demo");

@@ -1,97 +1,80 @@
 package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import dev.apiarist.json.Json;
 import dev.apiarist.ManualPage;
-import java.io.IOException;
-import java.net.URI;
+import java.util.stream.Stream;
+import java.util.List;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import dev.apiarist.local.checkout.Checkout;
+import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.Load;
 
-/** The files of docs/production.md and docs/secrets.md by name, with a reader's changes. */
+/** The files of examples/shop, and those with which docs/secrets.md rotates its password. */
 record ProductionFiles(Map<String, String> texts) {
-  private static final ManualPage PRODUCTION = new ManualPage("production.md");
-  private static final ManualPage RECIPES = new ManualPage("secrets.md");
-  private static final String STACK = "shop.yml";
-  private static final String SQL = "sql.yml";
-  private static final String WITH_SECRETS = "with-secrets.sh";
+  private static final Path EXAMPLE = Path.of("../examples/shop");
+  private static final ManualPage ROTATION = new ManualPage("secrets.md");
+  private static final String STACK = "stack.yml";
 
-  /** The page's cluster, with one manager and this many nodes in two of its groups. */
-  static String cluster(int front, int data) throws IOException {
-    String page = "cluster: small\nmanagers: {count: 1}\n" + PRODUCTION.firstBlock("yaml");
-    page = replace(page, "front: {min: 2", "front: {min: " + front);
-    return replace(page, "data: {min: 2", "data: {min: " + data);
+  /** Keeps the default, which a short useInterval would shorten. */
+  private static final String WARM_UP = """
+      {version: "3.8", services: {web: {deploy: {labels: {apiarist.warmUp: 2m}}}}}
+      """;
+
+  /**
+   * The example's cluster, with one manager and one router. With its short interval, the controller
+   * runs all the time, and workers leave after 25 seconds.
+   */
+  static String cluster(int dataNodes) {
+    Map<String, @Nullable Object> cluster = yaml(Checkout.read(EXAMPLE.resolve("apiarist.yaml")));
+    cluster.put("cluster", SmallCloud.CLUSTER);
+    Json.objectAt(cluster, "managers").put("count", 1);
+    Json.objectAt(cluster, "groups", "front").put("min", 1);
+    Json.objectAt(cluster, "groups", "data").put("min", dataNodes);
+    Json.objectAt(cluster, "capacity").put("useInterval", "5s");
+    return Json.write(cluster);
+  }
+
+  static Map<String, @Nullable Object> yaml(String text) {
+    return Json.asObject(new Load(LoadSettings.builder().build()).loadFromString(text));
   }
 
   static ProductionFiles read() throws IOException {
-    Map<String, String> texts = new HashMap<>();
-    texts.put(STACK, PRODUCTION.file(STACK));
-    texts.put("init.sql", PRODUCTION.firstBlock("sql"));
-    for (String name : List.of(WITH_SECRETS, SQL, "open.sql", "close.sql")) {
-      texts.put(name, RECIPES.file(name));
+    Map<String, String> texts = new HashMap<>(Map.of("warm-up.yml", WARM_UP));
+    try (Stream<Path> files = Files.walk(EXAMPLE)) {
+      files.filter(Files::isRegularFile).forEach(it -> texts.put(EXAMPLE.relativize(it).toString(), Checkout.read(it)));
+    }
+    for (String name : List.of("sql.yml", "open.sql", "close.sql")) {
+      texts.put(name, ROTATION.file(name));
     }
     return new ProductionFiles(texts);
   }
 
-  /** Follows docs/local.md: the cloud has no domain, and may lack IPVS. */
-  ProductionFiles forLocalCloud(URI aws) {
-    return edit(STACK, "apiarist.serviceDomain: shop.example.com", "apiarist.servicePath: /")
-        .insert(STACK, "x-deploy: &deploy\n", "  endpoint_mode: dnsrr\n")
-        .insert(SQL, "    deploy:\n", "      endpoint_mode: dnsrr\n")
-        .insert(STACK, "_URI: /orders, ", "AWS_ENDPOINT_URL: \"" + aws + "\", ")
-        .insert(STACK, "_URI: /orders, ", "AWS_EC2_METADATA_DISABLED: \"true\", ")
-        // Keeps the default, which a short useInterval would shorten.
-        .insert(STACK, "apiarist.cpu: 70%\n", "        apiarist.warmUp: 2m\n");
-  }
-
-  /** The variable {@code TAG} chooses the release. The stop signal is the official image's. */
-  ProductionFiles withImages(String repository, String postgres) {
-    return edit(STACK, "example/shop:1", repository + ":${TAG}")
-        .edit(STACK, "postgres:17", postgres + "\n    stop_signal: SIGINT")
-        .edit(SQL, "postgres:17", postgres);
-  }
-
-  /** Follows the recipe "Secrets as variables". */
-  ProductionFiles withDatabaseUrl() throws IOException {
-    String[] sections = RECIPES.file("in " + STACK).split("(?m)^configs:$", 2);
-    return edit(STACK, "x-app: &app\n", sections[0])
-        .insert(STACK, "\nconfigs: {", sections[1].strip() + ", ")
-        .insert(STACK, "entrypoint: [sh, /with-secrets.sh", ", sh, entry.sh");
-  }
-
   /** Step 1 of the rotation. */
   ProductionFiles withSecondSecret() {
-    return insert(STACK, "\nsecrets:\n", "  db_app_2: {labels: {apiarist.from: /shop/db-app-2}}\n");
+    return edit("  db_app: {", "  db_app_2: {labels: {apiarist.from: /shop/db-app-2}}\n  db_app: {");
   }
 
   /** Step 2 of the rotation. */
   ProductionFiles withSecondLogin() {
-    return edit(STACK, "secrets: [db_app]", "secrets: [{source: db_app_2, target: db_app}]")
-        .edit(WITH_SECRETS, "//shop:", "//shop_2:");
+    return edit("secrets: [db_app]", "secrets: [{source: db_app_2, target: db_app}]")
+        .edit("DATABASE_LOGIN: \"shop\"", "DATABASE_LOGIN: shop_2");
   }
 
-  void writeTo(Path folder) throws IOException {
-    for (var file : texts.entrySet()) {
-      Files.writeString(folder.resolve(file.getKey()), file.getValue());
-    }
+  void writeTo(Path folder) {
+    texts.forEach((name, text) -> Checkout.writePrivately(folder.resolve(name), text));
   }
 
-  /** Fails unless the file has the old text exactly once. */
-  ProductionFiles edit(String name, String old, String replacement) {
+  private ProductionFiles edit(String old, String replacement) {
+    String stack = texts.getOrDefault(STACK, "");
+    assertThat(stack).containsOnlyOnce(old);
     Map<String, String> edited = new HashMap<>(texts);
-    edited.put(name, replace(texts.getOrDefault(name, ""), old, replacement));
+    edited.put(STACK, stack.replace(old, replacement));
     return new ProductionFiles(edited);
-  }
-
-  private ProductionFiles insert(String name, String after, String addition) {
-    return edit(name, after, after + addition);
-  }
-
-  private static String replace(String text, String old, String replacement) {
-    assertThat(text).containsOnlyOnce(old);
-    return text.replace(old, replacement);
   }
 }

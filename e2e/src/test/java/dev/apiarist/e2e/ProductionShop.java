@@ -20,36 +20,30 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** The stack of docs/production.md with Django, PostgreSQL and boto3, behind the router. */
+/** The stack of examples/shop with Django, PostgreSQL and boto3, behind the router. */
 final class ProductionShop {
   static final String WEB = "shop_web";
   static final String WORKER = "shop_worker";
   static final String DATABASE = "shop_db";
 
+  private static final String QUEUE = "shop-jobs";
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private final SmallCloud cloud;
   private final WatchedCloud watched;
   private final OperatorShell shell;
+  private final String repository;
+  private final String postgres;
   private ProductionFiles files;
   private String release = "first";
-
-  /** With this interval the controller runs all the time, and workers leave after 25 seconds. */
-  static String configuration() throws IOException {
-    return ProductionFiles.cluster(1, 2)
-        + "ingress: {group: front, ports: [80]}\ncapacity: {useInterval: 5s}\n";
-  }
 
   /** Publishes the images while the nodes boot, and waits for the nodes. */
   ProductionShop(SmallCloud cloud, Path folder) throws IOException {
     this.cloud = cloud;
     Progress.say("publishing the images");
-    String images = DjangoImage.publishShop(cloud.images().registry());
-    this.files =
-        ProductionFiles.read()
-            .forLocalCloud(cloud.cloud().services().place().nodeEndpoint())
-            .withImages(images, cloud.publishPostgres())
-            .withDatabaseUrl();
+    this.repository = DjangoImage.publishShop(cloud.images().registry());
+    this.postgres = cloud.publishPostgres();
+    this.files = ProductionFiles.read();
     awaitNodes();
     this.watched = new WatchedCloud(cloud);
     this.shell = OperatorShell.open(cloud, folder);
@@ -74,9 +68,9 @@ final class ProductionShop {
 
   /** No job returns to the queue, where another worker would hide that it was cut short. */
   private Queue createQueue() {
-    String arn = cloud.cloud().services().place().arn("sqs", "orders");
+    String arn = cloud.cloud().services().place().arn("sqs", QUEUE);
     QueueSettings settings = new QueueSettings(Duration.ofHours(12), Duration.ofDays(1));
-    Queue queue = new Queue("orders", arn, settings, InstantSource.system());
+    Queue queue = new Queue(QUEUE, arn, settings, InstantSource.system());
     cloud.cloud().services().sqs().add(queue);
     return queue;
   }
@@ -121,9 +115,14 @@ final class ProductionShop {
     files = next;
   }
 
-  private static String command(String tag, String options) {
-    return "TAG=%s ./apiarist stack deploy --watch 5s --timeout 4m -c shop.yml %s shop 2>&1"
-        .formatted(tag, options);
+  /** Sets the variables of deploy/release.sh, which would build its own image. */
+  private String command(String tag, String options) {
+    var aws = cloud.cloud().services();
+    return """
+        IMAGE=%s:%s IMAGE_ENTRYPOINT='sh entry.sh' IMAGE_CMD=serve POSTGRES_IMAGE=%s QUEUE_URL=%s \
+        DATA_ZONE=us-east-1a ENDPOINT_MODE=dnsrr ./apiarist stack deploy --watch 5s --timeout 4m \
+        --resolve-image changed -c stack.yml -c warm-up.yml %s shop 2>&1"""
+        .formatted(repository, tag, postgres, aws.sqs().url(aws.place().nodeEndpoint(), QUEUE), options);
   }
 
   /** The instances on which a service runs. */

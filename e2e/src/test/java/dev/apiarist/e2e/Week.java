@@ -44,7 +44,7 @@ final class Week implements BeforeAllCallback, AfterEachCallback, AfterAllCallba
     Server.deleteTree(FOLDER);
     Progress.say("starting the cloud in " + FOLDER);
     Path home = Files.createDirectories(FOLDER.resolve("cloud"));
-    cloud = SmallCloud.start(home, ProductionShop.configuration());
+    cloud = SmallCloud.start(home, ProductionFiles.cluster(2));
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop));
     shop = new ProductionShop(cloud, FOLDER);
     load = shop.open();

@@ -39,6 +39,7 @@ import java.util.Set;
  *     connections. A snapshot lacks the settings that prevent this
  * @param awsRole the path at which its containers ask for an AWS role. A snapshot has none
  * @param misspeltRoleVariable a variable that seems meant to choose that role. A snapshot has none
+ * @param traits a snapshot lacks the settings behind most of them
  */
 public record Service(
     ServiceId id,
@@ -71,13 +72,15 @@ public record Service(
     UpdateConfig updateConfig,
     boolean losesIdleConnections,
     Optional<String> awsRole,
-    Optional<String> misspeltRoleVariable) {
+    Optional<String> misspeltRoleVariable,
+ Set<Trait> traits) {
   public Service {
     labels = Map.copyOf(labels);
     containerLabels = Set.copyOf(containerLabels);
     previousLocalVolumes = Set.copyOf(previousLocalVolumes);
     writableBinds = List.copyOf(writableBinds);
     publishedPorts = Set.copyOf(publishedPorts);
+    traits = Set.copyOf(traits);
     if (!currentRevision.service().equals(id)) {
       throw new IllegalArgumentException("the revision belongs to another service");
     }
@@ -118,7 +121,7 @@ public record Service(
         updateConfig,
         losesIdleConnections,
         awsRole,
-        misspeltRoleVariable);
+        misspeltRoleVariable, traits);
   }
 
   public List<String> constraints() {
@@ -348,6 +351,14 @@ public record Service(
     NAME,
     /** Files: the slot is in a mount, or a task could use it to select its files in a mount. */
     DATA
+  }
+
+  /** What the checklist for production asks about the settings of its containers. */
+  public enum Trait {
+    DATABASE,
+    DROPS_NET_RAW,
+    HEALTH_CHECK_OFF,
+    PASSWORD_IN_VARIABLE
   }
 
   public enum RestartPolicy {

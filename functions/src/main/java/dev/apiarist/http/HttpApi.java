@@ -176,6 +176,7 @@ public final class HttpApi {
       case SNS -> sns.handle(body);
       case ALERTS -> alerts.handle(body);
       case STATUS -> reportEndpoints.status();
+      case CHECKLIST -> reportEndpoints.checklist();
       case DECISIONS -> reportEndpoints.decisions(query);
       case RUN_LOG -> reportEndpoints.runLog(query);
       case METRICS -> metrics.handle();

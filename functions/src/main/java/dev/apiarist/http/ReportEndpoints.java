@@ -1,5 +1,7 @@
 package dev.apiarist.http;
 
+import dev.apiarist.status.checklist.Checklist;
+import java.util.Optional;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.StrictCliSnapshot;
@@ -19,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The read-only endpoints: status, decisions, plan, and the log of a failed run. */
+/** The read-only endpoints: status, checklist, decisions, plan, and the log of a failed run. */
 record ReportEndpoints(ClusterClients clients, ClusterObserver observer, RequestSettings settings) {
   private static final int DEFAULT_LIMIT = 20;
   private static final int MAX_LIMIT = 500;
@@ -137,6 +139,16 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
         Json.write(
             new StatusReport(settings.cluster(), settings.ingressAddress(), settings.ingressPorts())
                 .write(cluster, clients.now())));
+  }
+
+  /** {@code GET /v1/checklist}: what {@code doctor --production} finds in the swarm. */
+  HttpResponse checklist() {
+    try {
+      Checklist checklist = new Checklist(clients.swarm().state(), Optional.of(settings.roles()), clients.now());
+      return HttpResponse.json(Json.write(checklist.report()));
+    } catch (DependencyException failed) {
+      return HttpResponse.nok(500, "Unable to read the swarm: " + failed.getMessage());
+    }
   }
 
   /** {@code GET /v1/run-log?service=}: the last lines of a scheduled job's last failed run. */

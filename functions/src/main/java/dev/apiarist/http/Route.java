@@ -15,6 +15,7 @@ enum Route {
   SNS("POST", "/v1/sns"),
   ALERTS("POST", "/v1/alerts"),
   STATUS("GET", "/v1/status"),
+  CHECKLIST("GET", "/v1/checklist"),
   DECISIONS("GET", "/v1/decisions"),
   RUN_LOG("GET", "/v1/run-log"),
   METRICS("GET", "/v1/metrics"),

@@ -31,6 +31,9 @@ public record NotifySettings(
     Optional<String> eventBus,
     Optional<String> email,
     NotificationFilter filter) {
+  /** The pattern of {@code email}. */
+  public static final String EMAIL = "[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]+@([A-Za-z0-9-]+\\.)+[A-Za-z0-9-]+";
+
   /** The words that {@code kinds} accepts. */
   public static final List<String> KINDS =
       Stream.of(DecisionKind.values()).map(DecisionKind::word).toList();
@@ -54,7 +57,7 @@ public record NotifySettings(
         section.value(
             "email",
             Section.matching(
-                "[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]+@([A-Za-z0-9-]+\\.)+[A-Za-z0-9-]+",
+                EMAIL,
                 "is not an address such as ops@example.com")),
         new NotificationFilter(readResults(section), readKinds(section)));
   }

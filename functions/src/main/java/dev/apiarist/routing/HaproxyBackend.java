@@ -101,6 +101,10 @@ record HaproxyBackend(
     return limits;
   }
 
+  boolean requiresHttps() {
+    return text.contains("if !" + IS_HTTPS);
+  }
+
   private static String serverTemplate(RouteLabels labels, String port) {
     Service service = labels.service();
     String line =

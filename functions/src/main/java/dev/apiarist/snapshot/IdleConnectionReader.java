@@ -28,7 +28,7 @@ final class IdleConnectionReader {
     return isDatabase(container) && hasVirtualAddress(service) && !sendsKeepalives(container);
   }
 
-  private static boolean isDatabase(Object container) {
+  static boolean isDatabase(Object container) {
     return Json.listAt(container, "Mounts").stream()
         .filter(it -> !Boolean.TRUE.equals(Json.at(it, "ReadOnly")))
         .anyMatch(it -> DATA_FOLDER.matcher(Json.textAt(it, "", "Target")).matches());

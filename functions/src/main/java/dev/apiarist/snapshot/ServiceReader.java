@@ -84,6 +84,7 @@ record ServiceReader(
     String templateHash = templateHash(tree);
     UpdateConfig updateConfig = readUpdateConfig(Json.objectAt(spec, "UpdateConfig"));
     boolean losesIdleConnections = IdleConnectionReader.losesIdleConnections(tree);
+    Set<Service.Trait> traits = TraitReader.read(Json.objectAt(template, "ContainerSpec"));
     List<String> environment = Json.textsAt(template, "ContainerSpec", "Env");
     Optional<String> misspeltRoleVariable = ServiceRole.misspeltVariable(environment);
     Optional<String> awsRole =
@@ -131,7 +132,7 @@ record ServiceReader(
                 updateConfig,
                 losesIdleConnections,
                 awsRole,
-                misspeltRoleVariable));
+                misspeltRoleVariable, traits));
   }
 
   static String templateHash(@Nullable Object service) {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Finds the databases that lose idle connections. Jobs and stopped services have no clients. */
-final class IdleConnections {
+public final class IdleConnections {
   private IdleConnections() {}
 
   /** Returns their names under the key of the status, or nothing. */
-  static Map<String, List<String>> find(List<Service> services) {
+  public static Map<String, List<String>> find(List<Service> services) {
     List<String> names =
         services.stream()
             .filter(Service::losesIdleConnections)

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * Finds the services that have nowhere to run while AWS has no Spot instances. A group counts as
  * Spot if it has nodes, and all of them are Spot instances.
  */
-final class SpotOnlyServices {
+public final class SpotOnlyServices {
   private SpotOnlyServices() {}
 
   /** Returns their names. Global services follow the nodes, so they are left out. */
@@ -50,7 +50,7 @@ final class SpotOnlyServices {
         .toList();
   }
 
-  private static boolean isSpot(Node node) {
+  public static boolean isSpot(Node node) {
     return "spot".equals(node.nodeLabels().get(LabelKeys.PURCHASE));
   }
 

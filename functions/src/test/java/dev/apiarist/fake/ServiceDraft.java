@@ -332,6 +332,6 @@ public final class ServiceDraft {
         updateConfig,
         false,
         awsRole,
-        Optional.empty());
+        Optional.empty(), Set.of());
   }
 }

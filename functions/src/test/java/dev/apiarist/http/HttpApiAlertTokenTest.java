@@ -40,6 +40,7 @@ class HttpApiAlertTokenTest {
     "POST, /v1/reschedule-service?service=web",
     "POST, /v1/plan",
     "GET, /v1/status",
+    "GET, /v1/checklist",
     "GET, /v1/decisions",
     "GET, /v1/metrics",
     "GET, /v1/rules/api/v1/label/files/values"

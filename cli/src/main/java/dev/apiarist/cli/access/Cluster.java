@@ -1,5 +1,8 @@
 package dev.apiarist.cli.access;
 
+import dev.apiarist.status.checklist.Checklist;
+import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.aws.AwsClients;
 import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.cluster.port.ParameterStore;
@@ -155,7 +158,27 @@ public final class Cluster {
   public WebhookClient webhook() {
     return local()
         .map(it -> new WebhookClient(it.webhookUrl(), it.webhookToken()))
-        .orElseGet(() -> WebhookClient.of(place == Place.AWS ? webhookVariables() : shell));
+        .orElseGet(() -> place == Place.AWS ? webhookOnAws() : WebhookClient.of(shell));
+  }
+
+  /** People on call may read only the alert token. */
+  private WebhookClient webhookOnAws() {
+    String url = stack().outputs().getOrDefault("WebhookUrl", "");
+    String token;
+    try {
+      token = token("webhook-token");
+    } catch (DependencyException failed) {
+      if (failed.code() != ErrorCode.ACCESS_DENIED) {
+        throw failed;
+      }
+      token = token("alert-token");
+      System.err.println("apiarist: using the alert token, because you may not read the webhook token. It shows all but the output of failed jobs");
+    }
+    return WebhookClient.of(Map.of("WEBHOOK_URL", url, "WEBHOOK_TOKEN", token));
+  }
+
+  private String token(String parameter) {
+    return parameters().get(List.of(parameter)).getOrDefault(parameter, "");
   }
 
   /**
@@ -176,6 +199,16 @@ public final class Cluster {
   public Map<String, @Nullable Object> status() {
     try (WebhookClient webhook = webhook()) {
       return webhook.status();
+    }
+  }
+
+  /** The verdicts of {@link Checklist}. */
+  public Map<String, @Nullable Object> checklist() {
+    if (isForeign()) {
+      return new Checklist(DockerCommandTransport.connect().state(), Optional.empty(), Instant.now()).report();
+    }
+    try (WebhookClient webhook = webhook()) {
+      return webhook.checklist();
     }
   }
 

@@ -25,7 +25,7 @@ public record MailSubscription(Cluster cluster) {
     }
   }
 
-  private boolean isConfirmed(String topic) {
+  public boolean isConfirmed(String topic) {
     XmlElement answer =
         cluster
             .aws()

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Calls the webhook's HTTP API. */
 public final class WebhookClient implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final String CHECKLIST = "/v1/checklist";
   private static final String URL = "WEBHOOK_URL";
   private static final String TOKEN = "WEBHOOK_TOKEN";
 
@@ -114,6 +115,10 @@ public final class WebhookClient implements AutoCloseable {
     return call("GET", "/v1/status");
   }
 
+  Map<String, @Nullable Object> checklist() {
+    return call("GET", CHECKLIST);
+  }
+
   @Override
   public void close() {
     http.close();
@@ -133,6 +138,9 @@ public final class WebhookClient implements AutoCloseable {
       HttpResponse<byte[]> answer = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
       if (answer.statusCode() == 407) {
         throw new CommandException("the proxy needs a user and a password in HTTPS_PROXY");
+      }
+      if (answer.statusCode() == 404 && pathAndQuery.equals(CHECKLIST)) {
+        throw new CommandException("the cluster's functions have no checklist yet: update them with ./apiarist deploy");
       }
       String body = body(answer);
       // Lambda gives this answer for a function that did not return.

@@ -6,7 +6,7 @@ import dev.apiarist.local.engine.DemoImages;
 import java.util.Map;
 import java.util.Optional;
 
-/** The application of docs/first-application.md. */
+/** The application of docs/local.md#deploy-an-application. */
 public record ExampleStack() implements BundledStack {
   private static final String IMAGE = "PYTHON_IMAGE";
 

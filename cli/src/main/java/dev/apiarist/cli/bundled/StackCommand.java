@@ -88,7 +88,7 @@ public abstract class StackCommand implements Callable<Integer> {
         "The application's page shows what its replicas are doing. The command creates"
             + " a Docker context, as `connect` does, and deploys `stacks/demo` behind the"
             + " router. Run the command again after you change a file in that folder.",
-        "See docs/first-application.md."
+        "See docs/local.md#deploy-an-application."
       })
   public static final class Example extends StackCommand {
     public Example() {

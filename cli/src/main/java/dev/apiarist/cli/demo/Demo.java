@@ -12,8 +12,6 @@ import java.util.Locale;
 
 /** Runs the demos on a started local cloud. */
 public record Demo(Checkout checkout, Terminal terminal, Docker docker, InstantSource clock) {
-  private static final int SHOWN_DECISIONS = 40;
-
   /**
    * Scales a cluster with alerts, replaces a killed worker and rolls a removal back: steps 2 to 11.
    *
@@ -27,14 +25,14 @@ public record Demo(Checkout checkout, Terminal terminal, Docker docker, InstantS
       steps.awaitManagers();
       steps.deployServices();
       steps.scaleFrontGroupFromZero();
-      steps.scaleUpByAlert();
+      steps.scaleUpByAlarm();
       steps.scaleDownByAlert();
       steps.replaceKilledWorker();
       new RollbackSteps(cluster, actions, checks).upgradeANodeThatAServiceNeeds();
       steps.scaleExample(local.loadBalancer());
       new ReliefSteps(actions, checks).overloadANode();
     }
-    summarise("11. What happened", checks, cluster);
+    summarise("11. What happened", checks);
   }
 
   /**
@@ -50,28 +48,11 @@ public record Demo(Checkout checkout, Terminal terminal, Docker docker, InstantS
     steps.deployMonitoring();
     steps.scaleUpUnderLoad();
     steps.scaleDownWithoutLoad();
-    summarise("5. What happened", checks, cluster);
+    summarise("5. What happened", checks);
   }
 
-  private void summarise(String heading, ClusterChecks checks, ClusterProbe cluster) {
+  private void summarise(String heading, ClusterChecks checks) {
     terminal.heading(heading);
     terminal.plain(checks.timeline());
-    terminal.plain(
-        "The last " + SHOWN_DECISIONS + " decisions, oldest first (./apiarist journal):");
-    for (Decision decision : cluster.journal().recent(SHOWN_DECISIONS).reversed()) {
-      terminal.plain(
-          String.format(
-              Locale.ROOT,
-              "  %tT  %-12s %-8s %-24s %s",
-              decision.at().atZone(ZoneOffset.UTC),
-              decision.kind(),
-              decision.outcome().word(),
-              decision.named(decision.subject().name()),
-              decision.named(decision.reason())));
-    }
-    terminal.plain("");
-    terminal.plain(
-        "Next: run ./apiarist up and deploy your own stack files. See README.md and"
-            + " docs/runbook.md.");
   }
 }

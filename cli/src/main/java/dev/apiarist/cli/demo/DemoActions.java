@@ -37,7 +37,6 @@ final class DemoActions {
   private final Checkout checkout;
   private final EndpointsFile local;
   private final Docker docker;
-  private Optional<Alert> firing = Optional.empty();
 
   DemoActions(Checkout checkout, EndpointsFile local, Docker docker) {
     this.checkout = checkout;
@@ -80,16 +79,16 @@ final class DemoActions {
         docker, checkout.installation(), configuration, Alertmanager.DEFAULT_PORT);
   }
 
-  /** Resolves the firing alert, if any, and fires one for the given direction. */
-  void fire(Alertmanager alertmanager, String direction) {
-    Instant now = Instant.now();
-    List<Alert> alerts = new ArrayList<>();
-    firing.map(alert -> alert.resolved(now)).ifPresent(alerts::add);
-    Alert next =
-        Alert.firing(Map.of("alertname", "ClusterLoad", "scale", direction, "type", "node"), now);
-    alerts.add(next);
-    firing = Optional.of(next);
-    alertmanager.post(alerts);
+  DemoAlarm raiseAlarm() {
+    DemoAlarm alarm = new DemoAlarm(Endpoints.read(checkout));
+    alarm.raise();
+    return alarm;
+  }
+
+  /** Asks for one node less. */
+  void fireAlert(Alertmanager alertmanager) {
+    Map<String, String> labels = Map.of("alertname", "ClusterLoad", "scale", "down", "type", "node");
+    alertmanager.post(List.of(Alert.firing(labels, Instant.now())));
   }
 
   /** Their networks stay: {@code docker stack rm} can fail to remove one while tasks stop. */

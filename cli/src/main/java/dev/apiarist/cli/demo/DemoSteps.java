@@ -94,15 +94,16 @@ record DemoSteps(
     checks.until("no node is down, every service has all its replicas", checks::healthy);
   }
 
-  void scaleUpByAlert() {
-    checks.heading("5. An alert adds a worker: scale=up, type=node");
+  void scaleUpByAlarm() {
+    checks.heading("5. A CloudWatch alarm adds a worker: scale=up type=node");
     Set<NodeId> before = workers();
-    checks.begin("alert scale=up");
-    actions.fire(alertmanager, "up");
+    checks.begin("alarm scale=up");
+    DemoAlarm alarm = actions.raiseAlarm();
     checks.until(
         "desired capacity raised",
         "desired capacity raised (web 1 → 2)",
         () -> checks.desired(ClusterChecks.WEB, 2));
+    alarm.end();
     checks.until(
         "a new instance is launched",
         "instance launched",
@@ -133,10 +134,10 @@ record DemoSteps(
   }
 
   void scaleDownByAlert() {
-    checks.heading("6. An alert removes a worker: scale=down, type=node");
+    checks.heading("6. An alert from Alertmanager removes a worker: scale=down, type=node");
     Set<InstanceId> before = cluster.inService(ClusterChecks.WEB);
     checks.begin("alert scale=down");
-    actions.fire(alertmanager, "down");
+    actions.fireAlert(alertmanager);
     checks.awaitWorkerRemoval(before, HELLO, HELLO_REPLICAS);
     checks.until("no node is down, every service has all its replicas", checks::healthy);
   }

@@ -68,6 +68,7 @@ public final class DemoCommand implements Callable<Integer> {
     } finally {
       conclude(checkout, terminal, finished);
     }
+    terminal.plain("Next, start a project of your own: ./apiarist init my-app");
     return 0;
   }
 

@@ -1,5 +1,10 @@
 package dev.apiarist.cli.preflight;
 
+import java.util.HashMap;
+import dev.apiarist.infra.config.ClusterConfig;
+import dev.apiarist.local.ec2.InstanceTypes;
+import dev.apiarist.infra.config.InstanceType;
+import java.util.function.Function;
 import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.infra.config.NetworkConfig;
@@ -30,37 +35,57 @@ public record MonthlyCost(double minimum, double maximum, double flowLogs, List<
   private static final double FLOW_LOGS_OF_A_PEER = 0.01;
 
   static MonthlyCost read(Target target, NodeTypes types) {
-    Map<String, Double> monthly = types.prices.get();
+    return of(target.config, types::all, types.prices.get());
+  }
+
+  /** Needs no account. It has the prices of us-east-1, and ignores {@code sizes}. */
+  public static MonthlyCost estimate(ClusterConfig config) {
+    Function<GroupConfig, List<String>> types = it -> it.instanceTypes().stream().map(InstanceType::value).toList();
+    Map<String, Double> monthly = new HashMap<>();
+    for (String type : all(config, types)) {
+      InstanceTypes.price(type).ifPresent(it -> monthly.put(type, it * HOURS));
+    }
+    return of(config, types, monthly);
+  }
+
+  private static List<String> all(ClusterConfig config, Function<GroupConfig, List<String>> types) {
+    return Target.groups(config).stream().map(types).flatMap(List::stream).distinct().toList();
+  }
+
+  /**
+   * @param types of a group, beginning with that of its {@code min} nodes
+   */
+  private static MonthlyCost of(ClusterConfig config, Function<GroupConfig, List<String>> types, Map<String, Double> monthly) {
     double minimum =
         KEYS_AND_FUNCTIONS
-            + NAT_GATEWAY * NetworkChecks.natGateways(target.config.network())
-            + (target.config.ingress().isPresent() ? LOAD_BALANCER : 0);
+            + NAT_GATEWAY * NetworkChecks.natGateways(config.network())
+            + (config.ingress().isPresent() ? LOAD_BALANCER : 0);
     double growth = 0;
-    for (GroupConfig group : target.groups()) {
+    for (GroupConfig group : Target.groups(config)) {
       double disk = GIBIBYTE * group.diskGibibytes();
-      double own = monthly.getOrDefault(types.own(group).getFirst(), 0.0);
+      double own = monthly.getOrDefault(types.apply(group).getFirst(), 0.0);
       double highest =
-          types.all(group).stream()
+          types.apply(group).stream()
               .mapToDouble(it -> monthly.getOrDefault(it, 0.0))
               .max()
               .orElse(0);
       int more = group.max() - group.min();
-      double ceiling = types.budget(group, monthly).orElse(Double.POSITIVE_INFINITY);
+      double ceiling = NodeTypes.budget(config, group, own).orElse(Double.POSITIVE_INFINITY);
       minimum += METRICS_OF_A_GROUP + group.min() * (own + disk) + group.warm() * disk;
       growth += Math.min(more * highest, ceiling) + more * disk;
     }
-    double flowLogs = flowLogsAtRest(target, GroupConfig::max);
+    double flowLogs = flowLogsAtRest(config, GroupConfig::max);
     return new MonthlyCost(
-        minimum + flowLogsAtRest(target, GroupConfig::min),
+        minimum + flowLogsAtRest(config, GroupConfig::min),
         minimum + growth + flowLogs,
         flowLogs,
-        types.all().stream().filter(it -> !monthly.containsKey(it)).sorted().toList());
+        all(config, types).stream().filter(it -> !monthly.containsKey(it)).sorted().toList());
   }
 
   /** Each engine probes another one every second, and a flow is logged once a minute. */
-  private static double flowLogsAtRest(Target target, ToIntFunction<GroupConfig> size) {
-    int nodes = target.groups().stream().mapToInt(size).sum();
-    return target.config.network() instanceof NetworkConfig.NewVpc vpc && vpc.logsAcceptedFlows()
+  private static double flowLogsAtRest(ClusterConfig config, ToIntFunction<GroupConfig> size) {
+    int nodes = Target.groups(config).stream().mapToInt(size).sum();
+    return config.network() instanceof NetworkConfig.NewVpc vpc && vpc.logsAcceptedFlows()
         ? FLOW_LOGS_OF_A_PEER * nodes * Math.min(nodes - 1, 60)
         : 0;
   }

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.preflight;
 
+import dev.apiarist.infra.config.ClusterConfig;
 import static dev.apiarist.cluster.group.NodeTemplate.HOURS_PER_MONTH;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
@@ -109,11 +110,10 @@ final class NodeTypes {
   }
 
   /** Returns the dollars a month that a group's ceiling leaves after its {@code min} nodes. */
-  Optional<Double> budget(GroupConfig group, Map<String, Double> monthly) {
-    double own = monthly.getOrDefault(own(group).getFirst(), 0.0);
+  static Optional<Double> budget(ClusterConfig config, GroupConfig group, double ownPrice) {
     Section settings =
-        Section.of("", Json.objectAt(target.config.settings(), "groups", group.name().value()));
-    return CostCeiling.read(settings).map(dollars -> Math.max(0, dollars - group.min() * own));
+        Section.of("", Json.objectAt(config.settings(), "groups", group.name().value()));
+    return CostCeiling.read(settings).map(dollars -> Math.max(0, dollars - group.min() * ownPrice));
   }
 
   /** Returns the most vCPUs that the {@link #budget} buys; empty without a ceiling or a price. */
@@ -124,7 +124,8 @@ final class NodeTypes {
             .mapToDouble(it -> monthly.containsKey(it) ? monthly.get(it) / cpus(it) : 0)
             .min()
             .orElse(0);
-    return budget(group, monthly).filter(_ -> cheapestCpu > 0).map(it -> (long) (it / cheapestCpu));
+    double ownPrice = monthly.getOrDefault(own(group).getFirst(), 0.0);
+    return budget(target.config, group, ownPrice).filter(_ -> cheapestCpu > 0).map(it -> (long) (it / cheapestCpu));
   }
 
   private Map<String, Double> readPrices() {

@@ -104,6 +104,10 @@ final class Target {
   }
 
   List<GroupConfig> groups() {
+    return groups(config);
+  }
+
+  static List<GroupConfig> groups(ClusterConfig config) {
     return Stream.concat(Stream.of(config.managers()), config.groups().stream()).toList();
   }
 

@@ -1,5 +1,14 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.cli.access.CommandException;
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import dev.apiarist.status.checklist.Checklist;
+import dev.apiarist.status.checklist.Point;
+import dev.apiarist.status.checklist.Verdict;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.MailSubscription;
@@ -30,8 +39,36 @@ public final class DoctorCommand implements Callable<Integer> {
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
   @Mixin private StatsOption stats = new StatsOption();
 
+  @Option(names = "--production", description = "Check the checklist for production instead (docs/production.md#checklist). The exit status is 1 if a point fails.")
+  private boolean production;
+
+  @Option(names = "--accept", paramLabel = "POINT", split = ",", hideParamSyntax = true, converter = PointId.class,
+      description = "With `--production`: let this point pass everywhere. Can be repeated.")
+  private List<Point> accepted = new ArrayList<>();
+
+  static final class PointId implements ITypeConverter<Point> {
+    @Override
+    public Point convert(String id) {
+      return Point.read(id).orElseThrow(() -> new TypeConversionException(id + " is not one of " + Stream.of(Point.values()).map(Point::id).toList()));
+    }
+  }
+
   @Override
   public Integer call() {
+    if (!production && !accepted.isEmpty()) {
+      throw new CommandException("--accept needs --production");
+    }
+    return production ? showChecklist() : showProblems();
+  }
+
+  private int showChecklist() {
+    ProductionReport report = ProductionReport.of(options.swarm());
+    accepted.forEach(report::accept);
+    System.out.print(new ProductionText(report).text());
+    return report.points(Verdict.FAILED).isEmpty() ? 0 : 1;
+  }
+
+  private int showProblems() {
     Cluster cluster = stats.applyTo(options.swarm());
     Map<String, @Nullable Object> reports = cluster.reports().read();
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");

@@ -70,7 +70,8 @@ public final class DjangoImage {
     return registry.forMachines() + "/shop";
   }
 
-  private static String onThisHost() {
+  /** Returns the image's name in this machine's engine. */
+  public static String onThisHost() {
     int recipe = Arrays.deepHashCode(RECIPE.stream().map(ResourceFolder::read).toArray());
     String image = "apiarist-django:" + Integer.toHexString(recipe);
     if (!new Docker().attempt("tag", image, image).succeeded()) {

@@ -10,10 +10,7 @@ import software.amazon.awscdk.services.iam.ManagedPolicy;
 import software.amazon.awscdk.services.iam.PolicyStatement;
 import software.constructs.Construct;
 
-/**
- * The policies for people and pipelines that run docker commands on nodes, as {@code ./apiarist
- * connect} sets them up. No role of the stack has them.
- */
+/** The policies for people and pipelines. No role of the stack has them. */
 final class AccessPolicies {
   private static final String DOCUMENT_CHECK = "ssm:SessionDocumentAccessCheck";
 
@@ -40,6 +37,32 @@ final class AccessPolicies {
             .description("docker commands on the workers of " + resourceNames.cluster())
             .build();
     allowSsh(policy, Node.Role.WORKER, resourceNames);
+    return policy;
+  }
+
+  /**
+   * Allows {@code status}, {@code doctor}, {@code journal} and the console, with the alert token.
+   * The key also protects the other secrets and the backups, which have other contexts:
+   * https://docs.aws.amazon.com/kms/latest/developerguide/services-parameter-store.html
+   */
+  static ManagedPolicy onCall(Construct scope, ResourceNames resourceNames, String secretsKey) {
+    Stack stack = Stack.of(scope);
+    PolicyStatements statements = new PolicyStatements(stack, resourceNames);
+    String token = "alert-token";
+    ManagedPolicy policy =
+        ManagedPolicy.Builder.create(scope, "OnCallPolicy")
+            .managedPolicyName(resourceNames.prefixed("on-call"))
+            .description("status, doctor, journal and console for " + resourceNames.cluster())
+            .statements(List.of(
+                PolicyStatements.allow("ReadOutputs", List.of("cloudformation:DescribeStacks"), List.of(stack.getStackId())),
+                statements.readParameters(List.of(token)),
+                PolicyStatements.onlyIf(
+                    PolicyStatements.allow("DecryptToken", List.of("kms:Decrypt"), List.of(secretsKey)),
+                    "StringEquals", Map.of("kms:EncryptionContext:PARAMETER_ARN", statements.parameterArn(token))),
+                PolicyStatements.allow("CheckMail", List.of("sns:GetTopicAttributes"), List.of(statements.arn("sns", resourceNames.mail()))),
+                PolicyStatements.allow("CheckImages", List.of("ec2:DescribeImages", "ec2:DescribeInstances"), List.of("*"))))
+            .build();
+    NagExemptions.onCallPolicy(policy);
     return policy;
   }
 

@@ -144,6 +144,10 @@ final class Functions extends Construct {
     return properties;
   }
 
+  String secretsKeyArn() {
+    return secretsKey.getKeyArn();
+  }
+
   /**
    * Creates the key for the cluster's secrets in Parameter Store. Everyone with access to the
    * parameters can use AWS's default key, but this one requires an explicit permission. The alarms'

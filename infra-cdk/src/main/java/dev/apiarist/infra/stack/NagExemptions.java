@@ -146,6 +146,10 @@ final class NagExemptions {
             "DescribeAutoScalingGroups does not support resource-level permissions."));
   }
 
+  static void onCallPolicy(Construct policy) {
+    suppress(policy, wildcard("/^Resource::\\*$/g", "EC2's Describe actions do not support resource-level permissions."));
+  }
+
   static void sshPolicy(Construct policy) {
     suppress(
         policy,

@@ -57,7 +57,7 @@ class AccessPoliciesTest {
   @Test
   void belongToNobodyUntilTheOwnerAttachesThem() {
     assertThat(stack.all("AWS::IAM::ManagedPolicy"))
-        .containsExactlyInAnyOrder(policy, output("ExecPolicyArn"))
+        .containsExactlyInAnyOrder(policy, output("ExecPolicyArn"), output("OnCallPolicyArn"))
         .allSatisfy(
             it ->
                 assertThat(List.of("Roles", "Users", "Groups"))

@@ -104,6 +104,7 @@ class StackTest {
             "LifecycleQueueUrl",
             "DeployPolicyArn",
             "ExecPolicyArn",
+"OnCallPolicyArn",
             "DefaultDNSTarget",
             "AlarmTopicArn",
             "WebhookDeadLetterQueueUrl",

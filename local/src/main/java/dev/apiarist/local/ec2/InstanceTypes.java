@@ -66,7 +66,7 @@ public final class InstanceTypes {
   }
 
   /** Returns the On-Demand price of an hour in dollars; empty for families without a known one. */
-  static Optional<Double> price(String type) {
+  public static Optional<Double> price(String type) {
     Matcher name = NAME.matcher(type);
     return name.matches()
         ? Optional.ofNullable(DOLLARS_OF_LARGE.get(name.group("family")))

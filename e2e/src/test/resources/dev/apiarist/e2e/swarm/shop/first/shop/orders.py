@@ -1,4 +1,4 @@
-"""A worker for the SQS queue `orders`. A message has a row's number, and the seconds of a long job.
+"""A worker for an SQS queue. A message has a row's number, and the seconds of a long job.
 
 A job takes a second. After SIGTERM the worker does one long job, as if it had just begun that job: the worst case.
 """
@@ -37,7 +37,7 @@ def work() -> None:
 
     django.setup()
     sqs = boto3.client("sqs", endpoint_url=os.environ["AWS_ENDPOINT_URL"])
-    queue = sqs.get_queue_url(QueueName="orders")["QueueUrl"]
+    queue = os.environ["QUEUE_URL"]
     is_last = False
     while not is_last:
         is_last = stopping.is_set()

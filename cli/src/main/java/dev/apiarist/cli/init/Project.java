@@ -1,0 +1,94 @@
+package dev.apiarist.cli.init;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.HashMap;
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.io.IOException;
+import dev.apiarist.infra.config.ConfigReader;
+import java.util.List;
+import dev.apiarist.infra.config.ClusterConfig;
+import java.io.InputStream;
+import java.util.Map;
+import java.io.UncheckedIOException;
+import com.samskivert.mustache.Mustache;
+
+/**
+ * The files for a set of answers.
+ *
+ * @param hasOwnImage whether the folder has a Dockerfile
+ */
+record Project(Map<Question, String> answers, boolean hasOwnImage) {
+  private static final String CLUSTER = "apiarist.yaml";
+
+  /** Docker and GitHub use Mustache's own delimiters. */
+  private static final Mustache.Compiler TEMPLATES =
+      Mustache.compiler().withDelims("<% %>").escapeHTML(false).emptyStringIsFalse(true);
+
+  String get(Question question) {
+    return answers.getOrDefault(question, "");
+  }
+
+  boolean has(Question question) {
+    return !get(question).isEmpty();
+  }
+
+  boolean isForProduction() {
+    return get(Question.SIZE).equals("production");
+  }
+
+  boolean hasOwnCertificate() {
+    return get(Question.ZONE).startsWith("arn:");
+  }
+
+  ClusterConfig cluster() {
+    return ConfigReader.parse(CLUSTER, render(CLUSTER));
+  }
+
+  /** Returns their texts by their paths. */
+  Map<String, String> files() {
+    Map<String, String> files = new LinkedHashMap<>();
+    paths().forEach(it -> files.put(it, render(it)));
+    return files;
+  }
+
+  List<String> paths() {
+    List<String> paths = new ArrayList<>(List.of(CLUSTER, "stack.yml", ".github/workflows/apiarist.yml"));
+    Stream.of("settings.sh", "setup.sh", "release.sh", "aws.yml", "start.sh", "health.sh").map("deploy/"::concat).forEach(paths::add);
+    if (has(Question.POSTGRES)) {
+      paths.add("deploy/init.sql");
+    }
+    if (has(Question.WORKER)) {
+      paths.add("deploy/first-signal.sh");
+    }
+    if (!hasOwnImage) {
+      paths.addAll(List.of("Dockerfile", "hello.py"));
+    }
+    return paths;
+  }
+
+  private String render(String path) {
+    String name = Path.of(path).getFileName() + ".mustache";
+    try (InputStream template = Objects.requireNonNull(Project.class.getResourceAsStream(name), name)) {
+      return TEMPLATES.compile(new String(template.readAllBytes(), UTF_8)).execute(values());
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private Map<String, Object> values() {
+    boolean isArm = get(Question.ARCHITECTURE).equals("arm64");
+    Map<String, Object> values = new HashMap<>();
+    answers.forEach((question, answer) -> values.put(question.key(), answer));
+    values.put("production", isForProduction());
+    values.put("nodes", isForProduction() ? 2 : 1);
+    values.put("arm", isArm);
+    values.put("family", isArm ? "t4g" : "t3");
+    values.put("database", get(Question.NAME).replace('-', '_'));
+    values.put("certificateKey", hasOwnCertificate() ? "certificate" : "zone");
+    return values;
+  }
+}

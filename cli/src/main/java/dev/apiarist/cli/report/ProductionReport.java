@@ -1,0 +1,85 @@
+package dev.apiarist.cli.report;
+
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+import dev.apiarist.json.Json;
+import java.util.TreeMap;
+import dev.apiarist.cli.access.Cluster;
+import java.util.Locale;
+import dev.apiarist.cli.access.MailSubscription;
+import java.util.Map;
+import java.util.Set;
+import dev.apiarist.cluster.DependencyException;
+import java.util.EnumMap;
+import dev.apiarist.status.checklist.Checklist;
+import dev.apiarist.status.checklist.Point;
+import dev.apiarist.status.checklist.Verdict;
+
+/**
+ * The result of {@code doctor --production}.
+ *
+ * @param verdicts for each point that was checked, those of its subjects
+ * @param services how many were checked
+ * @param wrongLabels the services that accept a point that does not exist
+ */
+record ProductionReport(Map<Point, Map<String, Verdict>> verdicts, long services, List<String> wrongLabels) {
+  /** Reads an answer of {@link Checklist}. A point that its version lacks is unknown. */
+  static ProductionReport read(Map<String, @Nullable Object> answer) {
+    Map<Point, Map<String, Verdict>> verdicts = new EnumMap<>(Point.class);
+    for (Point point : Point.values()) {
+      Map<String, Verdict> subjects = new TreeMap<>();
+      if (Json.at(answer, "points", point.id()) == null) {
+        subjects.put(Checklist.CLUSTER, Verdict.UNKNOWN);
+      }
+      Json.texts(Json.objectAt(answer, "points", point.id()))
+          .forEach((name, word) -> subjects.put(name, Verdict.valueOf(word.toUpperCase(Locale.ROOT))));
+      verdicts.put(point, subjects);
+    }
+    return new ProductionReport(verdicts, Json.longAt(answer, 0, "services"), Json.textsAt(answer, "wrongLabels"));
+  }
+
+  static ProductionReport of(Cluster cluster) {
+    ProductionReport report = read(cluster.checklist());
+    report.verdicts.keySet().removeAll(Set.of(Point.MAIL, Point.LOGS));
+    if (cluster.name().isEmpty()) {
+      return report;
+    }
+    Map<String, String> outputs = cluster.stack().outputs();
+    report.put(Point.LOGS, Verdict.failedIf(!outputs.containsKey("ContainerLogGroup")));
+    if (cluster.isLocal()) {
+      report.verdicts.remove(Point.HTTPS);
+    } else {
+      report.put(Point.MAIL, mail(cluster, outputs.getOrDefault("MailTopicArn", "")));
+    }
+    return report;
+  }
+
+  private static Verdict mail(Cluster cluster, String topic) {
+    try {
+      return Verdict.failedIf(topic.isEmpty() || !new MailSubscription(cluster).isConfirmed(topic));
+    } catch (DependencyException refused) {
+      return Verdict.UNKNOWN;
+    }
+  }
+
+  private void put(Point point, Verdict verdict) {
+    verdicts.put(point, new TreeMap<>(Map.of(Checklist.CLUSTER, verdict)));
+  }
+
+  void accept(Point point) {
+    verdicts.getOrDefault(point, new TreeMap<>()).replaceAll((_, it) -> it == Verdict.PASSED ? it : Verdict.ACCEPTED);
+  }
+
+  List<Point> points(Verdict verdict) {
+    return verdicts.keySet().stream().filter(it -> !subjects(it, verdict).isEmpty()).toList();
+  }
+
+  List<Point> unchecked() {
+    return Stream.of(Point.values()).filter(it -> !verdicts.containsKey(it)).toList();
+  }
+
+  List<String> subjects(Point point, Verdict verdict) {
+    return verdicts.getOrDefault(point, Map.of()).entrySet().stream().filter(it -> it.getValue() == verdict).map(Map.Entry::getKey).toList();
+  }
+}

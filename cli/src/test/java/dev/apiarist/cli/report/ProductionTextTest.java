@@ -1,0 +1,35 @@
+package dev.apiarist.cli.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import dev.apiarist.json.Json;
+import dev.apiarist.status.checklist.Verdict;
+import dev.apiarist.status.checklist.Point;
+
+class ProductionTextTest {
+  private final ProductionReport report = ProductionReport.read(Json.parseObject("""
+      {"services": 3, "points": {"health-check": {"a": "unknown"}, "https": {"a": "accepted"}, "logs": {},
+        "memory-limit": {"a": "failed", "b": "failed", "c": "failed"}, "start-first": {"b": "failed", "a": "failed"}}}
+      """));
+
+  @Test
+  void givesTheServicesTheReasonAndTheLine() {
+    assertThat(new ProductionText(report).text())
+        .contains(Point.START_FIRST.reason + "\n  failed: a, b\n  -> " + Point.START_FIRST.line)
+        .contains("failed: all 3 services", "unknown: a\n", "Accepted: https\n", "2 points failed")
+        .doesNotContain("logs:");
+  }
+
+  @Test
+  void neitherAnUnknownNorAnAcceptedPointFails() {
+    report.accept(Point.MEMORY_LIMIT);
+    report.accept(Point.START_FIRST);
+
+    assertThat(report.points(Verdict.FAILED)).isEmpty();
+  }
+
+  @Test
+  void aPointThatTheFunctionsLackHasNotPassed() {
+    assertThat(report.points(Verdict.UNKNOWN)).contains(Point.SECRETS);
+  }
+}

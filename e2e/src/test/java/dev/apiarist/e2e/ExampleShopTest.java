@@ -1,0 +1,30 @@
+package dev.apiarist.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import java.util.List;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import dev.apiarist.program.Command;
+
+/** Deploys the stack of examples/shop to its cluster. */
+@Tag("integration")
+class ExampleShopTest {
+  @Test
+  void passesTheChecklist(@TempDir Path home, @TempDir Path folder) throws IOException {
+    try (SmallCloud cloud = SmallCloud.start(home, ProductionFiles.cluster(1))) {
+      ProductionShop shop = new ProductionShop(cloud, folder);
+      shop.open().close();
+      shop.watched().awaitPasses();
+
+      Command.Result withOneManager = shop.shell().run("./apiarist doctor --production");
+
+      assertThat(withOneManager.status()).isOne();
+      assertThat(withOneManager.output()).contains("managers: {count: 3}", "3 services: 1 point failed");
+      assertThat(shop.shell().succeed("./apiarist doctor --production --accept managers")).doesNotContain("unknown");
+      assertThat(List.of("web", "worker", "db")).allSatisfy(it -> assertThat(shop.watched().problems("shop_" + it)).isEmpty());
+    }
+  }
+}

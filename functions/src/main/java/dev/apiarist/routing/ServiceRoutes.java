@@ -1,0 +1,26 @@
+package dev.apiarist.routing;
+
+import dev.apiarist.cluster.Service;
+import java.util.List;
+import java.util.HashSet;
+
+/** Answers questions about the routes that HAProxy would have for a service. */
+public final class ServiceRoutes {
+  private ServiceRoutes() {}
+
+  public static boolean exist(Service service) {
+    return !of(service).isEmpty();
+  }
+
+  public static boolean allowPlainHttp(Service service) {
+    return of(service).stream().anyMatch(it -> !it.port().equals("443") && !it.backend().requiresHttps());
+  }
+
+  private static List<HttpRoute> of(Service service) {
+    try {
+      return HttpRoute.of(service, new HashSet<>());
+    } catch (IllegalArgumentException refused) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package dev.apiarist.snapshot;
+
+import java.util.EnumSet;
+import java.util.List;
+import dev.apiarist.json.Json;
+import java.util.Set;
+import java.util.regex.Pattern;
+import dev.apiarist.cluster.Service.Trait;
+
+/** Reads the {@link Trait}s of a {@code ContainerSpec}. */
+final class TraitReader {
+  private static final Pattern NET_RAW = Pattern.compile("(?i)(CAP_)?NET_RAW");
+
+  /** A path, a template and a switch are no passwords. */
+  private static final Pattern PASSWORD = Pattern.compile(
+      "(?i)[^=]*(PASSWORD|PASSWD|_PASS|SECRET|TOKEN|(SECRET|ACCESS|API)_KEY(_BASE)?)=(?!/|\\{\\{|(yes|no|true|false|0|1)?$)"
+          + "|[^=]*+=[\\w+:]{1,40}//[^/:@\\s]*+:[^/@\\s]++@");
+
+  private TraitReader() {}
+
+  static Set<Trait> read(Object container) {
+    Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    if (IdleConnectionReader.isDatabase(container)) {
+      traits.add(Trait.DATABASE);
+    }
+    if (dropsNetRaw(container)) {
+      traits.add(Trait.DROPS_NET_RAW);
+    }
+    if (Json.textsAt(container, "Healthcheck", "Test").indexOf("NONE") == 0) {
+      traits.add(Trait.HEALTH_CHECK_OFF);
+    }
+    if (Json.textsAt(container, "Env").stream().anyMatch(it -> PASSWORD.matcher(it).lookingAt())) {
+      traits.add(Trait.PASSWORD_IN_VARIABLE);
+    }
+    return traits;
+  }
+
+  /** Follows {@code TweakCapabilities} in moby's oci/caps/utils.go. */
+  private static boolean dropsNetRaw(Object container) {
+    List<String> added = Json.textsAt(container, "CapabilityAdd");
+    List<String> dropped = Json.textsAt(container, "CapabilityDrop");
+    boolean isNamed = dropped.stream().anyMatch(NET_RAW.asMatchPredicate());
+    if (added.contains("ALL")) {
+      return isNamed;
+    }
+    return (isNamed || dropped.contains("ALL")) && added.stream().noneMatch(NET_RAW.asMatchPredicate());
+  }
+}

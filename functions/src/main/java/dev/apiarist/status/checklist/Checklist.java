@@ -1,0 +1,69 @@
+package dev.apiarist.status.checklist;
+
+import dev.apiarist.cluster.Service;
+import org.jspecify.annotations.Nullable;
+import dev.apiarist.json.Json;
+import java.util.stream.Stream;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import dev.apiarist.cluster.StackDeployment;
+import java.util.Set;
+import java.util.List;
+import dev.apiarist.settings.ServiceRole;
+import dev.apiarist.cluster.Node;
+import java.util.Optional;
+import dev.apiarist.cluster.SwarmState;
+import java.util.TreeMap;
+import java.util.Map;
+
+/**
+ * Checks the points that a swarm shows. The CLI adds those that only AWS knows.
+ *
+ * @param roles those of the cluster; absent if Apiarist does not run the swarm
+ */
+public record Checklist(SwarmState swarm, Optional<List<ServiceRole>> roles, Instant now) {
+  /** The subject of a point that is about no service. No service can have this name. */
+  public static final String CLUSTER = "the cluster";
+
+  /** Their files are not the user's. */
+  private static final Set<String> BUNDLED_STACKS = Set.of("ingress", "monitoring", "example");
+
+  /** Under {@code points}, each point has the verdicts of the subjects that have not passed. */
+  public Map<String, @Nullable Object> report() {
+    List<Service> services = swarm.services().stream().filter(this::isChecked).toList();
+    ServiceChecks checks = new ServiceChecks(swarm, roles, now);
+    Map<String, Object> points = new LinkedHashMap<>();
+    for (Point point : Point.values()) {
+      Map<String, String> verdicts = new TreeMap<>();
+      if (point == Point.MANAGERS) {
+        verdicts.put(CLUSTER, managers().word());
+      }
+      services.forEach(it -> verdicts.put(it.name(), unlessAccepted(checks.check(point, it), point, it).word()));
+      verdicts.values().removeIf(Verdict.PASSED.word()::equals);
+      points.put(point.id(), verdicts);
+    }
+    return Json.object(
+        "status", "OK",
+        "services", (long) services.size(),
+        "points", points,
+        "wrongLabels", services.stream().filter(it -> accepted(it).anyMatch(Optional::isEmpty)).map(Service::name).sorted().toList());
+  }
+
+  private boolean isChecked(Service service) {
+    String stack = service.labels().getOrDefault(StackDeployment.NAMESPACE, "");
+    return !service.isOneOff() && !(roles.isPresent() && BUNDLED_STACKS.contains(stack));
+  }
+
+  private Verdict managers() {
+    List<String> zones = swarm.nodes().stream().filter(it -> it.role() == Node.Role.MANAGER).map(Node::zone).toList();
+    return zones.size() >= 3 && zones.contains("") ? Verdict.UNKNOWN : Verdict.failedIf(Set.copyOf(zones).size() < 3);
+  }
+
+  private static Verdict unlessAccepted(Verdict verdict, Point point, Service service) {
+    return verdict != Verdict.PASSED && accepted(service).anyMatch(Optional.of(point)::equals) ? Verdict.ACCEPTED : verdict;
+  }
+
+  private static Stream<Optional<Point>> accepted(Service service) {
+    return Stream.of(service.label("accept").orElse("").split("[,\\s]+", -1)).filter(it -> !it.isEmpty()).map(Point::read);
+  }
+}

@@ -1,0 +1,5 @@
+/** The checklist of {@code doctor --production}. */
+@NullMarked
+package dev.apiarist.status.checklist;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,121 @@
+package dev.apiarist.status.checklist;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.apiarist.settings.Section;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import dev.apiarist.cluster.SwarmState;
+import java.io.IOException;
+import java.nio.file.Files;
+import dev.apiarist.settings.ServiceRole;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.apiarist.snapshot.SwarmReader;
+import java.util.stream.Collectors;
+import java.nio.file.Path;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.time.Instant;
+import java.util.regex.Matcher;
+import dev.apiarist.json.Json;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.List;
+import dev.apiarist.cluster.Node;
+import java.util.stream.IntStream;
+
+class ChecklistTest {
+  private static final String WEB = """
+      {"ID": "s", "Endpoint": {"VirtualIPs": [{"Addr": "10.0.1.2/24"}]},
+       "Spec": {"Name": "app", "Mode": {"Replicated": {"Replicas": 2}}, "UpdateConfig": {"Order": "start-first"},
+         "Labels": {"apiarist.port": "80", "apiarist.servicePath": "/", "apiarist.httpsOnly": "true", "apiarist.errorAlarm": "2%", "a": "b"},
+         "TaskTemplate": {"RestartPolicy": {"Condition": "any"}, "Placement": {"Constraints": []},
+           "Resources": {"Limits": {"MemoryBytes": 9}, "Reservations": {"NanoCPUs": 1, "MemoryBytes": 1}},
+           "ContainerSpec": {"Image": "app:1", "Env": ["A=b"], "CapabilityDrop": ["CAP_NET_RAW"], "CapabilityAdd": ["CAP_KILL"],
+             "Healthcheck": {"Test": ["CMD"]}, "StopGracePeriod": 60000000000, "Mounts": [{"Type": "tmpfs", "Source": "/srv", "Target": "/files"}]}}}}
+      """;
+  private static final String NODE = """
+      {"ID": "%s", "Spec": {"Role": "manager", "Availability": "active",
+        "Labels": {"apiarist.zone": "%s", "apiarist.group": "web", "apiarist.purchase": "spot"}}, "Status": {"State": "ready"}}
+      """;
+  private static final List<ServiceRole> ROLES = ServiceRole.readAll(Section.lenient("", Json.parseObject("{\"roles\": {\"orders\": {}}}")));
+
+  /** Each row changes a service that passes. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      A=b -> A=c | ''
+      A=b -> DB_PASSWORD=x | secrets failed
+      A=b -> URL=postgres://a:b@db/a | secrets failed
+      A=b -> DB_PASSWORD_FILE=x", "TOKEN=/run/secrets/a", "ALLOW_EMPTY_PASSWORD=yes", "URL=http://db:5/a@b | ''
+      httpsOnly -> denyHttp | ''
+      "true" -> "false" | https failed
+      CAP_NET_RAW -> ALL | ''
+      CAP_NET_RAW -> ALL; CAP_KILL -> NET_RAW | net-raw failed
+      CAP_NET_RAW -> CAP_MKNOD; [] -> ["node.labels.apiarist.group == data"] | ''
+      "CMD" -> "NONE" | health-check failed
+      ["CMD"] -> null | health-check unknown
+      "Replicas": 2 -> "Replicas": 1 | replicas failed
+      "a": "b" -> "apiarist.scaleMin": "1" | replicas failed
+      start-first -> stop-first | start-first failed
+      Limits -> Other | memory-limit failed
+      NanoCPUs -> Other | reservations failed
+      errorAlarm -> other | error-alarm failed
+      apiarist.port -> apiarist.queue | grace-period failed
+      apiarist.port -> apiarist.queue; 600 -> 610 | ''
+      apiarist.port -> apiarist.cron; any -> none; "Replicas": 2 -> "Replicas": 0 | time-limit failed
+      tmpfs -> volume; start-first -> stop-first; "Replicas": 2 -> "Replicas": 1 | local-data failed, spot failed
+      tmpfs -> bind; [] -> ["node.labels.apiarist.purchase != spot"] | local-data unknown
+      /files -> /var/lib/mysql | pinned-image failed, idle-connections failed
+      /files -> /var/lib/mysql; app:1 -> app:1@sha256:1; Addr -> Other | ''
+      Limits -> Other; NanoCPUs -> Other; "a": "b" -> "apiarist.accept": "https, Memory-Limit" | memory-limit accepted, reservations failed
+      Limits -> Other; "a": "b" -> "com.docker.stack.namespace": "ingress" | ''
+      """)
+  void judgesAService(String changes, String verdicts) {
+    String service = WEB;
+    for (String change : changes.split("; ", -1)) {
+      String[] texts = change.split(" -> ", 2);
+      assertThat(service).contains(texts[0]);
+      service = service.replace(texts[0], texts[1]);
+    }
+
+    assertThat(verdicts(report(service, "a", "b", "c"))).isEqualTo(verdicts);
+  }
+
+  @Test
+  void wantsManagersInThreeZones() {
+    assertThat(verdicts(report(WEB, "a", "b", "b"))).isEqualTo("managers failed");
+    assertThat(verdicts(report(WEB, ""))).isEqualTo("managers failed");
+    assertThat(verdicts(report(WEB, "", "", ""))).isEqualTo("managers unknown");
+  }
+
+  @Test
+  void namesAServiceThatAcceptsAnUnknownPoint() {
+    assertThat(report(WEB.replace("\"a\":", "\"apiarist.accept\":"))).containsEntry("wrongLabels", List.of("app"));
+  }
+
+  @Test
+  void theManualListsEachPoint() throws IOException {
+    Path page = Path.of("../docs/production.md");
+    String heading = "| point | what must hold | the line to add |\n| --- | --- | --- |\n";
+    String table = Stream.of(Point.values())
+        .map(it -> "| `%s` | %s %s | `%s` |\n".formatted(it.id(), it.rule, it.reason, it.line))
+        .collect(Collectors.joining("", heading, "\n"));
+    if (Boolean.getBoolean("docs.generate")) {
+      Files.writeString(page, Files.readString(page).replaceFirst(Pattern.quote(heading) + "(\\|.*\n)*\n", Matcher.quoteReplacement(table)));
+    }
+
+    assertThat(page).content().as("Generate the table with -Ddocs.generate=true").contains(table);
+  }
+
+  private static Map<String, @Nullable Object> report(String service, String... zones) {
+    List<Node> nodes = IntStream.range(0, zones.length).mapToObj(it -> SwarmReader.readNode(Json.parse(NODE.formatted(it, zones[it])))).toList();
+    SwarmState swarm = new SwarmState(nodes, List.of(SwarmReader.readService(Json.parse(service))), List.of(), List.of(), List.of());
+    return new Checklist(swarm, Optional.of(ROLES), Instant.EPOCH).report();
+  }
+
+  private static String verdicts(Map<String, @Nullable Object> report) {
+    return Json.objectAt(report, "points").entrySet().stream()
+        .flatMap(point -> Json.objectAt(point.getValue()).values().stream().map(it -> point.getKey() + " " + it))
+        .collect(Collectors.joining(", "));
+  }
+}
