@@ -79,6 +79,7 @@ await_turn() {
 leave() {
   trap '' TERM USR1
   await_turn
+  # The last process has no newer one to pass requests to: see LongConnections.java.
   sed 's/^  monitor-uri.*/&\n  monitor fail if TRUE/; s/^\(  acl has_successor\) .*/\1 always_false/' routes.cfg >haproxy.cfg
   port="$(sed -n '/^  bind/{s/.*://p;q;}' haproxy.cfg)"
   for _ in 1 2 3 4 5 6 7 8 9 10; do # HAProxy ignores the signal while it starts or reloads

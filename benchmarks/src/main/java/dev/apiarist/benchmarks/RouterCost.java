@@ -1,5 +1,7 @@
 package dev.apiarist.benchmarks;
 
+import java.util.stream.Collectors;
+import java.util.HashMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.cluster.Service;
@@ -29,9 +31,10 @@ public final class RouterCost {
   private static final String TASK = "127.0.0.1:18081";
   private static final Pattern REQUESTS = Pattern.compile("(\\d+) requests in");
 
-  /** As in stacks/ingress/entrypoint.sh. */
-  private static final Map<String, String> VARIABLES =
-      Map.of("DRAIN_SECONDS", "3600", "BUFFER_BYTES", "40960", "MAX_HEADERS", "256");
+  /** One such route makes the router normalize every path. */
+  private static final Map<String, String> GUARD = Map.of("apiarist.servicePath", "/admin", "apiarist.users", "ann:x");
+
+  private static final Path ENTRY_POINT = Path.of(System.getenv().getOrDefault("APIARIST_HOME", "."), "stacks/ingress/entrypoint.sh");
 
   private static final String PLAIN =
       """
@@ -49,38 +52,39 @@ public final class RouterCost {
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
     double[] one = new double[ROUNDS];
+    double[] guarded = new double[ROUNDS];
     double[] many = new double[ROUNDS];
     try (Haproxy _ = Haproxy.start(PLAIN.formatted(TASK, "http-request return status 200"))) {
       for (int round = 0; round < ROUNDS; round++) {
         double plain = nanosPerRequest(PLAIN.formatted(ROUTER, "server task " + TASK));
-        one[round] = nanosPerRequest(routes(0)) / plain;
-        many[round] = nanosPerRequest(routes(200)) / plain;
+        one[round] = nanosPerRequest(routes(0, Map.of())) / plain;
+guarded[round] = nanosPerRequest(routes(1, GUARD)) / plain;
+        many[round] = nanosPerRequest(routes(200, Map.of())) / plain;
       }
     }
     System.out.printf(
         Locale.ROOT,
-        "CPU per request, against plain HAProxy: %.2f with one route (limit %.1f), %.2f behind 200 others%n",
+        "CPU per request, against plain HAProxy: %.2f with one route (limit %.1f), %.2f behind a guarded path, %.2f behind 200 others%n",
         median(one),
         LIMIT,
-        median(many));
+median(guarded), median(many));
     System.exit(median(one) <= LIMIT ? 0 : 1);
   }
 
   /** The measured route comes last, because it has the shortest host. */
-  private static String routes(int others) {
+  private static String routes(int others, Map<String, String> theirLabels) {
     List<Service> services =
-        Stream.concat(Stream.of("app"), IntStream.range(0, others).mapToObj(it -> "other" + it))
-            .map(RouterCost::service)
+Stream.concat(Stream.of(service("app", Map.of())), IntStream.range(0, others).mapToObj(it -> service("other" + it, theirLabels)))
             .toList();
     return RouterConfiguration.haproxy(services, (_, _) -> {})
         .replaceAll("server-template .*", "server task " + TASK)
         .replace("bind :80\n  bind :443", "bind " + ROUTER);
   }
 
-  private static Service service(String name) {
-    return new ServiceDraft(new ServiceId(name), name)
-        .labels(Map.of("apiarist.port", "80", "apiarist.serviceDomain", name + ".test"))
-        .service();
+  private static Service service(String name, Map<String, String> more) {
+    Map<String, String> labels = new HashMap<>(more);
+    labels.putAll(Map.of("apiarist.port", "80", "apiarist.serviceDomain", name + ".test"));
+    return new ServiceDraft(new ServiceId(name), name).labels(labels).service();
   }
 
   private static double nanosPerRequest(String configuration)
@@ -107,6 +111,13 @@ public final class RouterCost {
     }
   }
 
+  private static Map<String, String> variables() throws IOException {
+    return Files.readAllLines(ENTRY_POINT).stream()
+        .filter(line -> line.startsWith("export "))
+        .flatMap(line -> Pattern.compile("(\\w+)=(\\d+)").matcher(line).results())
+        .collect(Collectors.toMap(it -> it.group(1), it -> it.group(2)));
+  }
+
   private static double median(double[] values) {
     return Arrays.stream(values).sorted().toArray()[values.length / 2];
   }
@@ -119,7 +130,7 @@ public final class RouterCost {
           configuration.replace("global\n", "global\n  nbthread 1\n"));
       ProcessBuilder command =
           new ProcessBuilder("haproxy", "-db", "-n", "500", "-f", "haproxy.cfg");
-      command.environment().putAll(VARIABLES);
+      command.environment().putAll(variables());
       Process process = command.directory(folder.toFile()).inheritIO().start();
       if (process.waitFor(Duration.ofSeconds(1))) {
         throw new IOException("HAProxy does not start");

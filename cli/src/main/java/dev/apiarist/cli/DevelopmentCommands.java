@@ -62,6 +62,7 @@ final class DevelopmentCommands {
                 "`bench plan` measures plans for up to 5,000 nodes in 512 MB. It takes seven"
                     + " minutes. See docs/plan-format.md#speed.",
                 "`bench busy` checks that the allocations of removals, reliefs and repairs grow linearly up to 5,000 nodes.",
+                "`bench router` compares the router's CPU time with plain HAProxy. It needs `wrk`.",
                 "`bench fleet` compares the daily cost of nodes in five simulated clusters. See"
                     + " docs/costs.md#what-sizes-any-saves.",
                 "`bench use [--traces FOLDER]` compares scaling by real use with models of other autoscalers. See docs/benchmarks.md.")

@@ -74,7 +74,9 @@ record HaproxyBackend(
       lines.add("cookie " + name + " insert indirect nocache httponly dynamic");
       lines.add("dynamic-cookie-key " + name);
     }
-    if (labels.isSwitchedOff("reuseConnections")) {
+    if (speaksHttp2(labels)) {
+      labels.ignore("reuseConnections", "with HTTP/2");
+    } else if (labels.isSwitchedOff("reuseConnections")) {
       lines.add("option http-server-close");
     }
     if (labels.isSwitchedOff("repeatRequests")) {
@@ -91,6 +93,8 @@ record HaproxyBackend(
       String code =
           labels.option("redirectStatus", Format.REDIRECT).map(" code "::concat).orElse("");
       limits.add("http-request redirect scheme https" + code + " if !" + IS_HTTPS);
+    } else if (!labels.has("httpsOnly")) {
+      labels.ignore("redirectStatus", "without apiarist.httpsOnly");
     }
     if (labels.isOn("denyHttp")) {
       limits.add("http-request deny if !" + IS_HTTPS);
@@ -114,10 +118,11 @@ record HaproxyBackend(
                 .option("maxConnections", Format.CONNECTIONS)
                 .map(" maxconn "::concat)
                 .orElse("");
+    // Few servers accept WebSockets over HTTP/2: https://github.com/haproxy/haproxy/issues/1364
     if (labels.isOn("sslVerifyNone")) {
-      return line + " ssl verify none" + (speaksHttp2(labels) ? " alpn h2" : "");
+      return line + " ssl verify none" + (speaksHttp2(labels) ? " alpn h2 ws h1" : "");
     }
-    return line + (speaksHttp2(labels) ? " proto h2" : "");
+    return line + (speaksHttp2(labels) ? " proto h2 ws h1" : "");
   }
 
   private static boolean speaksHttp2(RouteLabels labels) {

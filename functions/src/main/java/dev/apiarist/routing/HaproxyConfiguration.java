@@ -1,5 +1,6 @@
 package dev.apiarist.routing;
 
+import java.util.Optional;
 import static java.util.Comparator.comparingInt;
 
 import dev.apiarist.cluster.Service;
@@ -13,6 +14,8 @@ import java.util.TreeSet;
 
 /** Collects the routes of services as the configuration of HAProxy. */
 final class HaproxyConfiguration {
+  private static final String CLIENT_TIMEOUT = "\"${TIMEOUT_CLIENT-75}s\"";
+
   /** The longest path comes first, then the most specific host. */
   private static final Comparator<HttpRoute> ORDER =
       comparingInt((HttpRoute route) -> PathSpellings.normalize(route.path()).length())
@@ -57,7 +60,7 @@ final class HaproxyConfiguration {
         mode http
         balance "${BALANCE-roundrobin}"
         timeout connect 5s
-        timeout client "${TIMEOUT_CLIENT-75}s"
+        timeout client %s
         timeout server "${TIMEOUT_SERVER-75}s"
         timeout tunnel "${TIMEOUT_TUNNEL-3600}s"
         timeout queue 30s
@@ -69,7 +72,7 @@ final class HaproxyConfiguration {
         option redispatch 1
         retries 3
         retry-on conn-failure empty-response
-      """
+      """.formatted(CLIENT_TIMEOUT)
           + LongConnections.DEFAULTS
           + """
       userlist dfp_users_statistics
@@ -153,8 +156,7 @@ final class HaproxyConfiguration {
     List<HttpRoute> ordered = routes.values().stream().sorted(ORDER).toList();
     text.append(
         ordered.stream().anyMatch(HaproxyConfiguration::guardsPath) ? PathSpellings.READ : "");
-    // The last timeout counts, but the first backend.
-    ordered.reversed().forEach(route -> text.append(clientTimeout(route)));
+    text.append(clientTimeouts(ordered));
     text.append(LongConnections.PASS_ON);
     ordered.forEach(route -> text.append(rules(route)));
     text.append(NOT_FOUND).append(LongConnections.NEWEST_PROCESS);
@@ -167,12 +169,18 @@ final class HaproxyConfiguration {
     return text.toString();
   }
 
-  private static String clientTimeout(HttpRoute route) {
-    return route
-        .backend()
-        .clientTimeout()
-        .map(it -> LongConnections.clientTimeout(it, condition(route)))
-        .orElse("");
+  /** The last rule counts, so a more specific route must undo the timeout of a broader one. */
+  private static String clientTimeouts(List<HttpRoute> ordered) {
+    StringBuilder rules = new StringBuilder();
+    List<HttpRoute> broader = new ArrayList<>();
+    for (HttpRoute route : ordered.reversed()) {
+      Optional<String> own = route.backend().clientTimeout();
+      if (own.isPresent() || broader.stream().anyMatch(route::mayShareHost)) {
+        rules.append(LongConnections.clientTimeout(own.orElse(CLIENT_TIMEOUT), condition(route)));
+      }
+      own.ifPresent(_ -> broader.add(route));
+    }
+    return rules.toString();
   }
 
   private static String rules(HttpRoute route) {

@@ -101,4 +101,8 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
     }
     return routes;
   }
+
+  boolean mayShareHost(HttpRoute other) {
+    return host.endsWith(other.host.replace("*", "")) || other.host.endsWith(host.replace("*", ""));
+  }
 }

@@ -41,11 +41,12 @@ final class LongConnections {
         .endif
       """;
 
+  /** A leaving router's entry point switches {@code has_successor} off, so that name must stay. */
+  private static final String IS_PASSED_ON = "is_outdated has_successor { fc_http_major 1 }";
+
   /**
-   * After a long response, an old process can get one more request on the same connection. It no
-   * longer resolves names, so its addresses may belong to other services by then. It therefore
-   * passes the request to the newest process, unchanged. These rules must precede all others. A
-   * client with HTTP/2 is told at the reload to connect again.
+   * An old process passes late requests to the newest one, unchanged
+   * (docs/adr/0190-old-router-processes-pass-requests-on.md). These rules must precede all others.
    */
   static final String SKIP_RULES =
       """
@@ -54,20 +55,23 @@ final class LongConnections {
         .endif
         acl is_outdated stopping
         acl has_successor env(DRAIN_SECONDS) -m found
-        http-request allow if is_outdated has_successor { fc_http_major 1 }
-      """;
+        http-request allow if %s
+      """.formatted(IS_PASSED_ON);
 
   /** Must precede all routes: see {@link #SKIP_RULES}. */
-  static final String PASS_ON =
-      "  use_backend newest.process if is_outdated has_successor { fc_http_major 1 }\n";
+  static final String PASS_ON = "  use_backend newest.process if " + IS_PASSED_ON + "\n";
 
-  /** The newest process applies the timeouts, and repeats requests. */
+  /**
+   * The newest process applies the timeouts, and repeats requests. If it has left, the connection
+   * closes without an answer, as an idle one may.
+   */
   static final String NEWEST_PROCESS =
       """
       backend newest.process
-        timeout server 1h
-        timeout tunnel 1h
+        timeout server "${DRAIN_SECONDS-60}s"
+        timeout tunnel "${DRAIN_SECONDS-60}s"
         retry-on conn-failure
+        errorfile 503 /dev/null
         server newest unix@newest.sock send-proxy
       """;
 

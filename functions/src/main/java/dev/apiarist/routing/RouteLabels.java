@@ -132,6 +132,13 @@ record RouteLabels(
     return orIgnored(key, seconds, "a time such as 90s or 5m, up to 10d");
   }
 
+  /** Reports a label of this very route. A default may have an effect on another one. */
+  void ignore(String key, String when) {
+    if (!labels.getOrDefault(key + number, "").isEmpty()) {
+      ignored.add(refusal(key, "has no effect " + when).getMessage());
+    }
+  }
+
   boolean has(String key) {
     return labels.containsKey(label(key));
   }

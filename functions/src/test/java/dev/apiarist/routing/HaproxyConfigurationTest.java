@@ -69,6 +69,27 @@ class HaproxyConfigurationTest {
   }
 
   @Test
+  void keepsTheTimeoutOfAStreamFromOtherRoutes() {
+    service("rpc", "apiarist.port=80", "apiarist.serviceDomain=*.a.test", "apiarist.protocol=h2", "apiarist.timeoutServer=2s");
+    service("near", "apiarist.port=80", "apiarist.serviceDomain=near.a.test");
+    service("far", "apiarist.port=80", "apiarist.serviceDomain=far.b.test");
+
+    assertThat(haproxy().lines().filter(it -> it.contains("set-timeout client")))
+        .satisfiesExactly(
+            it -> assertThat(it).contains("client 2s", "-m end .a.test"),
+            it -> assertThat(it).contains("TIMEOUT_CLIENT", "near.a.test"));
+  }
+
+  @Test
+  void reportsLabelsThatOthersLeaveWithoutEffect() {
+    service("rpc", "apiarist.port=80", "apiarist.servicePath=/", "apiarist.protocol=h2", "apiarist.sslVerifyNone=true",
+        "apiarist.reuseConnections=false", "apiarist.redirectStatus=308");
+
+    assertThat(haproxy()).contains("ssl verify none alpn h2 ws h1");
+    assertThat(refused).singleElement().asString().contains("redirectStatus has no effect", "reuseConnections has no effect");
+  }
+
+  @Test
   void ignoresLabelsThatEarlierVersionsIgnored() {
     service(
         "web",

@@ -1,5 +1,9 @@
 package dev.apiarist.local.engine;
 
+import java.util.stream.Collectors;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.Headers;
@@ -517,6 +521,35 @@ class HaproxyTest {
   }
 
   @Test
+  void guardsRequestsOnConnectionsFromBeforeAReload() throws IOException {
+    try (Socket guest = keptConnection(port); Socket climber = keptConnection(port); Socket secure = keptConnection(tlsPort)) {
+      service("late", Map.of("com.df.servicePath", "/late", "com.df.users", "ann:x"));
+      assertThat(Polling.until(LIMIT, () -> curl(port, "/late").endsWith("401"))).isTrue();
+      int before = pulls.get();
+      assertThat(Polling.until(LIMIT, () -> pulls.get() > before)).isTrue();
+
+      assertThat(head(guest, "/late")).startsWith("HTTP/1.1 401");
+      assertThat(head(climber, "/hello/v1/../a")).startsWith("HTTP/1.1 400");
+      assertThat(head(secure, "/hello/v1")).startsWith("HTTP/1.1 200");
+      assertThat(protocol + forwarded).isEqualTo("[https][127.0.0.1] null null");
+    }
+  }
+
+  private static Socket keptConnection(int port) throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    assertThat(head(socket, "/hello/v1/fail")).as("a response without a body").startsWith("HTTP/1.1 500");
+    return socket;
+  }
+
+  /** Sends a GET with forged headers, and returns the head of its response. */
+  private static String head(Socket socket, String path) throws IOException {
+    String request = "GET " + path + " HTTP/1.1\r\nHost: a\r\n" + String.join("\r\n", FORGED) + "\r\n\r\n";
+    socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+    return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+        .lines().takeWhile(it -> !it.isEmpty()).collect(Collectors.joining("\n"));
+  }
+
+  @Test
   @Tag(SHORT_PAUSES)
   void leavesInTimeDespiteAnOpenRequest() throws IOException, InterruptedException {
     AtomicBoolean hasArrived = new AtomicBoolean();
@@ -530,6 +563,7 @@ class HaproxyTest {
     router.destroy();
 
     assertThat(router.waitFor(LIMIT)).isTrue();
+    assertThat(folder.resolve("haproxy.cfg")).content().contains("acl has_successor always_false");
   }
 
   @Test
@@ -543,8 +577,8 @@ class HaproxyTest {
             "h2",
             "apiarist.timeoutServer",
             "10m",
-            "apiarist.reuseConnections",
-            "false"));
+            "apiarist.servicePath.1", "/rpc/plain", "apiarist.protocol.1", "h1", "apiarist.reuseConnections.1", "false",
+            "apiarist.servicePath.2", "/rpc/tls", "apiarist.sslVerifyNone.2", "true"));
     Path file = Files.writeString(folder.resolve("earlier.cfg"), routes);
 
     Command.Result withoutVariables =

@@ -44,7 +44,7 @@ final class IngressLoadBalancer extends Construct {
   IngressLoadBalancer(
       Construct scope,
       IngressConfig config,
-      boolean offersHttp2,
+      Optional<Boolean> offersHttp2,
       ResourceNames resourceNames,
       IVpc vpc,
       ISecurityGroup workers) {
@@ -146,7 +146,7 @@ final class IngressLoadBalancer extends Construct {
     };
   }
 
-  private void listen(IngressConfig.Port port, boolean offersHttp2) {
+  private void listen(IngressConfig.Port port, Optional<Boolean> offersHttp2) {
     BaseNetworkListenerProps.Builder listener =
         BaseNetworkListenerProps.builder()
             .port(port.number())
@@ -158,9 +158,10 @@ final class IngressLoadBalancer extends Construct {
           .protocol(Protocol.TLS)
           .certificates(List.of(ListenerCertificate.fromArn(certificate)))
           .sslPolicy(SslPolicy.RECOMMENDED_TLS);
-      if (offersHttp2) {
-        listener.alpnPolicy(AlpnPolicy.HTTP2_PREFERRED);
-      }
+      // A listener may keep a policy that is left out. The target group stays TCP:
+      // https://docs.aws.amazon.com/elasticloadbalancing/latest/network/load-balancer-listeners.html#alpn-policies
+      // https://github.com/kubernetes-sigs/aws-load-balancer-controller/issues/2145
+      offersHttp2.ifPresent(it -> listener.alpnPolicy(it ? AlpnPolicy.HTTP2_PREFERRED : AlpnPolicy.NONE));
     }
     loadBalancer.addListener("Port" + port.number(), listener.build());
   }

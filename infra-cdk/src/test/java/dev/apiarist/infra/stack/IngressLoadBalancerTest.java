@@ -1,5 +1,7 @@
 package dev.apiarist.infra.stack;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.infra.stack.StackView.Resource;
@@ -210,12 +212,13 @@ class IngressLoadBalancerTest {
           .containsEntry("APIARIST_INGRESS_ADDRESS", name);
     }
 
-    @Test
-    void offersHttp2OnlyIfAsked() {
-      StackView stack = Stacks.of(HEAD + ", domain: example.com, zone: Z01, http2: true}}");
+    @ParameterizedTest
+ @CsvSource({"true, HTTP2Preferred", "false, None"})
+    void switchesHttp2OnAndOff(boolean isOn, String policy) {
+      StackView stack = Stacks.of(HEAD + ", domain: example.com, zone: Z01, http2: " + isOn + "}}");
 
       assertThat(stack.named(LISTENER, "Protocol", "TLS").list("AlpnPolicy"))
-          .containsExactly("HTTP2Preferred");
+          .containsExactly(policy);
       assertThat(stack.text()).containsOnlyOnce("AlpnPolicy");
     }
 
