@@ -1,7 +1,5 @@
 package dev.apiarist.benchmarks;
 
-import java.util.stream.Collectors;
-import java.util.HashMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.cluster.Service;
@@ -13,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -32,9 +32,11 @@ public final class RouterCost {
   private static final Pattern REQUESTS = Pattern.compile("(\\d+) requests in");
 
   /** One such route makes the router normalize every path. */
-  private static final Map<String, String> GUARD = Map.of("apiarist.servicePath", "/admin", "apiarist.users", "ann:x");
+  private static final Map<String, String> GUARD =
+      Map.of("apiarist.servicePath", "/admin", "apiarist.users", "ann:x");
 
-  private static final Path ENTRY_POINT = Path.of(System.getenv().getOrDefault("APIARIST_HOME", "."), "stacks/ingress/entrypoint.sh");
+  private static final Path ENTRY_POINT =
+      Path.of(System.getenv().getOrDefault("APIARIST_HOME", "."), "stacks/ingress/entrypoint.sh");
 
   private static final String PLAIN =
       """
@@ -58,7 +60,7 @@ public final class RouterCost {
       for (int round = 0; round < ROUNDS; round++) {
         double plain = nanosPerRequest(PLAIN.formatted(ROUTER, "server task " + TASK));
         one[round] = nanosPerRequest(routes(0, Map.of())) / plain;
-guarded[round] = nanosPerRequest(routes(1, GUARD)) / plain;
+        guarded[round] = nanosPerRequest(routes(1, GUARD)) / plain;
         many[round] = nanosPerRequest(routes(200, Map.of())) / plain;
       }
     }
@@ -67,14 +69,17 @@ guarded[round] = nanosPerRequest(routes(1, GUARD)) / plain;
         "CPU per request, against plain HAProxy: %.2f with one route (limit %.1f), %.2f behind a guarded path, %.2f behind 200 others%n",
         median(one),
         LIMIT,
-median(guarded), median(many));
+        median(guarded),
+        median(many));
     System.exit(median(one) <= LIMIT ? 0 : 1);
   }
 
   /** The measured route comes last, because it has the shortest host. */
   private static String routes(int others, Map<String, String> theirLabels) {
     List<Service> services =
-Stream.concat(Stream.of(service("app", Map.of())), IntStream.range(0, others).mapToObj(it -> service("other" + it, theirLabels)))
+        Stream.concat(
+                Stream.of(service("app", Map.of())),
+                IntStream.range(0, others).mapToObj(it -> service("other" + it, theirLabels)))
             .toList();
     return RouterConfiguration.haproxy(services, (_, _) -> {})
         .replaceAll("server-template .*", "server task " + TASK)

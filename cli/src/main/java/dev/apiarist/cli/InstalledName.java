@@ -1,15 +1,16 @@
 package dev.apiarist.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.OutputStream;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.util.Map;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /**
@@ -20,7 +21,8 @@ final class InstalledName extends PrintStream {
   private static final Pattern IN_ADVICE = Pattern.compile("(?<![\\w./])\\./(?=apiarist )");
 
   /** What these print is data, or comes from the user's programs. */
-  private static final Set<String> VERBATIM = Set.of("exec", "run", "snapshot", "completion", "--json");
+  private static final Set<String> VERBATIM =
+      Set.of("exec", "run", "snapshot", "completion", "--json");
 
   InstalledName(OutputStream out) {
     super(out, true, UTF_8);

@@ -1,6 +1,5 @@
 package dev.apiarist.cli;
 
-import dev.apiarist.cli.init.InitCommand;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.HttpsSettings;
@@ -14,6 +13,7 @@ import dev.apiarist.cli.deploy.ConnectCommand;
 import dev.apiarist.cli.deploy.ImageCommand;
 import dev.apiarist.cli.deploy.PreflightCommand;
 import dev.apiarist.cli.exec.ExecCommand;
+import dev.apiarist.cli.init.InitCommand;
 import dev.apiarist.cli.local.DemoCommand;
 import dev.apiarist.cli.local.DownCommand;
 import dev.apiarist.cli.local.ServeCommand;

@@ -1,13 +1,14 @@
 package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+
 import dev.apiarist.program.Command;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys the stack of examples/shop to its cluster. */
 @Tag("integration")
@@ -22,9 +23,12 @@ class ExampleShopTest {
       Command.Result withOneManager = shop.shell().run("./apiarist doctor --production");
 
       assertThat(withOneManager.status()).isOne();
-      assertThat(withOneManager.output()).contains("managers: {count: 3}", "3 services: 1 point failed");
-      assertThat(shop.shell().succeed("./apiarist doctor --production --accept managers")).doesNotContain("unknown");
-      assertThat(List.of("web", "worker", "db")).allSatisfy(it -> assertThat(shop.watched().problems("shop_" + it)).isEmpty());
+      assertThat(withOneManager.output())
+          .contains("managers: {count: 3}", "3 services: 1 point failed");
+      assertThat(shop.shell().succeed("./apiarist doctor --production --accept managers"))
+          .doesNotContain("unknown");
+      assertThat(List.of("web", "worker", "db"))
+          .allSatisfy(it -> assertThat(shop.watched().problems("shop_" + it)).isEmpty());
     }
   }
 }

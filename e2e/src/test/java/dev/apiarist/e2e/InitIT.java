@@ -1,23 +1,24 @@
 package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
+
+import dev.apiarist.cli.bundled.StackInstaller;
+import dev.apiarist.local.checkout.Checkout;
+import dev.apiarist.local.checkout.EndpointsFile;
+import dev.apiarist.local.engine.DjangoImage;
+import dev.apiarist.local.engine.Docker;
 import dev.apiarist.local.engine.ImageRegistry;
 import dev.apiarist.local.engine.PostgresImage;
-import org.junit.jupiter.api.Test;
+import dev.apiarist.program.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.HashMap;
-import dev.apiarist.local.checkout.EndpointsFile;
-import dev.apiarist.local.engine.Docker;
 import java.nio.file.Path;
-import dev.apiarist.local.checkout.Checkout;
-import java.util.Map;
+import java.util.HashMap;
 import java.util.List;
-import dev.apiarist.cli.bundled.StackInstaller;
-import dev.apiarist.program.ShellWord;
-import dev.apiarist.local.engine.DjangoImage;
+import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Installs a release, runs {@code init} in an empty folder, and then the commands that it prints.
@@ -34,14 +35,24 @@ class InitIT {
     install(home);
     OperatorShell shell = new OperatorShell(Files.createDirectory(home.resolve("shop")), variables);
 
-    List<String> commands = shell.succeed("apiarist init --worker --domain shop.example.com --zone Z1 --mail ops@example.com")
-        .lines().dropWhile(it -> !it.startsWith("Try it")).skip(1).takeWhile(it -> !it.isEmpty()).toList();
+    List<String> commands =
+        shell
+            .succeed(
+                "apiarist init --worker --domain shop.example.com --zone Z1 --mail ops@example.com")
+            .lines()
+            .dropWhile(it -> !it.startsWith("Try it"))
+            .skip(1)
+            .takeWhile(it -> !it.isEmpty())
+            .toList();
 
     assertThat(commands).hasSize(4);
     try {
-      assertThat(shell.succeed(commands.getFirst())).contains("left out here: the domain").doesNotContain("./apiarist");
+      assertThat(shell.succeed(commands.getFirst()))
+          .contains("left out here: the domain")
+          .doesNotContain("./apiarist");
       supplyImages(new Checkout(ROOT, home.resolve("apiarist")));
-      releaseTwice(it -> shell.succeed(commands.get(1) + "; " + it), commands.get(2), commands.get(3));
+      releaseTwice(
+          it -> shell.succeed(commands.get(1) + "; " + it), commands.get(2), commands.get(3));
     } finally {
       shell.succeed("apiarist down");
     }
@@ -50,14 +61,19 @@ class InitIT {
   private static void releaseTwice(UnaryOperator<String> shell, String setUp, String release) {
     assertThat(shell.apply(setUp)).contains("Stored a password");
     assertThat(shell.apply(release)).contains("The database is up to date", "as release 1");
-    assertThat(shell.apply("curl -fsS $LOAD_BALANCER")).contains("Hello from shop. This is visit 2.");
-    assertThat(shell.apply("apiarist doctor --production")).contains("on AWS: mail, https\n", "3 services: no point has failed").doesNotContain("unknown");
+    assertThat(shell.apply("curl -fsS $LOAD_BALANCER"))
+        .contains("Hello from shop. This is visit 2.");
+    assertThat(shell.apply("apiarist doctor --production"))
+        .contains("on AWS: mail, https\n", "3 services: no point has failed")
+        .doesNotContain("unknown");
     String database = shell.apply(DATABASE_TASKS);
 
     assertThat(shell.apply(setUp)).doesNotContain("Stored a password");
-    assertThat(shell.apply("sed -i s/Hello/Welcome/ hello.py; " + release)).contains("as release 2");
+    assertThat(shell.apply("sed -i s/Hello/Welcome/ hello.py; " + release))
+        .contains("as release 2");
 
-    assertThat(shell.apply("curl -fsS $LOAD_BALANCER")).contains("Welcome from shop. This is visit 4.");
+    assertThat(shell.apply("curl -fsS $LOAD_BALANCER"))
+        .contains("Welcome from shop. This is visit 4.");
     assertThat(shell.apply("docker service logs shop_worker")).contains("A job is done: Hello");
     assertThat(shell.apply(DATABASE_TASKS)).isEqualTo(database);
   }
@@ -74,7 +90,8 @@ class InitIT {
 
   /** Tests have no Docker Hub. */
   private void supplyImages(Checkout release) {
-    ImageRegistry.Address registry = StackInstaller.images(EndpointsFile.read(release).orElseThrow()).registry();
+    ImageRegistry.Address registry =
+        StackInstaller.images(EndpointsFile.read(release).orElseThrow()).registry();
     variables.put("BASE_IMAGE", DjangoImage.onThisHost());
     variables.put("POSTGRES_IMAGE", PostgresImage.publish(new Docker(), registry));
   }

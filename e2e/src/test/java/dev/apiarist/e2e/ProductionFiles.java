@@ -1,19 +1,20 @@
 package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import dev.apiarist.json.Json;
+
 import dev.apiarist.ManualPage;
-import java.util.stream.Stream;
-import java.util.List;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
-import org.snakeyaml.engine.v2.api.LoadSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The files of examples/shop, and those with which docs/secrets.md rotates its password. */
 record ProductionFiles(Map<String, String> texts) {
@@ -22,7 +23,8 @@ record ProductionFiles(Map<String, String> texts) {
   private static final String STACK = "stack.yml";
 
   /** Keeps the default, which a short useInterval would shorten. */
-  private static final String WARM_UP = """
+  private static final String WARM_UP =
+      """
       {version: "3.8", services: {web: {deploy: {labels: {apiarist.warmUp: 2m}}}}}
       """;
 
@@ -47,7 +49,9 @@ record ProductionFiles(Map<String, String> texts) {
   static ProductionFiles read() throws IOException {
     Map<String, String> texts = new HashMap<>(Map.of("warm-up.yml", WARM_UP));
     try (Stream<Path> files = Files.walk(EXAMPLE)) {
-      files.filter(Files::isRegularFile).forEach(it -> texts.put(EXAMPLE.relativize(it).toString(), Checkout.read(it)));
+      files
+          .filter(Files::isRegularFile)
+          .forEach(it -> texts.put(EXAMPLE.relativize(it).toString(), Checkout.read(it)));
     }
     for (String name : List.of("sql.yml", "open.sql", "close.sql")) {
       texts.put(name, ROTATION.file(name));
@@ -57,7 +61,8 @@ record ProductionFiles(Map<String, String> texts) {
 
   /** Step 1 of the rotation. */
   ProductionFiles withSecondSecret() {
-    return edit("  db_app: {", "  db_app_2: {labels: {apiarist.from: /shop/db-app-2}}\n  db_app: {");
+    return edit(
+        "  db_app: {", "  db_app_2: {labels: {apiarist.from: /shop/db-app-2}}\n  db_app: {");
   }
 
   /** Step 2 of the rotation. */

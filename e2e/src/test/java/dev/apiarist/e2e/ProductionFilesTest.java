@@ -1,8 +1,9 @@
 package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.apiarist.json.Json;
+
 import dev.apiarist.infra.config.ConfigReader;
+import dev.apiarist.json.Json;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

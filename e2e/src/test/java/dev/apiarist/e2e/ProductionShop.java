@@ -122,7 +122,8 @@ final class ProductionShop {
         IMAGE=%s:%s IMAGE_ENTRYPOINT='sh entry.sh' IMAGE_CMD=serve POSTGRES_IMAGE=%s QUEUE_URL=%s \
         DATA_ZONE=us-east-1a ENDPOINT_MODE=dnsrr ./apiarist stack deploy --watch 5s --timeout 4m \
         --resolve-image changed -c stack.yml -c warm-up.yml %s shop 2>&1"""
-        .formatted(repository, tag, postgres, aws.sqs().url(aws.place().nodeEndpoint(), QUEUE), options);
+        .formatted(
+            repository, tag, postgres, aws.sqs().url(aws.place().nodeEndpoint(), QUEUE), options);
   }
 
   /** The instances on which a service runs. */

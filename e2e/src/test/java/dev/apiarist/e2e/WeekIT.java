@@ -21,8 +21,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A week of production, with the files of examples/shop. The methods share one cloud, and
- * each also runs alone. {@code ./apiarist test --week} runs this class.
+ * A week of production, with the files of examples/shop. The methods share one cloud, and each also
+ * runs alone. {@code ./apiarist test --week} runs this class.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WeekIT {

@@ -73,7 +73,7 @@ public record Service(
     boolean losesIdleConnections,
     Optional<String> awsRole,
     Optional<String> misspeltRoleVariable,
- Set<Trait> traits) {
+    Set<Trait> traits) {
   public Service {
     labels = Map.copyOf(labels);
     containerLabels = Set.copyOf(containerLabels);
@@ -121,7 +121,8 @@ public record Service(
         updateConfig,
         losesIdleConnections,
         awsRole,
-        misspeltRoleVariable, traits);
+        misspeltRoleVariable,
+        traits);
   }
 
   public List<String> constraints() {

@@ -1,7 +1,5 @@
 package dev.apiarist.http;
 
-import dev.apiarist.status.checklist.Checklist;
-import java.util.Optional;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.StrictCliSnapshot;
@@ -12,6 +10,7 @@ import dev.apiarist.request.IntegerParser;
 import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
+import dev.apiarist.status.checklist.Checklist;
 import dev.apiarist.store.Decision;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -19,6 +18,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The read-only endpoints: status, checklist, decisions, plan, and the log of a failed run. */
@@ -144,7 +144,8 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
   /** {@code GET /v1/checklist}: what {@code doctor --production} finds in the swarm. */
   HttpResponse checklist() {
     try {
-      Checklist checklist = new Checklist(clients.swarm().state(), Optional.of(settings.roles()), clients.now());
+      Checklist checklist =
+          new Checklist(clients.swarm().state(), Optional.of(settings.roles()), clients.now());
       return HttpResponse.json(Json.write(checklist.report()));
     } catch (DependencyException failed) {
       return HttpResponse.nok(500, "Unable to read the swarm: " + failed.getMessage());

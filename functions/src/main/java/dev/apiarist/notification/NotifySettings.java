@@ -32,7 +32,8 @@ public record NotifySettings(
     Optional<String> email,
     NotificationFilter filter) {
   /** The pattern of {@code email}. */
-  public static final String EMAIL = "[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]+@([A-Za-z0-9-]+\\.)+[A-Za-z0-9-]+";
+  public static final String EMAIL =
+      "[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]+@([A-Za-z0-9-]+\\.)+[A-Za-z0-9-]+";
 
   /** The words that {@code kinds} accepts. */
   public static final List<String> KINDS =
@@ -55,10 +56,7 @@ public record NotifySettings(
                 "(arn:aws[a-z-]*:events:[a-z0-9-]+:\\d{12}:event-bus/)?[A-Za-z0-9._/-]{1,256}",
                 "is not the name of an event bus, such as default, or its ARN")),
         section.value(
-            "email",
-            Section.matching(
-                EMAIL,
-                "is not an address such as ops@example.com")),
+            "email", Section.matching(EMAIL, "is not an address such as ops@example.com")),
         new NotificationFilter(readResults(section), readKinds(section)));
   }
 

@@ -1,6 +1,5 @@
 package dev.apiarist.routing;
 
-import java.util.Optional;
 import static java.util.Comparator.comparingInt;
 
 import dev.apiarist.cluster.Service;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -72,7 +72,8 @@ final class HaproxyConfiguration {
         option redispatch 1
         retries 3
         retry-on conn-failure empty-response
-      """.formatted(CLIENT_TIMEOUT)
+      """
+              .formatted(CLIENT_TIMEOUT)
           + LongConnections.DEFAULTS
           + """
       userlist dfp_users_statistics

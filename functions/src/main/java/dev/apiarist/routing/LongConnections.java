@@ -56,7 +56,8 @@ final class LongConnections {
         acl is_outdated stopping
         acl has_successor env(DRAIN_SECONDS) -m found
         http-request allow if %s
-      """.formatted(IS_PASSED_ON);
+      """
+          .formatted(IS_PASSED_ON);
 
   /** Must precede all routes: see {@link #SKIP_RULES}. */
   static final String PASS_ON = "  use_backend newest.process if " + IS_PASSED_ON + "\n";

@@ -1,8 +1,8 @@
 package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
-import java.util.List;
 import java.util.HashSet;
+import java.util.List;
 
 /** Answers questions about the routes that HAProxy would have for a service. */
 public final class ServiceRoutes {
@@ -13,7 +13,8 @@ public final class ServiceRoutes {
   }
 
   public static boolean allowPlainHttp(Service service) {
-    return of(service).stream().anyMatch(it -> !it.port().equals("443") && !it.backend().requiresHttps());
+    return of(service).stream()
+        .anyMatch(it -> !it.port().equals("443") && !it.backend().requiresHttps());
   }
 
   private static List<HttpRoute> of(Service service) {

@@ -132,7 +132,8 @@ record ServiceReader(
                 updateConfig,
                 losesIdleConnections,
                 awsRole,
-                misspeltRoleVariable, traits));
+                misspeltRoleVariable,
+                traits));
   }
 
   static String templateHash(@Nullable Object service) {

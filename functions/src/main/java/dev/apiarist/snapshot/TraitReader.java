@@ -1,20 +1,21 @@
 package dev.apiarist.snapshot;
 
+import dev.apiarist.cluster.Service.Trait;
+import dev.apiarist.json.Json;
 import java.util.EnumSet;
 import java.util.List;
-import dev.apiarist.json.Json;
 import java.util.Set;
 import java.util.regex.Pattern;
-import dev.apiarist.cluster.Service.Trait;
 
 /** Reads the {@link Trait}s of a {@code ContainerSpec}. */
 final class TraitReader {
   private static final Pattern NET_RAW = Pattern.compile("(?i)(CAP_)?NET_RAW");
 
   /** A path, a template and a switch are no passwords. */
-  private static final Pattern PASSWORD = Pattern.compile(
-      "(?i)[^=]*(PASSWORD|PASSWD|_PASS|SECRET|TOKEN|(SECRET|ACCESS|API)_KEY(_BASE)?)=(?!/|\\{\\{|(yes|no|true|false|0|1)?$)"
-          + "|[^=]*+=[\\w+:]{1,40}//[^/:@\\s]*+:[^/@\\s]++@");
+  private static final Pattern PASSWORD =
+      Pattern.compile(
+          "(?i)[^=]*(PASSWORD|PASSWD|_PASS|SECRET|TOKEN|(SECRET|ACCESS|API)_KEY(_BASE)?)=(?!/|\\{\\{|(yes|no|true|false|0|1)?$)"
+              + "|[^=]*+=[\\w+:]{1,40}//[^/:@\\s]*+:[^/@\\s]++@");
 
   private TraitReader() {}
 
@@ -43,6 +44,7 @@ final class TraitReader {
     if (added.contains("ALL")) {
       return isNamed;
     }
-    return (isNamed || dropped.contains("ALL")) && added.stream().noneMatch(NET_RAW.asMatchPredicate());
+    return (isNamed || dropped.contains("ALL"))
+        && added.stream().noneMatch(NET_RAW.asMatchPredicate());
   }
 }

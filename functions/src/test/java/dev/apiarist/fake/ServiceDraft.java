@@ -332,6 +332,7 @@ public final class ServiceDraft {
         updateConfig,
         false,
         awsRole,
-        Optional.empty(), Set.of());
+        Optional.empty(),
+        Set.of());
   }
 }

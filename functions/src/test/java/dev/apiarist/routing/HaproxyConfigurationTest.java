@@ -70,7 +70,12 @@ class HaproxyConfigurationTest {
 
   @Test
   void keepsTheTimeoutOfAStreamFromOtherRoutes() {
-    service("rpc", "apiarist.port=80", "apiarist.serviceDomain=*.a.test", "apiarist.protocol=h2", "apiarist.timeoutServer=2s");
+    service(
+        "rpc",
+        "apiarist.port=80",
+        "apiarist.serviceDomain=*.a.test",
+        "apiarist.protocol=h2",
+        "apiarist.timeoutServer=2s");
     service("near", "apiarist.port=80", "apiarist.serviceDomain=near.a.test");
     service("far", "apiarist.port=80", "apiarist.serviceDomain=far.b.test");
 
@@ -82,11 +87,20 @@ class HaproxyConfigurationTest {
 
   @Test
   void reportsLabelsThatOthersLeaveWithoutEffect() {
-    service("rpc", "apiarist.port=80", "apiarist.servicePath=/", "apiarist.protocol=h2", "apiarist.sslVerifyNone=true",
-        "apiarist.reuseConnections=false", "apiarist.redirectStatus=308");
+    service(
+        "rpc",
+        "apiarist.port=80",
+        "apiarist.servicePath=/",
+        "apiarist.protocol=h2",
+        "apiarist.sslVerifyNone=true",
+        "apiarist.reuseConnections=false",
+        "apiarist.redirectStatus=308");
 
     assertThat(haproxy()).contains("ssl verify none alpn h2 ws h1");
-    assertThat(refused).singleElement().asString().contains("redirectStatus has no effect", "reuseConnections has no effect");
+    assertThat(refused)
+        .singleElement()
+        .asString()
+        .contains("redirectStatus has no effect", "reuseConnections has no effect");
   }
 
   @Test

@@ -1,9 +1,8 @@
 package dev.apiarist.cli.access;
 
-import dev.apiarist.status.checklist.Checklist;
-import dev.apiarist.cluster.ErrorCode;
-import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.aws.AwsClients;
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.cluster.port.SwarmClient;
@@ -12,6 +11,7 @@ import dev.apiarist.infra.stack.ResourceNames;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.snapshot.ClusterSnapshot;
+import dev.apiarist.status.checklist.Checklist;
 import dev.apiarist.store.LeaseStore;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -172,7 +172,8 @@ public final class Cluster {
         throw failed;
       }
       token = token("alert-token");
-      System.err.println("apiarist: using the alert token, because you may not read the webhook token. It shows all but the output of failed jobs");
+      System.err.println(
+          "apiarist: using the alert token, because you may not read the webhook token. It shows all but the output of failed jobs");
     }
     return WebhookClient.of(Map.of("WEBHOOK_URL", url, "WEBHOOK_TOKEN", token));
   }
@@ -205,7 +206,9 @@ public final class Cluster {
   /** The verdicts of {@link Checklist}. */
   public Map<String, @Nullable Object> checklist() {
     if (isForeign()) {
-      return new Checklist(DockerCommandTransport.connect().state(), Optional.empty(), Instant.now()).report();
+      return new Checklist(
+              DockerCommandTransport.connect().state(), Optional.empty(), Instant.now())
+          .report();
     }
     try (WebhookClient webhook = webhook()) {
       return webhook.checklist();

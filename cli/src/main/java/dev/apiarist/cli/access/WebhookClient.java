@@ -140,7 +140,8 @@ public final class WebhookClient implements AutoCloseable {
         throw new CommandException("the proxy needs a user and a password in HTTPS_PROXY");
       }
       if (answer.statusCode() == 404 && pathAndQuery.equals(CHECKLIST)) {
-        throw new CommandException("the cluster's functions have no checklist yet: update them with ./apiarist deploy");
+        throw new CommandException(
+            "the cluster's functions have no checklist yet: update them with ./apiarist deploy");
       }
       String body = body(answer);
       // Lambda gives this answer for a function that did not return.

@@ -5,10 +5,7 @@ import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.Alertmanager;
 import dev.apiarist.local.engine.Docker;
-import dev.apiarist.store.Decision;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
-import java.util.Locale;
 
 /** Runs the demos on a started local cloud. */
 public record Demo(Checkout checkout, Terminal terminal, Docker docker, InstantSource clock) {

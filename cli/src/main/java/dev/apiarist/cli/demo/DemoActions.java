@@ -26,10 +26,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine;
 
 /** The changes that the demos make to the cluster, with the tools of a user: docker and alerts. */
@@ -87,7 +85,8 @@ final class DemoActions {
 
   /** Asks for one node less. */
   void fireAlert(Alertmanager alertmanager) {
-    Map<String, String> labels = Map.of("alertname", "ClusterLoad", "scale", "down", "type", "node");
+    Map<String, String> labels =
+        Map.of("alertname", "ClusterLoad", "scale", "down", "type", "node");
     alertmanager.post(List.of(Alert.firing(labels, Instant.now())));
   }
 

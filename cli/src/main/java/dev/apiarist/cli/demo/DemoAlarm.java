@@ -8,17 +8,19 @@ record DemoAlarm(Endpoints cloud) {
   private static final String NAME = "web-busy";
 
   void raise() {
-    call("PutMetricAlarm", Map.of(
-        "AlarmName", NAME,
-        "AlarmDescription", "apiarist: scale=up type=node group=" + ClusterChecks.WEB,
-        "AlarmActions.member.1", cloud.output("AlarmTopicArn"),
-        "Namespace", "AWS/EC2",
-        "MetricName", "CPUUtilization",
-        "Statistic", "Average",
-        "Period", "300",
-        "EvaluationPeriods", "1",
-        "Threshold", "80",
-        "ComparisonOperator", "GreaterThanThreshold"));
+    call(
+        "PutMetricAlarm",
+        Map.of(
+            "AlarmName", NAME,
+            "AlarmDescription", "apiarist: scale=up type=node group=" + ClusterChecks.WEB,
+            "AlarmActions.member.1", cloud.output("AlarmTopicArn"),
+            "Namespace", "AWS/EC2",
+            "MetricName", "CPUUtilization",
+            "Statistic", "Average",
+            "Period", "300",
+            "EvaluationPeriods", "1",
+            "Threshold", "80",
+            "ComparisonOperator", "GreaterThanThreshold"));
     setState("ALARM");
   }
 

@@ -15,7 +15,8 @@ record RollbackSteps(ClusterProbe cluster, DemoActions actions, ClusterChecks ch
   private static final String LICENSED = "rollback_licensed";
 
   void upgradeANodeThatAServiceNeeds() {
-    checks.heading("8. An upgrade that is meant to stop: a service needs a file that only the old worker has");
+    checks.heading(
+        "8. An upgrade that is meant to stop: a service needs a file that only the old worker has");
     // Tasks that can move would have to pass the watch, which takes a minute.
     actions.removeServices(DemoSteps.EDGE, DemoSteps.HELLO);
     InstanceId worker = cluster.inService(ClusterChecks.WEB).iterator().next();

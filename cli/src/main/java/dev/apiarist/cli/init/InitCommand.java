@@ -1,20 +1,20 @@
 package dev.apiarist.cli.init;
 
 import dev.apiarist.cli.access.CommandException;
-import java.util.concurrent.Callable;
+import dev.apiarist.local.checkout.Checkout;
+import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import dev.apiarist.local.checkout.Checkout;
-import java.util.Optional;
-import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.EnumMap;
-import java.io.Console;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Parameters;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Writes the files of a new project. */
 @Command(
@@ -26,7 +26,10 @@ import picocli.CommandLine.Command;
       "See docs/first-application.md."
     })
 public final class InitCommand implements Callable<Integer> {
-  @Parameters(arity = "0..1", paramLabel = "FOLDER", description = "The project's folder (default: the current folder).")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "FOLDER",
+      description = "The project's folder (default: the current folder).")
   private Path folder = Path.of("");
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -67,13 +70,16 @@ public final class InitCommand implements Callable<Integer> {
   private Map<Question, String> flags() {
     Map<Question, String> flags = new EnumMap<>(Question.class);
     for (Question question : Question.values()) {
-      Optional.<String>ofNullable(spec.findOption(question.flag()).getValue()).ifPresent(it -> flags.put(question, it));
+      Optional.<String>ofNullable(spec.findOption(question.flag()).getValue())
+          .ifPresent(it -> flags.put(question, it));
     }
     return flags;
   }
 
   private static Optional<UnaryOperator<String>> user() {
-    return Optional.ofNullable(System.console()).filter(Console::isTerminal).map(console -> question -> ask(console, question));
+    return Optional.ofNullable(System.console())
+        .filter(Console::isTerminal)
+        .map(console -> question -> ask(console, question));
   }
 
   private static String ask(Console console, String question) {

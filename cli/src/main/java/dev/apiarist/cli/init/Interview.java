@@ -1,10 +1,10 @@
 package dev.apiarist.cli.init;
 
 import dev.apiarist.cli.access.CommandException;
-import java.util.Optional;
-import java.util.Map;
 import dev.apiarist.cluster.Excerpt;
 import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -12,7 +12,8 @@ import java.util.function.UnaryOperator;
  *
  * @param user shows a question, and returns the typed line. Empty without a terminal
  */
-record Interview(Map<Question, String> flags, Defaults defaults, Optional<UnaryOperator<String>> user) {
+record Interview(
+    Map<Question, String> flags, Defaults defaults, Optional<UnaryOperator<String>> user) {
   /**
    * @throws CommandException for a wrong flag, before the first question
    */
@@ -22,7 +23,11 @@ record Interview(Map<Question, String> flags, Defaults defaults, Optional<UnaryO
     for (Question question : Question.values()) {
       if (!answers.containsKey(question)) {
         boolean isNeedless = question == Question.ZONE && "".equals(answers.get(Question.DOMAIN));
-        answers.put(question, user.isEmpty() || isNeedless ? readFlag(question, defaults.of(question)) : ask(question, user.get()));
+        answers.put(
+            question,
+            user.isEmpty() || isNeedless
+                ? readFlag(question, defaults.of(question))
+                : ask(question, user.get()));
       }
       if (question == Question.ZONE) {
         requireCertificate(answers);
@@ -35,7 +40,9 @@ record Interview(Map<Question, String> flags, Defaults defaults, Optional<UnaryO
     try {
       return question.read(answer);
     } catch (IllegalArgumentException wrong) {
-      throw new CommandException("%s '%s': %s".formatted(question.flag(), Excerpt.printable(answer), wrong.getMessage()), wrong);
+      throw new CommandException(
+          "%s '%s': %s".formatted(question.flag(), Excerpt.printable(answer), wrong.getMessage()),
+          wrong);
     }
   }
 

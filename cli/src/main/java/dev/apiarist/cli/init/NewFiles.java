@@ -1,21 +1,24 @@
 package dev.apiarist.cli.init;
 
 import dev.apiarist.cli.access.CommandException;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.util.List;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.util.Collection;
-import java.util.Map;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 
 /** Writes all of some files into a folder, or none. It replaces no file. */
 record NewFiles(Path folder) {
   void requireAbsent(Collection<String> paths) {
-    List<String> present = paths.stream().filter(it -> Files.exists(folder.resolve(it), LinkOption.NOFOLLOW_LINKS)).toList();
+    List<String> present =
+        paths.stream()
+            .filter(it -> Files.exists(folder.resolve(it), LinkOption.NOFOLLOW_LINKS))
+            .toList();
     if (!present.isEmpty()) {
       throw new CommandException(
           "nothing was written, because the folder already has %s\n  To compare them with new files, name an empty folder: ./apiarist init FOLDER"
@@ -35,7 +38,8 @@ record NewFiles(Path folder) {
       }
     } catch (IOException failed) {
       written.forEach(it -> it.toFile().delete());
-      throw new CommandException("nothing was written: " + failed.getMessage() + cause(failed), failed);
+      throw new CommandException(
+          "nothing was written: " + failed.getMessage() + cause(failed), failed);
     }
   }
 

@@ -1,12 +1,12 @@
 package dev.apiarist.cli.init;
 
+import dev.apiarist.cli.preflight.MonthlyCost;
+import dev.apiarist.infra.config.ClusterConfig;
+import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
+import dev.apiarist.program.ShellWord;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.nio.file.Path;
-import dev.apiarist.infra.config.ClusterConfig;
-import dev.apiarist.program.ShellWord;
-import dev.apiarist.cli.preflight.MonthlyCost;
-import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 
 /**
  * What {@code init} prints at its end.
@@ -18,26 +18,40 @@ record NextSteps(Project project, Path folder, Path localEnvironment) {
   private static final int CPUS = 2;
 
   String text() {
-    return "Wrote the project %s:\n%s\n%s\n%s%s".formatted(
-        project.get(Question.NAME), String.join("\n", project.paths()).indent(2), cost(), notes(), commands());
+    return "Wrote the project %s:\n%s\n%s\n%s%s"
+        .formatted(
+            project.get(Question.NAME),
+            String.join("\n", project.paths()).indent(2),
+            cost(),
+            notes(),
+            commands());
   }
 
   private String cost() {
     ClusterConfig cluster = project.cluster();
     MonthlyCost cost = MonthlyCost.estimate(cluster);
-    int least = cluster.managers().count() + cluster.groups().stream().mapToInt(GroupConfig::min).sum();
-    int most = cluster.managers().count() + cluster.groups().stream().mapToInt(GroupConfig::max).sum();
+    int least =
+        cluster.managers().count() + cluster.groups().stream().mapToInt(GroupConfig::min).sum();
+    int most =
+        cluster.managers().count() + cluster.groups().stream().mapToInt(GroupConfig::max).sum();
     return """
         On AWS, the cluster costs about $%d a month, and $%d with all its nodes, plus traffic, logs and volumes.
         These are the prices of us-east-1. `deploy` shows those of your region before it creates anything.
         It uses %d vCPUs, and needs a quota of %d to grow and to replace nodes. A new account has 5.
-        """.formatted(Math.round(cost.minimum()), Math.round(cost.maximum()), CPUS * least, CPUS * (most + 1));
+        """
+        .formatted(
+            Math.round(cost.minimum()),
+            Math.round(cost.maximum()),
+            CPUS * least,
+            CPUS * (most + 1));
   }
 
   private String notes() {
     List<String> notes = new ArrayList<>();
     if (project.hasOwnImage()) {
-      notes.add("Your image needs sh, and bash or wget. It must listen on 0.0.0.0:%s.".formatted(project.get(Question.PORT)));
+      notes.add(
+          "Your image needs sh, and bash or wget. It must listen on 0.0.0.0:%s."
+              .formatted(project.get(Question.PORT)));
       if (project.has(Question.POSTGRES)) {
         notes.add("It gets DATABASE_URL. In stack.yml, write your own command for `migrate`.");
       }
@@ -74,7 +88,11 @@ record NextSteps(Project project, Path folder, Path localEnvironment) {
           sh deploy/setup.sh aws
           sh deploy/release.sh aws
           apiarist doctor --production --aws %4$s
-        """.formatted(isHere ? "" : "  cd " + ShellWord.quote(folder.toString()) + "\n",
-            ShellWord.quote(localEnvironment.toString()), project.get(Question.REGION), project.get(Question.NAME));
+        """
+        .formatted(
+            isHere ? "" : "  cd " + ShellWord.quote(folder.toString()) + "\n",
+            ShellWord.quote(localEnvironment.toString()),
+            project.get(Question.REGION),
+            project.get(Question.NAME));
   }
 }

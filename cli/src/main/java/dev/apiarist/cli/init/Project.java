@@ -1,20 +1,21 @@
 package dev.apiarist.cli.init;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.HashMap;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.nio.file.Path;
-import java.util.Objects;
-import java.io.IOException;
-import dev.apiarist.infra.config.ConfigReader;
-import java.util.List;
-import dev.apiarist.infra.config.ClusterConfig;
-import java.io.InputStream;
-import java.util.Map;
-import java.io.UncheckedIOException;
+
 import com.samskivert.mustache.Mustache;
+import dev.apiarist.infra.config.ClusterConfig;
+import dev.apiarist.infra.config.ConfigReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The files for a set of answers.
@@ -56,8 +57,11 @@ record Project(Map<Question, String> answers, boolean hasOwnImage) {
   }
 
   List<String> paths() {
-    List<String> paths = new ArrayList<>(List.of(CLUSTER, "stack.yml", ".github/workflows/apiarist.yml"));
-    Stream.of("settings.sh", "setup.sh", "release.sh", "aws.yml", "start.sh", "health.sh").map("deploy/"::concat).forEach(paths::add);
+    List<String> paths =
+        new ArrayList<>(List.of(CLUSTER, "stack.yml", ".github/workflows/apiarist.yml"));
+    Stream.of("settings.sh", "setup.sh", "release.sh", "aws.yml", "start.sh", "health.sh")
+        .map("deploy/"::concat)
+        .forEach(paths::add);
     if (has(Question.POSTGRES)) {
       paths.add("deploy/init.sql");
     }
@@ -72,7 +76,8 @@ record Project(Map<Question, String> answers, boolean hasOwnImage) {
 
   private String render(String path) {
     String name = Path.of(path).getFileName() + ".mustache";
-    try (InputStream template = Objects.requireNonNull(Project.class.getResourceAsStream(name), name)) {
+    try (InputStream template =
+        Objects.requireNonNull(Project.class.getResourceAsStream(name), name)) {
       return TEMPLATES.compile(new String(template.readAllBytes(), UTF_8)).execute(values());
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

@@ -1,11 +1,11 @@
 package dev.apiarist.cli.init;
 
-import java.util.Locale;
-import dev.apiarist.infra.config.IngressConfig;
-import java.util.regex.Pattern;
 import dev.apiarist.cli.access.AccountLimits;
-import dev.apiarist.notification.NotifySettings;
+import dev.apiarist.infra.config.IngressConfig;
 import dev.apiarist.infra.config.Name;
+import dev.apiarist.notification.NotifySettings;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * What {@code init} asks, in this order. Each question has a flag of its name.
@@ -28,11 +28,13 @@ enum Question {
   WORKER("Whether to add a worker for an SQS queue: yes or no", "no");
 
   /** The name is also that of a path in Parameter Store, a context, a stack and a database. */
-  private static final Pattern TAKEN = Pattern.compile(
-      "(aws|ssm|pg-).*|apiarist|default|ingress|monitoring|example|postgres|public|none|template[01]");
+  private static final Pattern TAKEN =
+      Pattern.compile(
+          "(aws|ssm|pg-).*|apiarist|default|ingress|monitoring|example|postgres|public|none|template[01]");
 
-  private static final Pattern GITHUB_ADDRESS = Pattern.compile(
-      "^(?:(?:\\w+://)?(?:[^/@]+@)?github\\.com[:/])?([\\w-]+/[\\w.-]+?)(?:\\.git)?/?$");
+  private static final Pattern GITHUB_ADDRESS =
+      Pattern.compile(
+          "^(?:(?:\\w+://)?(?:[^/@]+@)?github\\.com[:/])?([\\w-]+/[\\w.-]+?)(?:\\.git)?/?$");
 
   final String text;
 
@@ -71,17 +73,38 @@ enum Question {
       case NAME -> readName(answer);
       case SIZE -> require(lower, "small|production", "small or production");
       case REGION -> readRegion(lower);
-      case ARCHITECTURE -> require(
-          lower.replaceFirst("^linux/", "").replaceFirst("^x(86|64|86[_-]64)$", "amd64").replace("aarch64", "arm64"),
-          "amd64|arm64", "amd64 or arm64");
+      case ARCHITECTURE ->
+          require(
+              lower
+                  .replaceFirst("^linux/", "")
+                  .replaceFirst("^x(86|64|86[_-]64)$", "amd64")
+                  .replace("aarch64", "arm64"),
+              "amd64|arm64",
+              "amd64 or arm64");
       case PORT -> readPort(answer);
-      case DOMAIN -> require(lower.replaceAll("^https?://|\\.?/?$", ""), IngressConfig.DOMAIN.pattern(), "a domain such as shop.example.com");
-      case ZONE -> require(answer.replaceFirst("^/hostedzone/", ""), IngressConfig.ZONE + "|" + IngressConfig.CERTIFICATE,
-          "an ID such as Z0123456789ABC (aws route53 list-hosted-zones), or the ARN of a certificate in ACM");
+      case DOMAIN ->
+          require(
+              lower.replaceAll("^https?://|\\.?/?$", ""),
+              IngressConfig.DOMAIN.pattern(),
+              "a domain such as shop.example.com");
+      case ZONE ->
+          require(
+              answer.replaceFirst("^/hostedzone/", ""),
+              IngressConfig.ZONE + "|" + IngressConfig.CERTIFICATE,
+              "an ID such as Z0123456789ABC (aws route53 list-hosted-zones), or the ARN of a certificate in ACM");
       case MAIL -> require(answer, NotifySettings.EMAIL, "an address such as ops@example.com");
-      case GITHUB -> GITHUB_ADDRESS.matcher(require(answer, GITHUB_ADDRESS.pattern(), "a repository such as my-company/shop")).replaceFirst("$1");
-      case BRANCH -> require(answer.replaceFirst("^refs/heads/", ""), "\\w[\\w./-]{0,199}", "one branch, with only letters, digits and . _ / -");
-      case POSTGRES, WORKER -> require(lower, "y|yes|true|n|no|false", "yes or no").matches("y|yes|true") ? "yes" : "";
+      case GITHUB ->
+          GITHUB_ADDRESS
+              .matcher(
+                  require(answer, GITHUB_ADDRESS.pattern(), "a repository such as my-company/shop"))
+              .replaceFirst("$1");
+      case BRANCH ->
+          require(
+              answer.replaceFirst("^refs/heads/", ""),
+              "\\w[\\w./-]{0,199}",
+              "one branch, with only letters, digits and . _ / -");
+      case POSTGRES, WORKER ->
+          require(lower, "y|yes|true|n|no|false", "yes or no").matches("y|yes|true") ? "yes" : "";
     };
   }
 
@@ -93,8 +116,10 @@ enum Question {
   }
 
   private static String readRegion(String region) {
-    if (!AccountLimits.hasFunctionUrls(require(region, "[a-z]{2}(-[a-z]+){1,2}-\\d", "a region such as eu-central-1"))) {
-      throw new IllegalArgumentException("AWS offers no Lambda Function URLs there, and Apiarist needs them");
+    if (!AccountLimits.hasFunctionUrls(
+        require(region, "[a-z]{2}(-[a-z]+){1,2}-\\d", "a region such as eu-central-1"))) {
+      throw new IllegalArgumentException(
+          "AWS offers no Lambda Function URLs there, and Apiarist needs them");
     }
     return region;
   }

@@ -84,7 +84,9 @@ public final class CloudStarter {
         chosen.isEmpty() ? Optional.of(startExistingSwarm(network, registry)) : Optional.empty();
     ConfigurationFile configuration = chosen.orElseGet(() -> adopt(existing.orElseThrow()));
     terminal.line("synthesising the " + configuration.describe());
-    terminal.line("left out here: %s (docs/local.md#how-it-differs-from-aws)".formatted(String.join(", ", LeftOut.of(configuration.config()))));
+    terminal.line(
+        "left out here: %s (docs/local.md#how-it-differs-from-aws)"
+            .formatted(String.join(", ", LeftOut.of(configuration.config()))));
     Checkout.writePrivately(checkout.startedConfiguration(), configuration.text());
     Synth.run(checkout, checkout.startedConfiguration());
     terminal.line("starting the local cloud from the template");

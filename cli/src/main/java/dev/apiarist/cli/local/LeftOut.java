@@ -1,9 +1,9 @@
 package dev.apiarist.cli.local;
 
+import dev.apiarist.infra.config.ClusterConfig;
+import dev.apiarist.json.Json;
 import java.util.ArrayList;
 import java.util.List;
-import dev.apiarist.json.Json;
-import dev.apiarist.infra.config.ClusterConfig;
 
 /** Says which parts of a configuration have no effect in the local cloud. */
 final class LeftOut {
@@ -11,7 +11,10 @@ final class LeftOut {
 
   static List<String> of(ClusterConfig config) {
     List<String> parts = new ArrayList<>();
-    if (config.ingress().filter(it -> it.zone().isPresent() || it.certificate().isPresent()).isPresent()) {
+    if (config
+        .ingress()
+        .filter(it -> it.zone().isPresent() || it.certificate().isPresent())
+        .isPresent()) {
       parts.add("the domain and its certificate");
     }
     if (config.notifications().email().isPresent()) {

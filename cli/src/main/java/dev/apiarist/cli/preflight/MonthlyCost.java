@@ -1,16 +1,16 @@
 package dev.apiarist.cli.preflight;
 
-import java.util.HashMap;
-import dev.apiarist.infra.config.ClusterConfig;
-import dev.apiarist.local.ec2.InstanceTypes;
-import dev.apiarist.infra.config.InstanceType;
-import java.util.function.Function;
 import dev.apiarist.cluster.group.NodeTemplate;
+import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
+import dev.apiarist.infra.config.InstanceType;
 import dev.apiarist.infra.config.NetworkConfig;
+import dev.apiarist.local.ec2.InstanceTypes;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
@@ -40,7 +40,8 @@ public record MonthlyCost(double minimum, double maximum, double flowLogs, List<
 
   /** Needs no account. It has the prices of us-east-1, and ignores {@code sizes}. */
   public static MonthlyCost estimate(ClusterConfig config) {
-    Function<GroupConfig, List<String>> types = it -> it.instanceTypes().stream().map(InstanceType::value).toList();
+    Function<GroupConfig, List<String>> types =
+        it -> it.instanceTypes().stream().map(InstanceType::value).toList();
     Map<String, Double> monthly = new HashMap<>();
     for (String type : all(config, types)) {
       InstanceTypes.price(type).ifPresent(it -> monthly.put(type, it * HOURS));
@@ -55,7 +56,10 @@ public record MonthlyCost(double minimum, double maximum, double flowLogs, List<
   /**
    * @param types of a group, beginning with that of its {@code min} nodes
    */
-  private static MonthlyCost of(ClusterConfig config, Function<GroupConfig, List<String>> types, Map<String, Double> monthly) {
+  private static MonthlyCost of(
+      ClusterConfig config,
+      Function<GroupConfig, List<String>> types,
+      Map<String, Double> monthly) {
     double minimum =
         KEYS_AND_FUNCTIONS
             + NAT_GATEWAY * NetworkChecks.natGateways(config.network())

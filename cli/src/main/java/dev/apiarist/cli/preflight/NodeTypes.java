@@ -1,6 +1,5 @@
 package dev.apiarist.cli.preflight;
 
-import dev.apiarist.infra.config.ClusterConfig;
 import static dev.apiarist.cluster.group.NodeTemplate.HOURS_PER_MONTH;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
@@ -8,6 +7,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.apiarist.aws.XmlElement;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.group.CostCeiling;
+import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.infra.config.InstanceType;
 import dev.apiarist.infra.config.NodeSize;
@@ -125,7 +125,9 @@ final class NodeTypes {
             .min()
             .orElse(0);
     double ownPrice = monthly.getOrDefault(own(group).getFirst(), 0.0);
-    return budget(target.config, group, ownPrice).filter(_ -> cheapestCpu > 0).map(it -> (long) (it / cheapestCpu));
+    return budget(target.config, group, ownPrice)
+        .filter(_ -> cheapestCpu > 0)
+        .map(it -> (long) (it / cheapestCpu));
   }
 
   private Map<String, Double> readPrices() {

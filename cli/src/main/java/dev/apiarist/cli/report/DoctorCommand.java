@@ -1,29 +1,28 @@
 package dev.apiarist.cli.report;
 
-import dev.apiarist.cli.access.CommandException;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import picocli.CommandLine.TypeConversionException;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Option;
-import dev.apiarist.status.checklist.Checklist;
-import dev.apiarist.status.checklist.Point;
-import dev.apiarist.status.checklist.Verdict;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
+import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.MailSubscription;
 import dev.apiarist.cli.access.StatsOption;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.Json;
+import dev.apiarist.status.checklist.Point;
+import dev.apiarist.status.checklist.Verdict;
 import dev.apiarist.store.NodeNames;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** Shows only the problems in the status of a cluster. */
 @Command(
@@ -39,17 +38,29 @@ public final class DoctorCommand implements Callable<Integer> {
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
   @Mixin private StatsOption stats = new StatsOption();
 
-  @Option(names = "--production", description = "Check the checklist for production instead (docs/production.md#checklist). The exit status is 1 if a point fails.")
+  @Option(
+      names = "--production",
+      description =
+          "Check the checklist for production instead (docs/production.md#checklist). The exit status is 1 if a point fails.")
   private boolean production;
 
-  @Option(names = "--accept", paramLabel = "POINT", split = ",", hideParamSyntax = true, converter = PointId.class,
+  @Option(
+      names = "--accept",
+      paramLabel = "POINT",
+      split = ",",
+      hideParamSyntax = true,
+      converter = PointId.class,
       description = "With `--production`: let this point pass everywhere. Can be repeated.")
   private List<Point> accepted = new ArrayList<>();
 
   static final class PointId implements ITypeConverter<Point> {
     @Override
     public Point convert(String id) {
-      return Point.read(id).orElseThrow(() -> new TypeConversionException(id + " is not one of " + Stream.of(Point.values()).map(Point::id).toList()));
+      return Point.read(id)
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      id + " is not one of " + Stream.of(Point.values()).map(Point::id).toList()));
     }
   }
 

@@ -1,20 +1,20 @@
 package dev.apiarist.cli.report;
 
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import dev.apiarist.json.Json;
-import java.util.TreeMap;
 import dev.apiarist.cli.access.Cluster;
-import java.util.Locale;
 import dev.apiarist.cli.access.MailSubscription;
-import java.util.Map;
-import java.util.Set;
 import dev.apiarist.cluster.DependencyException;
-import java.util.EnumMap;
+import dev.apiarist.json.Json;
 import dev.apiarist.status.checklist.Checklist;
 import dev.apiarist.status.checklist.Point;
 import dev.apiarist.status.checklist.Verdict;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of {@code doctor --production}.
@@ -23,7 +23,8 @@ import dev.apiarist.status.checklist.Verdict;
  * @param services how many were checked
  * @param wrongLabels the services that accept a point that does not exist
  */
-record ProductionReport(Map<Point, Map<String, Verdict>> verdicts, long services, List<String> wrongLabels) {
+record ProductionReport(
+    Map<Point, Map<String, Verdict>> verdicts, long services, List<String> wrongLabels) {
   /** Reads an answer of {@link Checklist}. A point that its version lacks is unknown. */
   static ProductionReport read(Map<String, @Nullable Object> answer) {
     Map<Point, Map<String, Verdict>> verdicts = new EnumMap<>(Point.class);
@@ -33,10 +34,12 @@ record ProductionReport(Map<Point, Map<String, Verdict>> verdicts, long services
         subjects.put(Checklist.CLUSTER, Verdict.UNKNOWN);
       }
       Json.texts(Json.objectAt(answer, "points", point.id()))
-          .forEach((name, word) -> subjects.put(name, Verdict.valueOf(word.toUpperCase(Locale.ROOT))));
+          .forEach(
+              (name, word) -> subjects.put(name, Verdict.valueOf(word.toUpperCase(Locale.ROOT))));
       verdicts.put(point, subjects);
     }
-    return new ProductionReport(verdicts, Json.longAt(answer, 0, "services"), Json.textsAt(answer, "wrongLabels"));
+    return new ProductionReport(
+        verdicts, Json.longAt(answer, 0, "services"), Json.textsAt(answer, "wrongLabels"));
   }
 
   static ProductionReport of(Cluster cluster) {
@@ -68,7 +71,9 @@ record ProductionReport(Map<Point, Map<String, Verdict>> verdicts, long services
   }
 
   void accept(Point point) {
-    verdicts.getOrDefault(point, new TreeMap<>()).replaceAll((_, it) -> it == Verdict.PASSED ? it : Verdict.ACCEPTED);
+    verdicts
+        .getOrDefault(point, new TreeMap<>())
+        .replaceAll((_, it) -> it == Verdict.PASSED ? it : Verdict.ACCEPTED);
   }
 
   List<Point> points(Verdict verdict) {
@@ -80,6 +85,9 @@ record ProductionReport(Map<Point, Map<String, Verdict>> verdicts, long services
   }
 
   List<String> subjects(Point point, Verdict verdict) {
-    return verdicts.getOrDefault(point, Map.of()).entrySet().stream().filter(it -> it.getValue() == verdict).map(Map.Entry::getKey).toList();
+    return verdicts.getOrDefault(point, Map.of()).entrySet().stream()
+        .filter(it -> it.getValue() == verdict)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 }

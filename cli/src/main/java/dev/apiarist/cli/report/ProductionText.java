@@ -1,11 +1,10 @@
 package dev.apiarist.cli.report;
 
-import java.util.List;
-import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.autoscaling.plan.ResourceText;
-import dev.apiarist.status.checklist.Checklist;
+import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.status.checklist.Point;
 import dev.apiarist.status.checklist.Verdict;
+import java.util.List;
 
 /** Shows each point of a {@link ProductionReport} once, however many services it concerns. */
 record ProductionText(ProductionReport report) {
@@ -14,7 +13,9 @@ record ProductionText(ProductionReport report) {
     for (Point point : Point.values()) {
       String subjects = subjects(point, Verdict.FAILED) + subjects(point, Verdict.UNKNOWN);
       if (!subjects.isEmpty()) {
-        text.append("%s: %s %s\n%s%s\n".formatted(point.id(), point.rule, point.reason, subjects, advice(point)));
+        text.append(
+            "%s: %s %s\n%s%s\n"
+                .formatted(point.id(), point.rule, point.reason, subjects, advice(point)));
       }
     }
     return text
@@ -28,7 +29,8 @@ record ProductionText(ProductionReport report) {
   private String subjects(Point point, Verdict verdict) {
     List<String> names = report.subjects(point, verdict);
     boolean isAll = names.size() > 2 && names.size() == report.services();
-    return line("  " + verdict.word() + ": ", isAll ? List.of("all " + names.size() + " services") : names);
+    return line(
+        "  " + verdict.word() + ": ", isAll ? List.of("all " + names.size() + " services") : names);
   }
 
   private static String advice(Point point) {
@@ -42,7 +44,8 @@ record ProductionText(ProductionReport report) {
     if (failed.isEmpty()) {
       return checked + "no point has failed.\n";
     }
-    return checked + ResourceText.count(failed.size(), "point")
+    return checked
+        + ResourceText.count(failed.size(), "point")
         + " failed. To accept one, give a service the label apiarist.accept=POINT, or add --accept POINT.\n";
   }
 

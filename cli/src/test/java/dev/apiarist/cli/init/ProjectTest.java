@@ -1,43 +1,48 @@
 package dev.apiarist.cli.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.MethodSource;
+
+import dev.apiarist.cli.preflight.MonthlyCost;
+import dev.apiarist.json.Json;
+import dev.apiarist.local.checkout.Checkout;
+import dev.apiarist.program.Command;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.apiarist.local.checkout.Checkout;
-import dev.apiarist.json.Json;
-import java.util.Map;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import java.util.stream.Stream;
-import java.time.Duration;
-import java.util.List;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.Load;
-import dev.apiarist.cli.preflight.MonthlyCost;
-import java.util.EnumMap;
-import dev.apiarist.program.Command;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Lets the programs that read the files judge them, for every pair of answers. */
 @Tag("slow")
 class ProjectTest {
   /** Without quotes, YAML would not read some of these as text. */
-  private static final Map<Question, List<String>> VALUES = new EnumMap<>(Map.ofEntries(
-      Map.entry(Question.NAME, List.of("my-shop", "null")),
-      Map.entry(Question.SIZE, List.of("production", "small")),
-      Map.entry(Question.REGION, List.of("eu-central-1", "us-east-1")),
-      Map.entry(Question.ARCHITECTURE, List.of("amd64", "arm64")),
-      Map.entry(Question.PORT, List.of("8080", "80")),
-      Map.entry(Question.DOMAIN, List.of("", "shop.example.com")),
-      Map.entry(Question.ZONE, List.of("Z1", "arn:aws:acm:us-east-1:123456789012:certificate/1")),
-      Map.entry(Question.MAIL, List.of("", "*o'ps#{a}@example.com")),
-      Map.entry(Question.GITHUB, List.of("", "a/b")),
-      Map.entry(Question.BRANCH, List.of("main", "1.10")),
-      Map.entry(Question.POSTGRES, List.of("yes", "")),
-      Map.entry(Question.WORKER, List.of("", "yes"))));
+  private static final Map<Question, List<String>> VALUES =
+      new EnumMap<>(
+          Map.ofEntries(
+              Map.entry(Question.NAME, List.of("my-shop", "null")),
+              Map.entry(Question.SIZE, List.of("production", "small")),
+              Map.entry(Question.REGION, List.of("eu-central-1", "us-east-1")),
+              Map.entry(Question.ARCHITECTURE, List.of("amd64", "arm64")),
+              Map.entry(Question.PORT, List.of("8080", "80")),
+              Map.entry(Question.DOMAIN, List.of("", "shop.example.com")),
+              Map.entry(
+                  Question.ZONE, List.of("Z1", "arn:aws:acm:us-east-1:123456789012:certificate/1")),
+              Map.entry(Question.MAIL, List.of("", "*o'ps#{a}@example.com")),
+              Map.entry(Question.GITHUB, List.of("", "a/b")),
+              Map.entry(Question.BRANCH, List.of("main", "1.10")),
+              Map.entry(Question.POSTGRES, List.of("yes", "")),
+              Map.entry(Question.WORKER, List.of("", "yes"))));
 
-  private static final String CHECK = """
+  private static final String CHECK =
+      """
       cd "$0"
       IMAGE=a DATA_ZONE=b QUEUE_URL=c AWS_REGION=d docker stack config --compose-file stack.yml
       shellcheck --external-sources deploy/*.sh >&2
@@ -46,11 +51,15 @@ class ProjectTest {
 
   /** The numbers of two questions differ in one of four bits, and agree in the fifth. */
   static Stream<Project> everyPair() {
-    return IntStream.range(0, 10).mapToObj(row -> {
-      Map<Question, String> answers = new EnumMap<>(Question.class);
-      VALUES.forEach((question, values) -> answers.put(question, values.get(((answers.size() >> (row / 2)) + row) % 2)));
-      return new Project(answers, false);
-    });
+    return IntStream.range(0, 10)
+        .mapToObj(
+            row -> {
+              Map<Question, String> answers = new EnumMap<>(Question.class);
+              VALUES.forEach(
+                  (question, values) ->
+                      answers.put(question, values.get(((answers.size() >> (row / 2)) + row) % 2)));
+              return new Project(answers, false);
+            });
   }
 
   @ParameterizedTest
@@ -59,16 +68,27 @@ class ProjectTest {
     assertThat(project.answers()).containsOnlyKeys(Question.values());
     new NewFiles(folder).write(project.files());
 
-    Command.run(Duration.ofMinutes(1), Map.of(), List.of("sh", "-ec", CHECK, folder.toString())).required("the files");
+    Command.run(Duration.ofMinutes(1), Map.of(), List.of("sh", "-ec", CHECK, folder.toString()))
+        .required("the files");
 
     assertThat(project.cluster().cluster().value()).isEqualTo(project.get(Question.NAME));
-    assertThat(project.cluster().notifications().email().orElse("")).isEqualTo(project.get(Question.MAIL));
+    assertThat(project.cluster().notifications().email().orElse(""))
+        .isEqualTo(project.get(Question.MAIL));
     assertThat(MonthlyCost.estimate(project.cluster()).unpriced()).isEmpty();
-    assertThat(Json.at(yaml(folder, ".github/workflows/apiarist.yml"), "on", "push", "branches")).isEqualTo(List.of(project.get(Question.BRANCH)));
-    assertThat(Json.at(yaml(folder, "deploy/aws.yml"), "Resources", "Images", "Properties", "RepositoryName")).isEqualTo(project.get(Question.NAME));
+    assertThat(Json.at(yaml(folder, ".github/workflows/apiarist.yml"), "on", "push", "branches"))
+        .isEqualTo(List.of(project.get(Question.BRANCH)));
+    assertThat(
+            Json.at(
+                yaml(folder, "deploy/aws.yml"),
+                "Resources",
+                "Images",
+                "Properties",
+                "RepositoryName"))
+        .isEqualTo(project.get(Question.NAME));
   }
 
   private static Object yaml(Path folder, String name) {
-    return new Load(LoadSettings.builder().build()).loadFromString(Checkout.read(folder.resolve(name)));
+    return new Load(LoadSettings.builder().build())
+        .loadFromString(Checkout.read(folder.resolve(name)));
   }
 }

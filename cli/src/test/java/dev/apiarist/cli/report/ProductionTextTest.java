@@ -1,13 +1,17 @@
 package dev.apiarist.cli.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import dev.apiarist.json.Json;
-import dev.apiarist.status.checklist.Verdict;
 import dev.apiarist.status.checklist.Point;
+import dev.apiarist.status.checklist.Verdict;
+import org.junit.jupiter.api.Test;
 
 class ProductionTextTest {
-  private final ProductionReport report = ProductionReport.read(Json.parseObject("""
+  private final ProductionReport report =
+      ProductionReport.read(
+          Json.parseObject(
+              """
       {"services": 3, "points": {"health-check": {"a": "unknown"}, "https": {"a": "accepted"}, "logs": {},
         "memory-limit": {"a": "failed", "b": "failed", "c": "failed"}, "start-first": {"b": "failed", "a": "failed"}}}
       """));

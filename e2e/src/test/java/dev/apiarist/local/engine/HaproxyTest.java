@@ -1,9 +1,5 @@
 package dev.apiarist.local.engine;
 
-import java.util.stream.Collectors;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.net.Socket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.Headers;
@@ -21,10 +17,13 @@ import dev.apiarist.request.RequestFingerprint;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.routing.ResponseCounters;
 import dev.apiarist.routing.RouterConfiguration;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -45,6 +44,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -522,7 +522,9 @@ class HaproxyTest {
 
   @Test
   void guardsRequestsOnConnectionsFromBeforeAReload() throws IOException {
-    try (Socket guest = keptConnection(port); Socket climber = keptConnection(port); Socket secure = keptConnection(tlsPort)) {
+    try (Socket guest = keptConnection(port);
+        Socket climber = keptConnection(port);
+        Socket secure = keptConnection(tlsPort)) {
       service("late", Map.of("com.df.servicePath", "/late", "com.df.users", "ann:x"));
       assertThat(Polling.until(LIMIT, () -> curl(port, "/late").endsWith("401"))).isTrue();
       int before = pulls.get();
@@ -537,16 +539,22 @@ class HaproxyTest {
 
   private static Socket keptConnection(int port) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    assertThat(head(socket, "/hello/v1/fail")).as("a response without a body").startsWith("HTTP/1.1 500");
+    assertThat(head(socket, "/hello/v1/fail"))
+        .as("a response without a body")
+        .startsWith("HTTP/1.1 500");
     return socket;
   }
 
   /** Sends a GET with forged headers, and returns the head of its response. */
   private static String head(Socket socket, String path) throws IOException {
-    String request = "GET " + path + " HTTP/1.1\r\nHost: a\r\n" + String.join("\r\n", FORGED) + "\r\n\r\n";
+    String request =
+        "GET " + path + " HTTP/1.1\r\nHost: a\r\n" + String.join("\r\n", FORGED) + "\r\n\r\n";
     socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-    return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
-        .lines().takeWhile(it -> !it.isEmpty()).collect(Collectors.joining("\n"));
+    return new BufferedReader(
+            new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+        .lines()
+        .takeWhile(it -> !it.isEmpty())
+        .collect(Collectors.joining("\n"));
   }
 
   @Test
@@ -577,8 +585,16 @@ class HaproxyTest {
             "h2",
             "apiarist.timeoutServer",
             "10m",
-            "apiarist.servicePath.1", "/rpc/plain", "apiarist.protocol.1", "h1", "apiarist.reuseConnections.1", "false",
-            "apiarist.servicePath.2", "/rpc/tls", "apiarist.sslVerifyNone.2", "true"));
+            "apiarist.servicePath.1",
+            "/rpc/plain",
+            "apiarist.protocol.1",
+            "h1",
+            "apiarist.reuseConnections.1",
+            "false",
+            "apiarist.servicePath.2",
+            "/rpc/tls",
+            "apiarist.sslVerifyNone.2",
+            "true"));
     Path file = Files.writeString(folder.resolve("earlier.cfg"), routes);
 
     Command.Result withoutVariables =

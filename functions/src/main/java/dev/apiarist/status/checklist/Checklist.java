@@ -1,20 +1,20 @@
 package dev.apiarist.status.checklist;
 
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
-import org.jspecify.annotations.Nullable;
+import dev.apiarist.cluster.StackDeployment;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.json.Json;
-import java.util.stream.Stream;
+import dev.apiarist.settings.ServiceRole;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import dev.apiarist.cluster.StackDeployment;
-import java.util.Set;
 import java.util.List;
-import dev.apiarist.settings.ServiceRole;
-import dev.apiarist.cluster.Node;
-import java.util.Optional;
-import dev.apiarist.cluster.SwarmState;
-import java.util.TreeMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the points that a swarm shows. The CLI adds those that only AWS knows.
@@ -38,15 +38,24 @@ public record Checklist(SwarmState swarm, Optional<List<ServiceRole>> roles, Ins
       if (point == Point.MANAGERS) {
         verdicts.put(CLUSTER, managers().word());
       }
-      services.forEach(it -> verdicts.put(it.name(), unlessAccepted(checks.check(point, it), point, it).word()));
+      services.forEach(
+          it -> verdicts.put(it.name(), unlessAccepted(checks.check(point, it), point, it).word()));
       verdicts.values().removeIf(Verdict.PASSED.word()::equals);
       points.put(point.id(), verdicts);
     }
     return Json.object(
-        "status", "OK",
-        "services", (long) services.size(),
-        "points", points,
-        "wrongLabels", services.stream().filter(it -> accepted(it).anyMatch(Optional::isEmpty)).map(Service::name).sorted().toList());
+        "status",
+        "OK",
+        "services",
+        (long) services.size(),
+        "points",
+        points,
+        "wrongLabels",
+        services.stream()
+            .filter(it -> accepted(it).anyMatch(Optional::isEmpty))
+            .map(Service::name)
+            .sorted()
+            .toList());
   }
 
   private boolean isChecked(Service service) {
@@ -55,15 +64,25 @@ public record Checklist(SwarmState swarm, Optional<List<ServiceRole>> roles, Ins
   }
 
   private Verdict managers() {
-    List<String> zones = swarm.nodes().stream().filter(it -> it.role() == Node.Role.MANAGER).map(Node::zone).toList();
-    return zones.size() >= 3 && zones.contains("") ? Verdict.UNKNOWN : Verdict.failedIf(Set.copyOf(zones).size() < 3);
+    List<String> zones =
+        swarm.nodes().stream()
+            .filter(it -> it.role() == Node.Role.MANAGER)
+            .map(Node::zone)
+            .toList();
+    return zones.size() >= 3 && zones.contains("")
+        ? Verdict.UNKNOWN
+        : Verdict.failedIf(Set.copyOf(zones).size() < 3);
   }
 
   private static Verdict unlessAccepted(Verdict verdict, Point point, Service service) {
-    return verdict != Verdict.PASSED && accepted(service).anyMatch(Optional.of(point)::equals) ? Verdict.ACCEPTED : verdict;
+    return verdict != Verdict.PASSED && accepted(service).anyMatch(Optional.of(point)::equals)
+        ? Verdict.ACCEPTED
+        : verdict;
   }
 
   private static Stream<Optional<Point>> accepted(Service service) {
-    return Stream.of(service.label("accept").orElse("").split("[,\\s]+", -1)).filter(it -> !it.isEmpty()).map(Point::read);
+    return Stream.of(service.label("accept").orElse("").split("[,\\s]+", -1))
+        .filter(it -> !it.isEmpty())
+        .map(Point::read);
   }
 }

@@ -1,39 +1,98 @@
 package dev.apiarist.status.checklist;
 
-import java.util.stream.Stream;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The points of the checklist, the gravest first. docs/production.md has a list that is generated
  * from them. Users write their IDs into labels, so a constant must keep its name.
  */
 public enum Point {
-  LOCAL_DATA("Data is not on a node's own disk.", "It is lost with its node.",
-      "volumes: {NEW_NAME: {driver: ebs-ZONE}}", "The new volume is empty, so copy the files: docs/data.md#from-a-local-volume"),
-  MANAGERS("The swarm has three managers in three zones.", "Without most managers, nothing is restarted or deployed.", "managers: {count: 3}"),
-  MAIL("Alarms reach a confirmed address.", "Otherwise nobody hears of a failure.", "notify: {email: ops@example.com}", "Then open the link in AWS's mail."),
-  SPOT("Services with data avoid Spot instances.", "AWS ends them at two minutes' notice.",
+  LOCAL_DATA(
+      "Data is not on a node's own disk.",
+      "It is lost with its node.",
+      "volumes: {NEW_NAME: {driver: ebs-ZONE}}",
+      "The new volume is empty, so copy the files: docs/data.md#from-a-local-volume"),
+  MANAGERS(
+      "The swarm has three managers in three zones.",
+      "Without most managers, nothing is restarted or deployed.",
+      "managers: {count: 3}"),
+  MAIL(
+      "Alarms reach a confirmed address.",
+      "Otherwise nobody hears of a failure.",
+      "notify: {email: ops@example.com}",
+      "Then open the link in AWS's mail."),
+  SPOT(
+      "Services with data avoid Spot instances.",
+      "AWS ends them at two minutes' notice.",
       "deploy: {placement: {constraints: [node.labels.apiarist.purchase != spot]}}"),
-  SECRETS("No variable holds a password.", "Variables show in the Docker API, and stay in saved releases.",
-      "secrets: {NAME: {labels: {apiarist.from: /PARAMETER}}}", "See docs/secrets.md"),
-  HTTPS("Routes redirect to HTTPS.", "Otherwise the site also answers without encryption.",
-      "deploy: {labels: {apiarist.httpsOnly: \"true\"}}", "The cluster needs a certificate first: docs/applications.md#https"),
-  NET_RAW("Services in groups with roles drop NET_RAW.", "It lets a container intercept another's AWS credentials.", "cap_drop: [NET_RAW]"),
-  HEALTH_CHECK("Web services have a health check.", "Otherwise a task gets requests before it is ready.",
-      "healthcheck: {test: [CMD, curl, -f, \"http://127.0.0.1:PORT/\"], interval: 5s, start_period: 2m}", "The image may have one, but managers do not show that."),
-  REPLICAS("Web services have two replicas.", "A single one fails with its node.", "deploy: {replicas: 2}", "Raise apiarist.scaleMin too, if it is set."),
-  SPREAD("The replicas of web services run on several nodes and in several zones.", "Otherwise one failure stops them all.",
-      "deploy: {placement: {preferences: [{spread: node.labels.apiarist.zone}]}}", "See docs/rescheduling.md#when-replicas-share-a-node"),
-  START_FIRST("Web services start a new task before they stop an old one.", "Otherwise a release takes capacity away.", "deploy: {update_config: {order: start-first}}"),
-  GRACE_PERIOD("Queue workers have over a minute to stop.", "Only then does Apiarist keep a node until its job has ended.", "stop_grace_period: 20m"),
-  MEMORY_LIMIT("Services have a memory limit.", "Otherwise a leak starves the node's other tasks.", "deploy: {resources: {limits: {memory: 512M}}}"),
-  RESERVATIONS("Services reserve CPU and memory.", "Swarm places tasks by them, and Apiarist adds nodes for them.", "deploy: {resources: {reservations: {cpus: \"0.25\", memory: 256M}}}"),
-  PINNED_IMAGE("A database's image has a digest.", "Otherwise any release restarts the database once its tag has moved.", "image: NAME:TAG@sha256:DIGEST", "docker service inspect shows the present digest."),
-  IDLE_CONNECTIONS("Databases keep idle connections.", "A virtual address drops them after 15 minutes.", "sysctls: {net.ipv4.tcp_keepalive_time: 600}"),
-  ERROR_ALARM("Failing requests raise an alarm.", "A healthy task can still answer with errors.", "deploy: {labels: {apiarist.errorAlarm: 2%}}"),
-  TIME_LIMIT("Scheduled jobs have a time limit.", "A run that hangs is reported only after 25 hours.", "deploy: {labels: {apiarist.runTimeout: 1h}}"),
-  LOGS("Container logs go to CloudWatch.", "Otherwise they are lost with their node.", "logs: {containers: cloudwatch}");
+  SECRETS(
+      "No variable holds a password.",
+      "Variables show in the Docker API, and stay in saved releases.",
+      "secrets: {NAME: {labels: {apiarist.from: /PARAMETER}}}",
+      "See docs/secrets.md"),
+  HTTPS(
+      "Routes redirect to HTTPS.",
+      "Otherwise the site also answers without encryption.",
+      "deploy: {labels: {apiarist.httpsOnly: \"true\"}}",
+      "The cluster needs a certificate first: docs/applications.md#https"),
+  NET_RAW(
+      "Services in groups with roles drop NET_RAW.",
+      "It lets a container intercept another's AWS credentials.",
+      "cap_drop: [NET_RAW]"),
+  HEALTH_CHECK(
+      "Web services have a health check.",
+      "Otherwise a task gets requests before it is ready.",
+      "healthcheck: {test: [CMD, curl, -f, \"http://127.0.0.1:PORT/\"], interval: 5s, start_period: 2m}",
+      "The image may have one, but managers do not show that."),
+  REPLICAS(
+      "Web services have two replicas.",
+      "A single one fails with its node.",
+      "deploy: {replicas: 2}",
+      "Raise apiarist.scaleMin too, if it is set."),
+  SPREAD(
+      "The replicas of web services run on several nodes and in several zones.",
+      "Otherwise one failure stops them all.",
+      "deploy: {placement: {preferences: [{spread: node.labels.apiarist.zone}]}}",
+      "See docs/rescheduling.md#when-replicas-share-a-node"),
+  START_FIRST(
+      "Web services start a new task before they stop an old one.",
+      "Otherwise a release takes capacity away.",
+      "deploy: {update_config: {order: start-first}}"),
+  GRACE_PERIOD(
+      "Queue workers have over a minute to stop.",
+      "Only then does Apiarist keep a node until its job has ended.",
+      "stop_grace_period: 20m"),
+  MEMORY_LIMIT(
+      "Services have a memory limit.",
+      "Otherwise a leak starves the node's other tasks.",
+      "deploy: {resources: {limits: {memory: 512M}}}"),
+  RESERVATIONS(
+      "Services reserve CPU and memory.",
+      "Swarm places tasks by them, and Apiarist adds nodes for them.",
+      "deploy: {resources: {reservations: {cpus: \"0.25\", memory: 256M}}}"),
+  PINNED_IMAGE(
+      "A database's image has a digest.",
+      "Otherwise any release restarts the database once its tag has moved.",
+      "image: NAME:TAG@sha256:DIGEST",
+      "docker service inspect shows the present digest."),
+  IDLE_CONNECTIONS(
+      "Databases keep idle connections.",
+      "A virtual address drops them after 15 minutes.",
+      "sysctls: {net.ipv4.tcp_keepalive_time: 600}"),
+  ERROR_ALARM(
+      "Failing requests raise an alarm.",
+      "A healthy task can still answer with errors.",
+      "deploy: {labels: {apiarist.errorAlarm: 2%}}"),
+  TIME_LIMIT(
+      "Scheduled jobs have a time limit.",
+      "A run that hangs is reported only after 25 hours.",
+      "deploy: {labels: {apiarist.runTimeout: 1h}}"),
+  LOGS(
+      "Container logs go to CloudWatch.",
+      "Otherwise they are lost with their node.",
+      "logs: {containers: cloudwatch}");
 
   public final String rule;
   public final String reason;

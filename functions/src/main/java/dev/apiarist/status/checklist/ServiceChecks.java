@@ -1,27 +1,27 @@
 package dev.apiarist.status.checklist;
 
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Service.Trait;
+import dev.apiarist.cluster.ServiceLabels;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.routing.ServiceRoutes;
-import dev.apiarist.cluster.Resources;
-import java.time.Instant;
 import dev.apiarist.scheduler.Constraint;
-import dev.apiarist.cluster.TaskTemplate;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.List;
-import dev.apiarist.cluster.LabelKeys;
-import dev.apiarist.cluster.ServiceLabels;
-import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.settings.Quantities;
-import dev.apiarist.cluster.Node;
-import java.util.Optional;
-import dev.apiarist.cluster.SwarmState;
-import java.util.Map;
-import dev.apiarist.status.SpotOnlyServices;
+import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.status.IdleConnections;
+import dev.apiarist.status.SpotOnlyServices;
 import dev.apiarist.status.UnspreadServices;
-import dev.apiarist.cluster.Service.Trait;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides each {@link Point} for a service. */
 final class ServiceChecks {
@@ -34,7 +34,8 @@ final class ServiceChecks {
   ServiceChecks(SwarmState swarm, Optional<List<ServiceRole>> roles, Instant now) {
     isCluster = roles.isPresent();
     spotNodes = swarm.nodes().stream().filter(SpotOnlyServices::isSpot).toList();
-    nodesWithRoles = swarm.nodes().stream().filter(it -> hasRole(it, roles.orElse(List.of()))).toList();
+    nodesWithRoles =
+        swarm.nodes().stream().filter(it -> hasRole(it, roles.orElse(List.of()))).toList();
     unspread = names(UnspreadServices.find(swarm, now));
     losingConnections = names(IdleConnections.find(swarm.services()));
   }
@@ -43,7 +44,8 @@ final class ServiceChecks {
     if (!hasFault(point, service)) {
       return Verdict.PASSED;
     }
-    boolean mayBeInImage = point == Point.HEALTH_CHECK && !service.traits().contains(Trait.HEALTH_CHECK_OFF);
+    boolean mayBeInImage =
+        point == Point.HEALTH_CHECK && !service.traits().contains(Trait.HEALTH_CHECK_OFF);
     // A shared file system may be mounted on the node, or the path may hold only settings.
     boolean mayBeSafe = point == Point.LOCAL_DATA && !service.hasLocalVolumes();
     return mayBeInImage || mayBeSafe ? Verdict.UNKNOWN : Verdict.FAILED;
@@ -60,20 +62,24 @@ final class ServiceChecks {
       case HEALTH_CHECK -> isWeb(service) && !service.hasHealthCheck();
       case REPLICAS -> mayHaveReplicas(service) && fewestReplicas(service) < 2;
       case SPREAD -> isWeb(service) && unspread.contains(service.name());
-      case START_FIRST -> mayHaveReplicas(service) && hasRoomToStartFirst(service) && !service.startsFirst();
+      case START_FIRST ->
+          mayHaveReplicas(service) && hasRoomToStartFirst(service) && !service.startsFirst();
       case GRACE_PERIOD -> isQueueWorker(service) && !service.currentRevision().stopsSlowly();
       case MEMORY_LIMIT -> !service.hasMemoryLimit();
       case RESERVATIONS -> !service.isGlobal() && lacksReservation(service);
       case PINNED_IMAGE -> traits.contains(Trait.DATABASE) && followsTag(service);
       case IDLE_CONNECTIONS -> losingConnections.contains(service.name());
-      case ERROR_ALARM -> isCluster && ServiceRoutes.exist(service) && !hasLabel(service, "errorAlarm");
+      case ERROR_ALARM ->
+          isCluster && ServiceRoutes.exist(service) && !hasLabel(service, "errorAlarm");
       case TIME_LIMIT -> service.isScheduled() && !hasLabel(service, "runTimeout");
       case MANAGERS, MAIL, LOGS -> false;
     };
   }
 
   private static boolean isWeb(Service service) {
-    return Workload.takesRequests(service) && !service.runsToCompletion() && !service.traits().contains(Trait.DATABASE);
+    return Workload.takesRequests(service)
+        && !service.runsToCompletion()
+        && !service.traits().contains(Trait.DATABASE);
   }
 
   private static boolean hasData(Service service) {
@@ -91,11 +97,13 @@ final class ServiceChecks {
 
   private static int fewestReplicas(Service service) {
     int replicas = service.replicas().orElse(0);
-    return Math.min(replicas, service.label("scaleMin").flatMap(Quantities.INTEGER::read).orElse(replicas));
+    return Math.min(
+        replicas, service.label("scaleMin").flatMap(Quantities.INTEGER::read).orElse(replicas));
   }
 
   private static boolean isQueueWorker(Service service) {
-    return !Workload.takesRequests(service) && (hasLabel(service, "queue") || hasLabel(service, "metric"));
+    return !Workload.takesRequests(service)
+        && (hasLabel(service, "queue") || hasLabel(service, "metric"));
   }
 
   private static boolean lacksReservation(Service service) {

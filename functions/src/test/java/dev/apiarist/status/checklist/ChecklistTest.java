@@ -1,31 +1,33 @@
 package dev.apiarist.status.checklist;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.apiarist.settings.Section;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
+
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.json.Json;
+import dev.apiarist.settings.Section;
+import dev.apiarist.settings.ServiceRole;
+import dev.apiarist.snapshot.SwarmReader;
 import java.io.IOException;
 import java.nio.file.Files;
-import dev.apiarist.settings.ServiceRole;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.apiarist.snapshot.SwarmReader;
-import java.util.stream.Collectors;
 import java.nio.file.Path;
-import org.junit.jupiter.params.provider.CsvSource;
 import java.time.Instant;
-import java.util.regex.Matcher;
-import dev.apiarist.json.Json;
-import java.util.Map;
-import java.util.stream.Stream;
 import java.util.List;
-import dev.apiarist.cluster.Node;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChecklistTest {
-  private static final String WEB = """
+  private static final String WEB =
+      """
       {"ID": "s", "Endpoint": {"VirtualIPs": [{"Addr": "10.0.1.2/24"}]},
        "Spec": {"Name": "app", "Mode": {"Replicated": {"Replicas": 2}}, "UpdateConfig": {"Order": "start-first"},
          "Labels": {"apiarist.port": "80", "apiarist.servicePath": "/", "apiarist.httpsOnly": "true", "apiarist.errorAlarm": "2%", "a": "b"},
@@ -34,15 +36,20 @@ class ChecklistTest {
            "ContainerSpec": {"Image": "app:1", "Env": ["A=b"], "CapabilityDrop": ["CAP_NET_RAW"], "CapabilityAdd": ["CAP_KILL"],
              "Healthcheck": {"Test": ["CMD"]}, "StopGracePeriod": 60000000000, "Mounts": [{"Type": "tmpfs", "Source": "/srv", "Target": "/files"}]}}}}
       """;
-  private static final String NODE = """
+  private static final String NODE =
+      """
       {"ID": "%s", "Spec": {"Role": "manager", "Availability": "active",
         "Labels": {"apiarist.zone": "%s", "apiarist.group": "web", "apiarist.purchase": "spot"}}, "Status": {"State": "ready"}}
       """;
-  private static final List<ServiceRole> ROLES = ServiceRole.readAll(Section.lenient("", Json.parseObject("{\"roles\": {\"orders\": {}}}")));
+  private static final List<ServiceRole> ROLES =
+      ServiceRole.readAll(Section.lenient("", Json.parseObject("{\"roles\": {\"orders\": {}}}")));
 
   /** Each row changes a service that passes. */
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
       A=b -> A=c | ''
       A=b -> DB_PASSWORD=x | secrets failed
       A=b -> URL=postgres://a:b@db/a | secrets failed
@@ -90,32 +97,50 @@ class ChecklistTest {
 
   @Test
   void namesAServiceThatAcceptsAnUnknownPoint() {
-    assertThat(report(WEB.replace("\"a\":", "\"apiarist.accept\":"))).containsEntry("wrongLabels", List.of("app"));
+    assertThat(report(WEB.replace("\"a\":", "\"apiarist.accept\":")))
+        .containsEntry("wrongLabels", List.of("app"));
   }
 
   @Test
   void theManualListsEachPoint() throws IOException {
     Path page = Path.of("../docs/production.md");
     String heading = "| point | what must hold | the line to add |\n| --- | --- | --- |\n";
-    String table = Stream.of(Point.values())
-        .map(it -> "| `%s` | %s %s | `%s` |\n".formatted(it.id(), it.rule, it.reason, it.line))
-        .collect(Collectors.joining("", heading, "\n"));
+    String table =
+        Stream.of(Point.values())
+            .map(it -> "| `%s` | %s %s | `%s` |\n".formatted(it.id(), it.rule, it.reason, it.line))
+            .collect(Collectors.joining("", heading, "\n"));
     if (Boolean.getBoolean("docs.generate")) {
-      Files.writeString(page, Files.readString(page).replaceFirst(Pattern.quote(heading) + "(\\|.*\n)*\n", Matcher.quoteReplacement(table)));
+      Files.writeString(
+          page,
+          Files.readString(page)
+              .replaceFirst(
+                  Pattern.quote(heading) + "(\\|.*\n)*\n", Matcher.quoteReplacement(table)));
     }
 
     assertThat(page).content().as("Generate the table with -Ddocs.generate=true").contains(table);
   }
 
   private static Map<String, @Nullable Object> report(String service, String... zones) {
-    List<Node> nodes = IntStream.range(0, zones.length).mapToObj(it -> SwarmReader.readNode(Json.parse(NODE.formatted(it, zones[it])))).toList();
-    SwarmState swarm = new SwarmState(nodes, List.of(SwarmReader.readService(Json.parse(service))), List.of(), List.of(), List.of());
+    List<Node> nodes =
+        IntStream.range(0, zones.length)
+            .mapToObj(it -> SwarmReader.readNode(Json.parse(NODE.formatted(it, zones[it]))))
+            .toList();
+    SwarmState swarm =
+        new SwarmState(
+            nodes,
+            List.of(SwarmReader.readService(Json.parse(service))),
+            List.of(),
+            List.of(),
+            List.of());
     return new Checklist(swarm, Optional.of(ROLES), Instant.EPOCH).report();
   }
 
   private static String verdicts(Map<String, @Nullable Object> report) {
     return Json.objectAt(report, "points").entrySet().stream()
-        .flatMap(point -> Json.objectAt(point.getValue()).values().stream().map(it -> point.getKey() + " " + it))
+        .flatMap(
+            point ->
+                Json.objectAt(point.getValue()).values().stream()
+                    .map(it -> point.getKey() + " " + it))
         .collect(Collectors.joining(", "));
   }
 }

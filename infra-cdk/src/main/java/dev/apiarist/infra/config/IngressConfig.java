@@ -127,7 +127,8 @@ public record IngressConfig(
             section.text("domain"),
             section.text("zone"),
             section.text("certificate"));
-    if (readHttp2(section).orElse(false) && config.ports.stream().noneMatch(config::terminatesTls)) {
+    if (readHttp2(section).orElse(false)
+        && config.ports.stream().noneMatch(config::terminatesTls)) {
       throw new Conflict(
           List.of("ingress.zone", "ingress.certificate", "ingress.ports"),
           "http2: browsers use it only with HTTPS: add zone or certificate, and keep 443 in ports");
@@ -135,7 +136,9 @@ public record IngressConfig(
     return config;
   }
 
-  /** Reads from the section {@code ingress} whether port 443 offers HTTP/2; empty without the key. */
+  /**
+   * Reads from the section {@code ingress} whether port 443 offers HTTP/2; empty without the key.
+   */
   public static Optional<Boolean> readHttp2(Section section) {
     boolean isOn = section.isTrue("http2", false);
     return section.has("http2") ? Optional.of(isOn) : Optional.empty();

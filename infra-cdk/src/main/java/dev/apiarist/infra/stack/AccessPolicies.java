@@ -53,14 +53,27 @@ final class AccessPolicies {
         ManagedPolicy.Builder.create(scope, "OnCallPolicy")
             .managedPolicyName(resourceNames.prefixed("on-call"))
             .description("status, doctor, journal and console for " + resourceNames.cluster())
-            .statements(List.of(
-                PolicyStatements.allow("ReadOutputs", List.of("cloudformation:DescribeStacks"), List.of(stack.getStackId())),
-                statements.readParameters(List.of(token)),
-                PolicyStatements.onlyIf(
-                    PolicyStatements.allow("DecryptToken", List.of("kms:Decrypt"), List.of(secretsKey)),
-                    "StringEquals", Map.of("kms:EncryptionContext:PARAMETER_ARN", statements.parameterArn(token))),
-                PolicyStatements.allow("CheckMail", List.of("sns:GetTopicAttributes"), List.of(statements.arn("sns", resourceNames.mail()))),
-                PolicyStatements.allow("CheckImages", List.of("ec2:DescribeImages", "ec2:DescribeInstances"), List.of("*"))))
+            .statements(
+                List.of(
+                    PolicyStatements.allow(
+                        "ReadOutputs",
+                        List.of("cloudformation:DescribeStacks"),
+                        List.of(stack.getStackId())),
+                    statements.readParameters(List.of(token)),
+                    PolicyStatements.onlyIf(
+                        PolicyStatements.allow(
+                            "DecryptToken", List.of("kms:Decrypt"), List.of(secretsKey)),
+                        "StringEquals",
+                        Map.of(
+                            "kms:EncryptionContext:PARAMETER_ARN", statements.parameterArn(token))),
+                    PolicyStatements.allow(
+                        "CheckMail",
+                        List.of("sns:GetTopicAttributes"),
+                        List.of(statements.arn("sns", resourceNames.mail()))),
+                    PolicyStatements.allow(
+                        "CheckImages",
+                        List.of("ec2:DescribeImages", "ec2:DescribeInstances"),
+                        List.of("*"))))
             .build();
     NagExemptions.onCallPolicy(policy);
     return policy;

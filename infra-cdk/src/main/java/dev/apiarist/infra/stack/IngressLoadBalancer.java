@@ -161,7 +161,8 @@ final class IngressLoadBalancer extends Construct {
       // A listener may keep a policy that is left out. The target group stays TCP:
       // https://docs.aws.amazon.com/elasticloadbalancing/latest/network/load-balancer-listeners.html#alpn-policies
       // https://github.com/kubernetes-sigs/aws-load-balancer-controller/issues/2145
-      offersHttp2.ifPresent(it -> listener.alpnPolicy(it ? AlpnPolicy.HTTP2_PREFERRED : AlpnPolicy.NONE));
+      offersHttp2.ifPresent(
+          it -> listener.alpnPolicy(it ? AlpnPolicy.HTTP2_PREFERRED : AlpnPolicy.NONE));
     }
     loadBalancer.addListener("Port" + port.number(), listener.build());
   }

@@ -147,7 +147,11 @@ final class NagExemptions {
   }
 
   static void onCallPolicy(Construct policy) {
-    suppress(policy, wildcard("/^Resource::\\*$/g", "EC2's Describe actions do not support resource-level permissions."));
+    suppress(
+        policy,
+        wildcard(
+            "/^Resource::\\*$/g",
+            "EC2's Describe actions do not support resource-level permissions."));
   }
 
   static void sshPolicy(Construct policy) {

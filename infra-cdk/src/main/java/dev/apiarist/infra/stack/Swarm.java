@@ -198,8 +198,11 @@ public final class Swarm extends Construct {
         "ExecPolicyArn",
         "The IAM policy that allows commands in tasks, as root on the workers",
         AccessPolicies.exec(this, resourceNames).getManagedPolicyArn());
-    output("OnCallPolicyArn", "The IAM policy that allows status, doctor, journal and the console",
-        AccessPolicies.onCall(this, resourceNames, functions.secretsKeyArn()).getManagedPolicyArn());
+    output(
+        "OnCallPolicyArn",
+        "The IAM policy that allows status, doctor, journal and the console",
+        AccessPolicies.onCall(this, resourceNames, functions.secretsKeyArn())
+            .getManagedPolicyArn());
     if (config.containerLogs()) {
       output("ContainerLogGroup", "The log group of containers", resourceNames.containerLogs());
     }

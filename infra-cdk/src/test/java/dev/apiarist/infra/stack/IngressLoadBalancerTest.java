@@ -1,7 +1,5 @@
 package dev.apiarist.infra.stack;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.infra.stack.StackView.Resource;
@@ -12,6 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IngressLoadBalancerTest {
   private static final String LISTENER = "AWS::ElasticLoadBalancingV2::Listener";
@@ -213,7 +213,7 @@ class IngressLoadBalancerTest {
     }
 
     @ParameterizedTest
- @CsvSource({"true, HTTP2Preferred", "false, None"})
+    @CsvSource({"true, HTTP2Preferred", "false, None"})
     void switchesHttp2OnAndOff(boolean isOn, String policy) {
       StackView stack = Stacks.of(HEAD + ", domain: example.com, zone: Z01, http2: " + isOn + "}}");
 

@@ -104,7 +104,7 @@ class StackTest {
             "LifecycleQueueUrl",
             "DeployPolicyArn",
             "ExecPolicyArn",
-"OnCallPolicyArn",
+            "OnCallPolicyArn",
             "DefaultDNSTarget",
             "AlarmTopicArn",
             "WebhookDeadLetterQueueUrl",
