@@ -5,7 +5,7 @@ x-app: &app
   image: ${IMAGE:?use deploy/release.sh}
   entrypoint: sh /start.sh ${IMAGE_ENTRYPOINT:-}
   configs: [start.sh, health.sh, first-signal.sh]
-  environment:
+  environment:                       # Debian's sh drops names such as a.b: for those, write bash in `entrypoint`
     PORT: "8080"
     DATABASE_LOGIN: "shop"
     QUEUE_URL: ${QUEUE_URL:?}

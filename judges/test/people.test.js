@@ -13,6 +13,7 @@ const KEY = arn('kms', 'key/secrets');
 const VALUES = { 'AWS::Partition': 'aws', 'AWS::Region': REGION, 'AWS::AccountId': ACCOUNT, 'AWS::StackId': STACK };
 
 function resolve(_, it) {
+  if (it?.['Fn::GetAtt']?.[0].includes('Backups')) return 'arn:aws:s3:::backups';
   if (it?.Ref) return VALUES[it.Ref] ?? it.Ref;
   if (Array.isArray(it?.['Fn::Join']?.[1])) return it['Fn::Join'][1].join(it['Fn::Join'][0]);
   if (typeof it?.['Fn::Sub'] === 'string') return it['Fn::Sub'].replace(/\$\{(.+?)}/g, (_, name) => VALUES[name]);
@@ -93,3 +94,16 @@ test('people on call may make each call of status, doctor, journal and the conso
   ]));
 
 test('people on call get no other token, no key, no backup and no node', () => assertAll('ImplicitlyDenied', ON_CALL, [...OWNERS_ONLY, ...CONNECT]));
+
+test('people on call may do nothing else', () =>
+  assert.deepEqual(ON_CALL[0].Statement.flatMap(it => it.Action).sort(), [
+    'cloudformation:DescribeStacks',
+    'ec2:DescribeImages',
+    'ec2:DescribeInstances',
+    'kms:Decrypt',
+    'sns:GetTopicAttributes',
+    'ssm:GetParameters',
+  ]));
+
+test('the images and the provider outlive their stack', () =>
+  assert.deepEqual([own.Resources.Images.DeletionPolicy, own.Resources.Provider.DeletionPolicy], ['Retain', 'Retain']));

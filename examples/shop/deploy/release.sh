@@ -14,6 +14,7 @@ if [ "$target" = aws ]; then
   aws ecr get-login-password | docker login --username AWS --password-stdin "$ecr"
   IMAGE=$ecr/$name:$tag pushed=$ecr/$name:$tag
   export DOCKER_DEFAULT_PLATFORM="$platform"
+  export BUILDX_NO_DEFAULT_ATTESTATIONS=1 # with them, a push can write the tag twice, which ECR refuses
   # The check asks the load balancer itself, because the domain may still point elsewhere.
   balancer=$(output "Apiarist-$name" DefaultDNSTarget)
   site=http${DOMAIN:+s}://${DOMAIN:-$balancer}
@@ -28,7 +29,8 @@ docker push "$pushed"
 [ "$target" = local ] || apiarist connect --aws "$name" >/dev/null
 on_swarm docker network inspect proxy >/dev/null || fail "First run: sh deploy/setup.sh $target"
 
-words() { docker image inspect --format "{{range index .Config \"$1\"}}{{printf \"%q \" .}}{{end}}" "$pushed"; }
+# Prints a list of the image's settings, with each word in quotes.
+words() { docker image inspect --format "{{range index .Config \"$1\"}}'{{join (split . \"'\") \`'\"'\"'\`}}' {{end}}" "$pushed"; }
 IMAGE_ENTRYPOINT=$(words Entrypoint)
 IMAGE_CMD=$(words Cmd)
 export IMAGE IMAGE_ENTRYPOINT IMAGE_CMD CHECK_URL="$site$check_path"
@@ -41,5 +43,5 @@ export QUEUE_URL
 
 # With `changed`, a tag that has moved restarts no service.
 on_swarm apiarist stack deploy --compose-file stack.yml --with-registry-auth --resolve-image changed \
-  --check "curl -fsS --max-time 30 --retry 3 --connect-to ::$balancer: -o /dev/null \"\$CHECK_URL\"" "$@" "$name"
+  --check "curl -fsSL --max-time 30 --retry 3 --connect-to ${DOMAIN:-$balancer}::$balancer: -o /dev/null \"\$CHECK_URL\"" "$@" "$name"
 echo "The site's address is $site"

@@ -25,18 +25,26 @@ if [ -n "$repository" ]; then
   # GitHub names some repositories with their IDs.
   prefix=$(gh api "repos/$repository/actions/oidc/customization/sub" --jq .sub_claim_prefix) ||
     fail "Install GitHub's CLI, and log in as an administrator of $repository: gh auth login"
-  subject=$prefix:ref:refs/heads/$branch
+  subject=${prefix:-repo:$repository}:ref:refs/heads/$branch
 fi
-set -- "Subject=$subject"
-# The stack adds only what the account lacks.
-if ! aws cloudformation describe-stacks --stack-name "$name-deploy" >/dev/null 2>&1; then
-  if aws ecr describe-repositories --repository-names "$name" >/dev/null 2>&1; then set -- "$@" CreateRepository=false; fi
+
+stack=$name-deploy
+if [ "$(aws cloudformation describe-stacks --stack-name "$stack" --query 'Stacks[0].StackStatus' --output text 2>/dev/null)" = ROLLBACK_COMPLETE ]; then
+  echo "Deleting $stack, because its creation has failed."
+  aws cloudformation delete-stack --stack-name "$stack"
+  aws cloudformation wait stack-delete-complete --stack-name "$stack"
 fi
-if aws iam list-open-id-connect-providers --output text | grep -q '/token.actions.githubusercontent.com$'; then set -- "$@" CreateProvider=false; fi
-aws cloudformation deploy --stack-name "$name-deploy" --template-file deploy/aws.yml --capabilities CAPABILITY_IAM \
-  --no-fail-on-empty-changeset --parameter-overrides "$@"
+
+# is_ours RESOURCE FOUND: whether the account lacks something, or the stack has created it.
+is_ours() {
+  if [ -z "$2" ] || aws cloudformation describe-stack-resource --stack-name "$stack" --logical-resource-id "$1" >/dev/null 2>&1; then echo true; else echo false; fi
+}
+images=$(aws ecr describe-repositories --query "repositories[?repositoryName=='$name'].repositoryName" --output text)
+provider=$(aws iam list-open-id-connect-providers --query "OpenIDConnectProviderList[?ends_with(Arn, '/token.actions.githubusercontent.com')]" --output text)
+aws cloudformation deploy --stack-name "$stack" --template-file deploy/aws.yml --capabilities CAPABILITY_IAM --no-fail-on-empty-changeset \
+  --parameter-overrides "Subject=$subject" "CreateRepository=$(is_ours Images "$images")" "CreateProvider=$(is_ours Provider "$provider")"
 
 if [ -n "$repository" ]; then
-  role=$(output "$name-deploy" RoleArn)
+  role=$(output "$stack" RoleArn)
   gh variable set APIARIST_ROLE --repo "$repository" --body "$role"
 fi

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the manual's wrapper for workers. */
+/** Runs the wrapper for workers. */
 @Tag("slow")
 class FirstSignalTest {
   /** Sends bursts of signals to its own wrapper, and prints each signal that comes back. */
@@ -27,7 +29,7 @@ class FirstSignalTest {
   @CsvSource({"sh, 0, ''", "sh, 3, TERM", "bash, 3, TERM"})
   void forwardsOneSignalAndExitsWithTheWorkersStatus(String shell, String signals, String received)
       throws IOException, InterruptedException {
-    String script = new ManualPage("queues.md").file("first-signal.sh");
+    String script = Files.readString(Path.of("../examples/shop/deploy/first-signal.sh"));
 
     Process wrapper =
         new ProcessBuilder(shell, "-c", script, "wrapper", "sh", "-c", WORKER, signals).start();

@@ -9,6 +9,7 @@ import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.fake.EnrollTestCluster;
 import dev.apiarist.request.ResourceIdKind;
 import dev.apiarist.settings.ServiceRole;
+import dev.apiarist.status.checklist.Point;
 import dev.apiarist.store.DecisionKind;
 import java.io.IOException;
 import java.lang.classfile.ClassModel;
@@ -61,6 +62,7 @@ class InterfaceTest {
     ServiceLabels.NAMES.forEach(name -> found.add("label apiarist." + name));
     found.add("parameter " + ResourceIdKind.TASK.word());
     Stream.of(DecisionKind.values()).forEach(kind -> found.add("kind " + kind.word()));
+    Stream.of(Point.values()).forEach(point -> found.add("point " + point.id()));
     found.add("variable " + ServiceRole.VARIABLE);
     for (Map.Entry<String, Pattern> kind : CONSTANTS.entrySet()) {
       RecordedInterface.constants(Version.class, kind.getValue())

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
@@ -39,7 +40,9 @@ record ProductionFiles(Map<String, String> texts) {
     Json.objectAt(cluster, "groups", "front").put("min", 1);
     Json.objectAt(cluster, "groups", "data").put("min", dataNodes);
     Json.objectAt(cluster, "capacity").put("useInterval", "5s");
-    return Json.write(cluster);
+    return cluster.entrySet().stream()
+        .map(it -> it.getKey() + ": " + Json.write(it.getValue()) + "\n")
+        .collect(Collectors.joining());
   }
 
   static Map<String, @Nullable Object> yaml(String text) {

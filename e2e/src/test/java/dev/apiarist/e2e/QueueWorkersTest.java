@@ -56,7 +56,9 @@ class QueueWorkersTest {
                 + "capacity: {useInterval: 5s}\n"
                 + PAGE.file("my-cluster.yaml"));
     String image = cloud.publishDjango();
-    for (String file : List.of("shop.yml", "backlog.py", "first-signal.sh")) {
+    Files.copy(
+        Path.of("../examples/shop/deploy/first-signal.sh"), folder.resolve("first-signal.sh"));
+    for (String file : List.of("shop.yml", "backlog.py")) {
       Files.writeString(folder.resolve(file), PAGE.file(file));
     }
     Files.writeString(folder.resolve("local.yml"), OVERRIDES);

@@ -359,7 +359,9 @@ public record Service(
     DATABASE,
     DROPS_NET_RAW,
     HEALTH_CHECK_OFF,
-    PASSWORD_IN_VARIABLE
+    PASSWORD_IN_VARIABLE,
+    /** It writes to a volume of any driver that is not known to be shared. */
+    OWN_VOLUME
   }
 
   public enum RestartPolicy {

@@ -3,6 +3,7 @@ package dev.apiarist.cluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Recognizes a {@code docker stack deploy} that may still be running. That command reads the
@@ -15,6 +16,9 @@ import java.util.List;
 public final class StackDeployment {
   /** The label with the name of a service's stack. */
   public static final String NAMESPACE = "com.docker.stack.namespace";
+
+  /** The stacks that commands of Apiarist deploy. */
+  public static final Set<String> BUNDLED = Set.of("ingress", "monitoring", "example");
 
   /** The label with the expiry of the config by which {@code ./apiarist stack} locks a stack. */
   public static final String LOCK_EXPIRY = "apiarist.lock.expires";

@@ -144,8 +144,7 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
   /** {@code GET /v1/checklist}: what {@code doctor --production} finds in the swarm. */
   HttpResponse checklist() {
     try {
-      Checklist checklist =
-          new Checklist(clients.swarm().state(), Optional.of(settings.roles()), clients.now());
+      Checklist checklist = new Checklist(clients.swarm().state(), Optional.of(settings.roles()));
       return HttpResponse.json(Json.write(checklist.report()));
     } catch (DependencyException failed) {
       return HttpResponse.nok(500, "Unable to read the swarm: " + failed.getMessage());

@@ -1,5 +1,6 @@
 package dev.apiarist.notification;
 
+import dev.apiarist.settings.Addresses;
 import dev.apiarist.settings.KeySuggestion;
 import dev.apiarist.settings.Section;
 import dev.apiarist.store.DecisionKind;
@@ -31,10 +32,6 @@ public record NotifySettings(
     Optional<String> eventBus,
     Optional<String> email,
     NotificationFilter filter) {
-  /** The pattern of {@code email}. */
-  public static final String EMAIL =
-      "[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]+@([A-Za-z0-9-]+\\.)+[A-Za-z0-9-]+";
-
   /** The words that {@code kinds} accepts. */
   public static final List<String> KINDS =
       Stream.of(DecisionKind.values()).map(DecisionKind::word).toList();
@@ -56,7 +53,8 @@ public record NotifySettings(
                 "(arn:aws[a-z-]*:events:[a-z0-9-]+:\\d{12}:event-bus/)?[A-Za-z0-9._/-]{1,256}",
                 "is not the name of an event bus, such as default, or its ARN")),
         section.value(
-            "email", Section.matching(EMAIL, "is not an address such as ops@example.com")),
+            "email",
+            Section.matching(Addresses.EMAIL, "is not an address such as ops@example.com")),
         new NotificationFilter(readResults(section), readKinds(section)));
   }
 

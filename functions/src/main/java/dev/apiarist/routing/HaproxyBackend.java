@@ -20,6 +20,7 @@ record HaproxyBackend(
     String service,
     String text,
     boolean limitsAccess,
+    boolean requiresHttps,
     Optional<String> clientTimeout) {
   /** {@link HaproxyConfiguration} sets the header, unless a trusted proxy has. */
   private static final String IS_HTTPS = "{ req.hdr(x-forwarded-proto,1) -i https }";
@@ -61,7 +62,13 @@ record HaproxyBackend(
     // The request of a two-way stream never ends.
     Optional<String> clientTimeout =
         speaksHttp2(labels) ? labels.timeout("timeoutServer") : Optional.empty();
-    return new HaproxyBackend(name, service, text, !limits.isEmpty(), clientTimeout);
+    return new HaproxyBackend(
+        name,
+        service,
+        text,
+        !limits.isEmpty(),
+        redirects(labels) || labels.isOn("denyHttp"),
+        clientTimeout);
   }
 
   private static List<String> options(RouteLabels labels, String name) {
@@ -87,9 +94,7 @@ record HaproxyBackend(
 
   private static List<String> limits(RouteLabels labels) {
     List<String> limits = new ArrayList<>();
-    if (labels.isOn("httpsOnly")
-        || labels.isOn("redirectWhenHttpProto")
-        || labels.isOn("redirectUnlessHttpsProto")) {
+    if (redirects(labels)) {
       String code =
           labels.option("redirectStatus", Format.REDIRECT).map(" code "::concat).orElse("");
       limits.add("http-request redirect scheme https" + code + " if !" + IS_HTTPS);
@@ -105,8 +110,10 @@ record HaproxyBackend(
     return limits;
   }
 
-  boolean requiresHttps() {
-    return text.contains("if !" + IS_HTTPS);
+  private static boolean redirects(RouteLabels labels) {
+    return labels.isOn("httpsOnly")
+        || labels.isOn("redirectWhenHttpProto")
+        || labels.isOn("redirectUnlessHttpsProto");
   }
 
   private static String serverTemplate(RouteLabels labels, String port) {

@@ -33,6 +33,13 @@ final class TraitReader {
     if (Json.textsAt(container, "Env").stream().anyMatch(it -> PASSWORD.matcher(it).lookingAt())) {
       traits.add(Trait.PASSWORD_IN_VARIABLE);
     }
+    if (Json.listAt(container, "Mounts").stream()
+        .anyMatch(
+            it ->
+                MountReader.isUnsharedVolume(it)
+                    && !Boolean.TRUE.equals(Json.at(it, "ReadOnly")))) {
+      traits.add(Trait.OWN_VOLUME);
+    }
     return traits;
   }
 

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Finds the services whose replicas all share a node or a zone, although another has room. */
-public final class UnspreadServices {
+final class UnspreadServices {
   private UnspreadServices() {}
 
   /** Returns their names, by the key of the status. No list is empty, and no name is in both. */
-  public static Map<String, List<String>> find(SwarmState swarm, Instant now) {
+  static Map<String, List<String>> find(SwarmState swarm, Instant now) {
     ReplicaSpread spread = new ReplicaSpread(swarm, now);
     Map<String, List<String>> found = new TreeMap<>();
     for (Service service : swarm.services()) {

@@ -57,7 +57,7 @@ class SnapshotFidelityTest {
     assertThat(swarm.swarm().services()).noneMatch(it -> text.contains(it.templateHash()));
     assertThat(snapshot.swarm().services())
         .usingRecursiveComparison()
-        .ignoringFields("labels", "templateHash")
+        .ignoringFields("labels", "templateHash", "traits")
         .ignoringFieldsMatchingRegexes("specs.*hash")
         .isEqualTo(swarm.swarm().services());
     assertThat(snapshot.swarm().services().stream().map(Service::allowsAdditionalTasks))

@@ -163,23 +163,22 @@ public final class Cluster {
 
   /** People on call may read only the alert token. */
   private WebhookClient webhookOnAws() {
-    String url = stack().outputs().getOrDefault("WebhookUrl", "");
-    String token;
     try {
-      token = token("webhook-token");
+      return WebhookClient.of(webhookVariables());
     } catch (DependencyException failed) {
       if (failed.code() != ErrorCode.ACCESS_DENIED) {
         throw failed;
       }
-      token = token("alert-token");
+      String token = parameters().get(List.of("alert-token")).getOrDefault("alert-token", "");
+      WebhookClient lesser = new WebhookClient(webhookUrl(), token);
       System.err.println(
           "apiarist: using the alert token, because you may not read the webhook token. It shows all but the output of failed jobs");
+      return lesser;
     }
-    return WebhookClient.of(Map.of("WEBHOOK_URL", url, "WEBHOOK_TOKEN", token));
   }
 
-  private String token(String parameter) {
-    return parameters().get(List.of(parameter)).getOrDefault(parameter, "");
+  private String webhookUrl() {
+    return stack().outputs().getOrDefault("WebhookUrl", "");
   }
 
   /**
@@ -188,7 +187,7 @@ public final class Cluster {
    * @throws UnknownNameException when the cluster does not exist, or AWS cannot tell
    */
   public Map<String, String> webhookVariables() {
-    String url = stack().outputs().getOrDefault("WebhookUrl", "");
+    String url = webhookUrl();
     Map<String, String> tokens = parameters().get(List.of("webhook-token", "alert-token"));
     return Map.of(
         "WEBHOOK_URL", url,
@@ -206,9 +205,7 @@ public final class Cluster {
   /** The verdicts of {@link Checklist}. */
   public Map<String, @Nullable Object> checklist() {
     if (isForeign()) {
-      return new Checklist(
-              DockerCommandTransport.connect().state(), Optional.empty(), Instant.now())
-          .report();
+      return new Checklist(DockerCommandTransport.connect().state(), Optional.empty()).report();
     }
     try (WebhookClient webhook = webhook()) {
       return webhook.checklist();

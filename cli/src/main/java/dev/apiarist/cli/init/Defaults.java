@@ -18,19 +18,29 @@ record Defaults(Path folder, Map<String, String> shell) {
       case REGION ->
           shell.getOrDefault("AWS_REGION", shell.getOrDefault("AWS_DEFAULT_REGION", "us-east-1"));
       case ARCHITECTURE -> System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
-      case PORT ->
-          ifValid(question, last("Dockerfile", "(?im)^\\s*EXPOSE\\s+(\\d+)")).orElse("8080");
+      case PORT -> ifValid(question, exposedPort()).orElse("8080");
       case GITHUB ->
           ifValid(
                   question,
-                  last(
+                  first(
                       ".git/config",
                       "\\[remote \"origin\"][^\\[]*?\\surl = (\\S*github\\.com\\S+)"))
               .orElse("none");
       case BRANCH ->
-          ifValid(question, last(".git/refs/remotes/origin/HEAD", "origin/(\\S+)")).orElse("main");
+          ifValid(question, first(".git/refs/remotes/origin/HEAD", "origin/(\\S+)"))
+              .or(() -> first(".git/HEAD", "heads/(master)$"))
+              .orElse("main");
       case SIZE, DOMAIN, ZONE, MAIL, POSTGRES, WORKER -> question.byDefault;
     };
+  }
+
+  /** Later ports are usually for debuggers and metrics. */
+  private Optional<String> exposedPort() {
+    return first("Dockerfile", "(?im)^\\s*EXPOSE\\s+[${]*(\\w+)")
+        .map(
+            word ->
+                first("Dockerfile", "(?im)^\\s*(?:ARG|ENV)\\s+" + word + "[= \"]+(\\d+)")
+                    .orElse(word));
   }
 
   private String folderName() {
@@ -47,14 +57,10 @@ record Defaults(Path folder, Map<String, String> shell) {
     }
   }
 
-  private Optional<String> last(String file, String pattern) {
+  private Optional<String> first(String file, String pattern) {
     try {
       String text = Files.readString(folder.resolve(file), StandardCharsets.ISO_8859_1);
-      return Pattern.compile(pattern)
-          .matcher(text)
-          .results()
-          .map(it -> it.group(1))
-          .reduce((_, last) -> last);
+      return Pattern.compile(pattern).matcher(text).results().map(it -> it.group(1)).findFirst();
     } catch (IOException missing) {
       return Optional.empty();
     }

@@ -4,9 +4,12 @@ import dev.apiarist.cli.preflight.MonthlyCost;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.program.ShellWord;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * What {@code init} prints at its end.
@@ -15,7 +18,7 @@ import java.util.List;
  */
 record NextSteps(Project project, Path folder, Path localEnvironment) {
   /** Each instance type in the template has so many. */
-  private static final int CPUS = 2;
+  static final int CPUS = 2;
 
   String text() {
     return "Wrote the project %s:\n%s\n%s\n%s%s"
@@ -46,24 +49,40 @@ record NextSteps(Project project, Path folder, Path localEnvironment) {
             CPUS * (most + 1));
   }
 
-  private String notes() {
+  private List<String> aboutOwnImage() {
     List<String> notes = new ArrayList<>();
-    if (project.hasOwnImage()) {
+    notes.add(
+        "Your image needs sh, and bash or wget. It must listen on 0.0.0.0:%s."
+            .formatted(project.get(Question.PORT)));
+    if (project.has(Question.POSTGRES)) {
+      notes.add("It gets DATABASE_URL. In stack.yml, write your own command for `migrate`.");
+    }
+    if (project.has(Question.WORKER)) {
+      notes.add("It gets QUEUE_URL. In stack.yml, write your own command for `worker`.");
+    }
+    if (Files.notExists(folder.resolve(".dockerignore"))) {
+      notes.add("Add a .dockerignore with .git and .env, or `COPY .` puts them into your images.");
+    }
+    return notes;
+  }
+
+  private boolean isInSubfolderOfRepository() {
+    return Files.notExists(folder.resolve(".git"))
+        && Stream.iterate(folder.toAbsolutePath().normalize(), Objects::nonNull, Path::getParent)
+            .anyMatch(it -> Files.exists(it.resolve(".git")));
+  }
+
+  private String notes() {
+    List<String> notes = new ArrayList<>(project.hasOwnImage() ? aboutOwnImage() : List.of());
+    if (isInSubfolderOfRepository()) {
       notes.add(
-          "Your image needs sh, and bash or wget. It must listen on 0.0.0.0:%s."
-              .formatted(project.get(Question.PORT)));
-      if (project.has(Question.POSTGRES)) {
-        notes.add("It gets DATABASE_URL. In stack.yml, write your own command for `migrate`.");
-      }
-      if (project.has(Question.WORKER)) {
-        notes.add("It gets QUEUE_URL. In stack.yml, write your own command for `worker`.");
-      }
+          "Move the workflow to .github at the top of your repository, and correct its path to release.sh.");
     }
     if (project.hasOwnCertificate()) {
       notes.add("Point your domain to the address that setup.sh prints for the router.");
     }
     if (!project.has(Question.DOMAIN)) {
-      notes.add("Without a domain, the site has no HTTPS. You can add one in apiarist.yaml.");
+      notes.add("Without a domain, the site has no HTTPS. apiarist.yaml says how to add one.");
     }
     if (!project.has(Question.MAIL)) {
       notes.add("Without a mail address, no alarm reaches you. You can add one in apiarist.yaml.");

@@ -1,9 +1,9 @@
 package dev.apiarist.cli.init;
 
 import dev.apiarist.cli.access.AccountLimits;
-import dev.apiarist.infra.config.IngressConfig;
+import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.infra.config.Name;
-import dev.apiarist.notification.NotifySettings;
+import dev.apiarist.settings.Addresses;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -29,8 +29,7 @@ enum Question {
 
   /** The name is also that of a path in Parameter Store, a context, a stack and a database. */
   private static final Pattern TAKEN =
-      Pattern.compile(
-          "(aws|ssm|pg-).*|apiarist|default|ingress|monitoring|example|postgres|public|none|template[01]");
+      Pattern.compile("(aws|ssm|pg-).*|apiarist|default|postgres|public|none|template[01]");
 
   private static final Pattern GITHUB_ADDRESS =
       Pattern.compile(
@@ -54,6 +53,10 @@ enum Question {
     return "--" + key();
   }
 
+  private boolean isOptional() {
+    return this == DOMAIN || this == ZONE || this == MAIL || this == GITHUB;
+  }
+
   boolean isSwitch() {
     return this == POSTGRES || this == WORKER;
   }
@@ -66,7 +69,7 @@ enum Question {
   String read(String typed) {
     String answer = typed.strip();
     String lower = answer.toLowerCase(Locale.ROOT);
-    if (byDefault.endsWith("none") && lower.matches("none|")) {
+    if (isOptional() && lower.matches("none|")) {
       return "";
     }
     return switch (this) {
@@ -85,14 +88,14 @@ enum Question {
       case DOMAIN ->
           require(
               lower.replaceAll("^https?://|\\.?/?$", ""),
-              IngressConfig.DOMAIN.pattern(),
+              Addresses.DOMAIN.pattern(),
               "a domain such as shop.example.com");
       case ZONE ->
           require(
               answer.replaceFirst("^/hostedzone/", ""),
-              IngressConfig.ZONE + "|" + IngressConfig.CERTIFICATE,
+              Addresses.ZONE + "|" + Addresses.CERTIFICATE,
               "an ID such as Z0123456789ABC (aws route53 list-hosted-zones), or the ARN of a certificate in ACM");
-      case MAIL -> require(answer, NotifySettings.EMAIL, "an address such as ops@example.com");
+      case MAIL -> require(answer, Addresses.EMAIL, "an address such as ops@example.com");
       case GITHUB ->
           GITHUB_ADDRESS
               .matcher(
@@ -109,7 +112,7 @@ enum Question {
   }
 
   private static String readName(String name) {
-    if (TAKEN.matcher(name).matches()) {
+    if (TAKEN.matcher(name).matches() || StackDeployment.BUNDLED.contains(name)) {
       throw new IllegalArgumentException("AWS, Docker, PostgreSQL or Apiarist reserves this name");
     }
     return new Name(require(name, "(?s).{2,}", "at least two characters")).value();

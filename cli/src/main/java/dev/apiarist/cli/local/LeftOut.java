@@ -32,7 +32,7 @@ final class LeftOut {
     if (config.groups().stream().anyMatch(it -> it.spot() > 0)) {
       parts.add("Spot instances");
     }
-    parts.add("the VPC");
+    parts.addAll(List.of("alarms on metrics", "the VPC"));
     return parts;
   }
 }

@@ -11,7 +11,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param wrongLabels the services that accept a point that does not exist
  */
 record ProductionReport(
-    Map<Point, Map<String, Verdict>> verdicts, long services, List<String> wrongLabels) {
+    Map<Point, Map<String, Verdict>> verdicts,
+    long services,
+    List<String> skippedStacks,
+    List<String> wrongLabels) {
   /** Reads an answer of {@link Checklist}. A point that its version lacks is unknown. */
   static ProductionReport read(Map<String, @Nullable Object> answer) {
     Map<Point, Map<String, Verdict>> verdicts = new EnumMap<>(Point.class);
@@ -39,12 +41,15 @@ record ProductionReport(
       verdicts.put(point, subjects);
     }
     return new ProductionReport(
-        verdicts, Json.longAt(answer, 0, "services"), Json.textsAt(answer, "wrongLabels"));
+        verdicts,
+        Json.longAt(answer, 0, "services"),
+        Json.textsAt(answer, "skippedStacks"),
+        Json.textsAt(answer, "wrongLabels"));
   }
 
   static ProductionReport of(Cluster cluster) {
     ProductionReport report = read(cluster.checklist());
-    report.verdicts.keySet().removeAll(Set.of(Point.MAIL, Point.LOGS));
+    report.verdicts.keySet().removeAll(Point.OUTSIDE_THE_SWARM);
     if (cluster.name().isEmpty()) {
       return report;
     }

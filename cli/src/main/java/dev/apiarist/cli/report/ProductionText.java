@@ -14,13 +14,14 @@ record ProductionText(ProductionReport report) {
       String subjects = subjects(point, Verdict.FAILED) + subjects(point, Verdict.UNKNOWN);
       if (!subjects.isEmpty()) {
         text.append(
-            "%s: %s %s\n%s%s\n"
+            "%s: %s\n  %s\n%s%s\n"
                 .formatted(point.id(), point.rule, point.reason, subjects, advice(point)));
       }
     }
     return text
         + line("Accepted: ", ids(report.points(Verdict.ACCEPTED)))
         + line("Not checked, because they need a cluster on AWS: ", ids(report.unchecked()))
+        + line("Not checked, because Apiarist has stacks of these names: ", report.skippedStacks())
         + line("The label apiarist.accept names an unknown point in: ", report.wrongLabels())
         + "What no command can see is in docs/production.md#check-these-yourself\n"
         + summary();
@@ -34,7 +35,7 @@ record ProductionText(ProductionReport report) {
   }
 
   private static String advice(Point point) {
-    String file = point.isAboutCluster() ? "in the cluster's file, " : "";
+    String file = point.isAboutCluster() ? "in apiarist.yaml, " : "";
     return "  -> " + file + point.line + "\n" + point.hint.indent(5);
   }
 

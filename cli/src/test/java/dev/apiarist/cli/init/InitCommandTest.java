@@ -58,7 +58,7 @@ class InitCommandTest {
   void addsNoApplicationToADockerfile() throws IOException {
     Files.writeString(folder.resolve("Dockerfile"), "mine");
 
-    assertThat(init(folder)).contains("your own command for `migrate`");
+    assertThat(init(folder)).contains("your own command for `migrate`", ".dockerignore");
     assertThat(files(folder)).containsEntry("Dockerfile", "mine").doesNotContainKey("hello.py");
   }
 
@@ -117,7 +117,9 @@ class InitCommandTest {
 
   @Test
   void suggestsWhatTheFolderShowsAndAsksAgainAfterAWrongAnswer() {
-    Checkout.writePrivately(folder.resolve("Dockerfile"), "FROM a\r\nexpose 3000/tcp\r\n");
+    Checkout.writePrivately(
+        folder.resolve("Dockerfile"),
+        "FROM a\r\nARG PORT=3000\r\nexpose ${PORT}/tcp\r\nEXPOSE 9229\r\n");
     Checkout.writePrivately(
         folder.resolve(".git/config"), "[remote \"origin\"]\n\turl = git@github.com:me/blog.git\n");
     List<String> asked = new ArrayList<>();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.preflight.MonthlyCost;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
+import dev.apiarist.local.ec2.InstanceTypes;
+import dev.apiarist.local.ec2.Machines;
 import dev.apiarist.program.Command;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,6 +76,12 @@ class ProjectTest {
     assertThat(project.cluster().cluster().value()).isEqualTo(project.get(Question.NAME));
     assertThat(project.cluster().notifications().email().orElse(""))
         .isEqualTo(project.get(Question.MAIL));
+    assertThat(project.cluster().groups())
+        .flatMap(it -> it.instanceTypes())
+        .allMatch(
+            it ->
+                InstanceTypes.size(it.value(), new Machines.Size(999, 0, "")).cpus()
+                    == NextSteps.CPUS);
     assertThat(MonthlyCost.estimate(project.cluster()).unpriced()).isEmpty();
     assertThat(Json.at(yaml(folder, ".github/workflows/apiarist.yml"), "on", "push", "branches"))
         .isEqualTo(List.of(project.get(Question.BRANCH)));

@@ -6,7 +6,7 @@ import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.ServiceRole;
-import java.time.Instant;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,19 +21,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param roles those of the cluster; absent if Apiarist does not run the swarm
  */
-public record Checklist(SwarmState swarm, Optional<List<ServiceRole>> roles, Instant now) {
+public record Checklist(SwarmState swarm, Optional<List<ServiceRole>> roles) {
   /** The subject of a point that is about no service. No service can have this name. */
   public static final String CLUSTER = "the cluster";
-
-  /** Their files are not the user's. */
-  private static final Set<String> BUNDLED_STACKS = Set.of("ingress", "monitoring", "example");
 
   /** Under {@code points}, each point has the verdicts of the subjects that have not passed. */
   public Map<String, @Nullable Object> report() {
     List<Service> services = swarm.services().stream().filter(this::isChecked).toList();
-    ServiceChecks checks = new ServiceChecks(swarm, roles, now);
+    ServiceChecks checks = new ServiceChecks(swarm, roles);
     Map<String, Object> points = new LinkedHashMap<>();
-    for (Point point : Point.values()) {
+    for (Point point : EnumSet.complementOf(EnumSet.copyOf(Point.OUTSIDE_THE_SWARM))) {
       Map<String, String> verdicts = new TreeMap<>();
       if (point == Point.MANAGERS) {
         verdicts.put(CLUSTER, managers().word());
@@ -50,6 +47,13 @@ public record Checklist(SwarmState swarm, Optional<List<ServiceRole>> roles, Ins
         (long) services.size(),
         "points",
         points,
+        "skippedStacks",
+        swarm.services().stream()
+            .map(Checklist::stackOf)
+            .filter(this::isBundled)
+            .distinct()
+            .sorted()
+            .toList(),
         "wrongLabels",
         services.stream()
             .filter(it -> accepted(it).anyMatch(Optional::isEmpty))
@@ -59,8 +63,16 @@ public record Checklist(SwarmState swarm, Optional<List<ServiceRole>> roles, Ins
   }
 
   private boolean isChecked(Service service) {
-    String stack = service.labels().getOrDefault(StackDeployment.NAMESPACE, "");
-    return !service.isOneOff() && !(roles.isPresent() && BUNDLED_STACKS.contains(stack));
+    return !service.isOneOff() && !isBundled(stackOf(service));
+  }
+
+  /** Its file is not the user's. */
+  private boolean isBundled(String stack) {
+    return roles.isPresent() && StackDeployment.BUNDLED.contains(stack);
+  }
+
+  private static String stackOf(Service service) {
+    return service.labels().getOrDefault(StackDeployment.NAMESPACE, "");
   }
 
   private Verdict managers() {

@@ -2,6 +2,7 @@ package dev.apiarist.status.checklist;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -13,7 +14,7 @@ public enum Point {
       "Data is not on a node's own disk.",
       "It is lost with its node.",
       "volumes: {NEW_NAME: {driver: ebs-ZONE}}",
-      "The new volume is empty, so copy the files: docs/data.md#from-a-local-volume"),
+      "Such a volume needs a cluster of Apiarist, and serves one task. Copy the files: docs/data.md#from-a-local-volume\nFor shared files, see docs/data.md#the-file-system"),
   MANAGERS(
       "The swarm has three managers in three zones.",
       "Without most managers, nothing is restarted or deployed.",
@@ -45,12 +46,12 @@ public enum Point {
       "Web services have a health check.",
       "Otherwise a task gets requests before it is ready.",
       "healthcheck: {test: [CMD, curl, -f, \"http://127.0.0.1:PORT/\"], interval: 5s, start_period: 2m}",
-      "The image may have one, but managers do not show that."),
+      "The image may have one, which managers do not show. Try yours first, because a failing check stops every task."),
   REPLICAS(
       "Web services have two replicas.",
       "A single one fails with its node.",
       "deploy: {replicas: 2}",
-      "Raise apiarist.scaleMin too, if it is set."),
+      "Only if it keeps no data of its own. Raise apiarist.scaleMin too, if it is set."),
   SPREAD(
       "The replicas of web services run on several nodes and in several zones.",
       "Otherwise one failure stops them all.",
@@ -67,18 +68,20 @@ public enum Point {
   MEMORY_LIMIT(
       "Services have a memory limit.",
       "Otherwise a leak starves the node's other tasks.",
-      "deploy: {resources: {limits: {memory: 512M}}}"),
+      "deploy: {resources: {limits: {memory: SIZE}}}",
+      "Stay well above its peak in docker stats, because a task that exceeds the limit is killed."),
   RESERVATIONS(
       "Services reserve CPU and memory.",
       "Swarm places tasks by them, and Apiarist adds nodes for them.",
-      "deploy: {resources: {reservations: {cpus: \"0.25\", memory: 256M}}}"),
+      "deploy: {resources: {reservations: {cpus: \"0.25\", memory: SIZE}}}",
+      "Write what a task usually needs."),
   PINNED_IMAGE(
-      "A database's image has a digest.",
+      "An SQL database's image has a digest.",
       "Otherwise any release restarts the database once its tag has moved.",
       "image: NAME:TAG@sha256:DIGEST",
       "docker service inspect shows the present digest."),
   IDLE_CONNECTIONS(
-      "Databases keep idle connections.",
+      "SQL databases keep idle connections.",
       "A virtual address drops them after 15 minutes.",
       "sysctls: {net.ipv4.tcp_keepalive_time: 600}"),
   ERROR_ALARM(
@@ -93,6 +96,9 @@ public enum Point {
       "Container logs go to CloudWatch.",
       "Otherwise they are lost with their node.",
       "logs: {containers: cloudwatch}");
+
+  /** Only the cluster's stack shows these. */
+  public static final Set<Point> OUTSIDE_THE_SWARM = Set.of(MAIL, LOGS);
 
   public final String rule;
   public final String reason;
@@ -123,6 +129,6 @@ public enum Point {
   }
 
   public boolean isAboutCluster() {
-    return this == MANAGERS || this == MAIL || this == LOGS;
+    return this == MANAGERS || OUTSIDE_THE_SWARM.contains(this);
   }
 }

@@ -2,11 +2,14 @@ package dev.apiarist.status.checklist;
 
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.Trait;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.ServiceLabels;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.routing.ServiceRoutes;
@@ -15,53 +18,66 @@ import dev.apiarist.settings.Quantities;
 import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.status.IdleConnections;
 import dev.apiarist.status.SpotOnlyServices;
-import dev.apiarist.status.UnspreadServices;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides each {@link Point} for a service. */
 final class ServiceChecks {
   private final boolean isCluster;
+  private final List<Node> nodes;
   private final List<Node> spotNodes;
   private final List<Node> nodesWithRoles;
-  private final Set<String> unspread;
+  private final Map<ServiceId, List<Task>> runningTasks;
   private final Set<String> losingConnections;
 
-  ServiceChecks(SwarmState swarm, Optional<List<ServiceRole>> roles, Instant now) {
+  ServiceChecks(SwarmState swarm, Optional<List<ServiceRole>> roles) {
     isCluster = roles.isPresent();
-    spotNodes = swarm.nodes().stream().filter(SpotOnlyServices::isSpot).toList();
-    nodesWithRoles =
-        swarm.nodes().stream().filter(it -> hasRole(it, roles.orElse(List.of()))).toList();
-    unspread = names(UnspreadServices.find(swarm, now));
-    losingConnections = names(IdleConnections.find(swarm.services()));
+    nodes = swarm.nodes();
+    spotNodes = nodes.stream().filter(SpotOnlyServices::isSpot).toList();
+    nodesWithRoles = nodes.stream().filter(it -> hasRole(it, roles.orElse(List.of()))).toList();
+    runningTasks =
+        swarm.tasks().stream()
+            .filter(Task::isRunning)
+            .collect(Collectors.groupingBy(Task::service));
+    losingConnections =
+        IdleConnections.find(swarm.services()).values().stream()
+            .flatMap(List::stream)
+            .collect(Collectors.toSet());
   }
 
   Verdict check(Point point, Service service) {
-    if (!hasFault(point, service)) {
-      return Verdict.PASSED;
-    }
-    boolean mayBeInImage =
-        point == Point.HEALTH_CHECK && !service.traits().contains(Trait.HEALTH_CHECK_OFF);
-    // A shared file system may be mounted on the node, or the path may hold only settings.
-    boolean mayBeSafe = point == Point.LOCAL_DATA && !service.hasLocalVolumes();
-    return mayBeInImage || mayBeSafe ? Verdict.UNKNOWN : Verdict.FAILED;
+    return isUnknown(point, service) ? Verdict.UNKNOWN : Verdict.failedIf(hasFault(point, service));
+  }
+
+  private boolean isUnknown(Point point, Service service) {
+    return switch (point) {
+      case HEALTH_CHECK ->
+          hasFault(point, service) && !service.traits().contains(Trait.HEALTH_CHECK_OFF);
+      // A bind mount may lead to a shared file system, and an agent's files may be about its node.
+      case LOCAL_DATA ->
+          hasFault(point, service) && (!service.hasLocalVolumes() || service.isGlobal());
+      case SPOT -> hasData(service) && awaitsNode(service);
+      case NET_RAW -> !service.traits().contains(Trait.DROPS_NET_RAW) && awaitsNode(service);
+      case HTTPS, ERROR_ALARM -> isCluster && ServiceRoutes.areRefused(service);
+      default -> false;
+    };
   }
 
   private boolean hasFault(Point point, Service service) {
     Set<Trait> traits = service.traits();
     return switch (point) {
-      case LOCAL_DATA -> service.keepsFiles() && !service.isGlobal();
+      case LOCAL_DATA -> service.keepsFiles();
       case SPOT -> hasData(service) && !service.isGlobal() && mayRunOn(spotNodes, service);
       case SECRETS -> traits.contains(Trait.PASSWORD_IN_VARIABLE);
       case HTTPS -> ServiceRoutes.allowPlainHttp(service);
       case NET_RAW -> !traits.contains(Trait.DROPS_NET_RAW) && mayRunOn(nodesWithRoles, service);
       case HEALTH_CHECK -> isWeb(service) && !service.hasHealthCheck();
       case REPLICAS -> mayHaveReplicas(service) && fewestReplicas(service) < 2;
-      case SPREAD -> isWeb(service) && unspread.contains(service.name());
+      case SPREAD -> isWeb(service) && runsInOnePlace(service);
       case START_FIRST ->
           mayHaveReplicas(service) && hasRoomToStartFirst(service) && !service.startsFirst();
       case GRACE_PERIOD -> isQueueWorker(service) && !service.currentRevision().stopsSlowly();
@@ -76,6 +92,21 @@ final class ServiceChecks {
     };
   }
 
+  private boolean awaitsNode(Service service) {
+    return isCluster && !mayRunOn(nodes, service);
+  }
+
+  /** Unlike the note of plain {@code doctor}, this also counts if no other place has room. */
+  private boolean runsInOnePlace(Service service) {
+    List<Task> tasks = runningTasks.getOrDefault(service.id(), List.of());
+    Set<NodeId> used = tasks.stream().flatMap(it -> it.node().stream()).collect(Collectors.toSet());
+    Stream<String> places =
+        nodes.stream()
+            .filter(it -> used.contains(it.id()))
+            .map(it -> it.zone().isEmpty() ? it.id().value() : it.zone());
+    return tasks.size() > 1 && places.distinct().count() == 1;
+  }
+
   private static boolean isWeb(Service service) {
     return Workload.takesRequests(service)
         && !service.runsToCompletion()
@@ -83,7 +114,7 @@ final class ServiceChecks {
   }
 
   private static boolean hasData(Service service) {
-    return service.keepsFiles() || !template(service).blockMounts().isEmpty();
+    return service.keepsFiles() || service.traits().contains(Trait.OWN_VOLUME);
   }
 
   /** A second task could damage the data of the first. */
@@ -131,9 +162,5 @@ final class ServiceChecks {
   private static boolean hasRole(Node node, List<ServiceRole> roles) {
     String group = node.nodeLabels().get(LabelKeys.GROUP);
     return group != null && roles.stream().anyMatch(it -> it.isFor(group));
-  }
-
-  private static Set<String> names(Map<String, List<String>> found) {
-    return found.values().stream().flatMap(List::stream).collect(Collectors.toSet());
   }
 }

@@ -2,8 +2,6 @@ package dev.apiarist.status.checklist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.Section;
 import dev.apiarist.settings.ServiceRole;
@@ -11,14 +9,12 @@ import dev.apiarist.snapshot.SwarmReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -41,6 +37,10 @@ class ChecklistTest {
       {"ID": "%s", "Spec": {"Role": "manager", "Availability": "active",
         "Labels": {"apiarist.zone": "%s", "apiarist.group": "web", "apiarist.purchase": "spot"}}, "Status": {"State": "ready"}}
       """;
+  private static final String TASK =
+      """
+      {"ID": "t%1$s", "ServiceID": "s", "NodeID": "%1$s", "DesiredState": "running", "Status": {"State": "running"}}
+      """;
   private static final List<ServiceRole> ROLES =
       ServiceRole.readAll(Section.lenient("", Json.parseObject("{\"roles\": {\"orders\": {}}}")));
 
@@ -50,32 +50,35 @@ class ChecklistTest {
       delimiter = '|',
       textBlock =
           """
-      A=b -> A=c | ''
-      A=b -> DB_PASSWORD=x | secrets failed
-      A=b -> URL=postgres://a:b@db/a | secrets failed
-      A=b -> DB_PASSWORD_FILE=x", "TOKEN=/run/secrets/a", "ALLOW_EMPTY_PASSWORD=yes", "URL=http://db:5/a@b | ''
-      httpsOnly -> denyHttp | ''
-      "true" -> "false" | https failed
-      CAP_NET_RAW -> ALL | ''
-      CAP_NET_RAW -> ALL; CAP_KILL -> NET_RAW | net-raw failed
-      CAP_NET_RAW -> CAP_MKNOD; [] -> ["node.labels.apiarist.group == data"] | ''
-      "CMD" -> "NONE" | health-check failed
-      ["CMD"] -> null | health-check unknown
-      "Replicas": 2 -> "Replicas": 1 | replicas failed
-      "a": "b" -> "apiarist.scaleMin": "1" | replicas failed
-      start-first -> stop-first | start-first failed
-      Limits -> Other | memory-limit failed
-      NanoCPUs -> Other | reservations failed
-      errorAlarm -> other | error-alarm failed
-      apiarist.port -> apiarist.queue | grace-period failed
-      apiarist.port -> apiarist.queue; 600 -> 610 | ''
-      apiarist.port -> apiarist.cron; any -> none; "Replicas": 2 -> "Replicas": 0 | time-limit failed
-      tmpfs -> volume; start-first -> stop-first; "Replicas": 2 -> "Replicas": 1 | local-data failed, spot failed
-      tmpfs -> bind; [] -> ["node.labels.apiarist.purchase != spot"] | local-data unknown
-      /files -> /var/lib/mysql | pinned-image failed, idle-connections failed
-      /files -> /var/lib/mysql; app:1 -> app:1@sha256:1; Addr -> Other | ''
-      Limits -> Other; NanoCPUs -> Other; "a": "b" -> "apiarist.accept": "https, Memory-Limit" | memory-limit accepted, reservations failed
-      Limits -> Other; "a": "b" -> "com.docker.stack.namespace": "ingress" | ''
+          A=b -> A=c | ''
+          A=b -> DB_PASSWORD=x | secrets failed
+          A=b -> URL=postgres://a:b@db/a | secrets failed
+          A=b -> DB_PASSWORD_FILE=x", "TOKEN=/run/secrets/a", "ALLOW_EMPTY_PASSWORD=yes", "URL=http://db:5/a@b | ''
+          httpsOnly -> denyHttp | ''
+          "true" -> "false" | https failed
+          CAP_NET_RAW -> ALL | ''
+          CAP_NET_RAW -> ALL; CAP_KILL -> NET_RAW | net-raw failed
+          CAP_NET_RAW -> CAP_MKNOD; [] -> ["node.labels.apiarist.group == data"] | net-raw unknown
+          "CMD" -> "NONE" | health-check failed
+          ["CMD"] -> null | health-check unknown
+          "Replicas": 2 -> "Replicas": 1 | replicas failed
+          "a": "b" -> "apiarist.scaleMin": "1" | replicas failed
+          start-first -> stop-first | start-first failed
+          Limits -> Other | memory-limit failed
+          NanoCPUs -> Other | reservations failed
+          apiarist.errorAlarm -> other | error-alarm failed
+          "80" -> "http" | https unknown, error-alarm unknown
+          "tmpfs" -> "volume", "VolumeOptions": {"DriverConfig": {"Name": "other"}}; "Replicas": 2 -> "Replicas": 1 | spot failed
+          CAP_NET_RAW -> CAP_MKNOD; [] -> ["node.id == w"] | ''
+          apiarist.servicePath -> c; apiarist.port -> apiarist.queue | grace-period failed
+          apiarist.servicePath -> c; apiarist.port -> apiarist.queue; 600 -> 610 | ''
+          apiarist.servicePath -> c; apiarist.port -> apiarist.cron; any -> none; "Replicas": 2 -> "Replicas": 0 | time-limit failed
+          tmpfs -> volume; start-first -> stop-first; "Replicas": 2 -> "Replicas": 1 | local-data failed, spot failed
+          tmpfs -> bind; [] -> ["node.labels.apiarist.purchase != spot"] | local-data unknown
+          /files -> /var/lib/mysql | pinned-image failed, idle-connections failed
+          /files -> /var/lib/mysql; app:1 -> app:1@sha256:1; Addr -> Other | ''
+          Limits -> Other; NanoCPUs -> Other; "a": "b" -> "apiarist.accept": "https, Memory-Limit" | memory-limit accepted, reservations failed
+          Limits -> Other; "a": "b" -> "com.docker.stack.namespace": "ingress" | ''
       """)
   void judgesAService(String changes, String verdicts) {
     String service = WEB;
@@ -89,7 +92,8 @@ class ChecklistTest {
   }
 
   @Test
-  void wantsManagersInThreeZones() {
+  void wantsSeveralZones() {
+    assertThat(verdicts(report(WEB, "a", "a", "a"))).isEqualTo("managers failed, spread failed");
     assertThat(verdicts(report(WEB, "a", "b", "b"))).isEqualTo("managers failed");
     assertThat(verdicts(report(WEB, ""))).isEqualTo("managers failed");
     assertThat(verdicts(report(WEB, "", "", ""))).isEqualTo("managers unknown");
@@ -121,18 +125,14 @@ class ChecklistTest {
   }
 
   private static Map<String, @Nullable Object> report(String service, String... zones) {
-    List<Node> nodes =
-        IntStream.range(0, zones.length)
-            .mapToObj(it -> SwarmReader.readNode(Json.parse(NODE.formatted(it, zones[it]))))
-            .toList();
-    SwarmState swarm =
-        new SwarmState(
-            nodes,
-            List.of(SwarmReader.readService(Json.parse(service))),
-            List.of(),
-            List.of(),
-            List.of());
-    return new Checklist(swarm, Optional.of(ROLES), Instant.EPOCH).report();
+    SwarmReader swarm = new SwarmReader();
+    swarm.accept("nodes", Json.parse("{\"ID\": \"w\", \"Spec\": {\"Role\": \"worker\"}}"));
+    swarm.accept("services", Json.parse(service));
+    for (int number = 0; number < zones.length; number++) {
+      swarm.accept("nodes", Json.parse(NODE.formatted(number, zones[number])));
+      swarm.accept("tasks", Json.parse(TASK.formatted(number)));
+    }
+    return new Checklist(swarm.state(), Optional.of(ROLES)).report();
   }
 
   private static String verdicts(Map<String, @Nullable Object> report) {

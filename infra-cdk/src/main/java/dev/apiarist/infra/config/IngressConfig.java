@@ -1,5 +1,9 @@
 package dev.apiarist.infra.config;
 
+import static dev.apiarist.settings.Addresses.CERTIFICATE;
+import static dev.apiarist.settings.Addresses.DOMAIN;
+import static dev.apiarist.settings.Addresses.ZONE;
+
 import dev.apiarist.cluster.PortRange;
 import dev.apiarist.settings.Conflict;
 import dev.apiarist.settings.Section;
@@ -54,14 +58,6 @@ public record IngressConfig(
    * Alertmanager, the engines' metrics and VictoriaLogs.
    */
   private static final Set<Integer> PRIVATE = Set.of(3000, 5000, 5001, 9090, 9093, 9323, 9428);
-
-  /** The first name in a certificate has at most 64 characters. */
-  public static final Pattern DOMAIN =
-      Pattern.compile("(?=.{1,64}$)([a-z0-9]([a-z0-9-]*[a-z0-9])?\\.)+[a-z][a-z0-9-]*[a-z0-9]");
-
-  public static final Pattern ZONE = Pattern.compile("Z[A-Z0-9]{1,31}");
-  public static final Pattern CERTIFICATE =
-      Pattern.compile("arn:aws[a-z-]*:acm:([a-z0-9-]+):\\d{12}:certificate/[0-9a-f-]+");
 
   @Deprecated(since = "0.2")
   @SuppressWarnings("InlineMeSuggester")

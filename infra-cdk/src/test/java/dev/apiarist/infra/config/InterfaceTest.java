@@ -6,6 +6,8 @@ import dev.apiarist.infra.stack.Stacks;
 import dev.apiarist.infra.stack.SwarmStack;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,6 +54,7 @@ class InterfaceTest {
             Stacks.rich(),
             Stacks.of(Stacks.CHEAP),
             Stacks.given(),
+            Stacks.of(Files.readString(Path.of("../examples/shop/apiarist.yaml"))),
             Stacks.of(Stacks.INGRESS),
             Stacks.of(Stacks.SIZES),
             Stacks.of(Stacks.ROLES))) {
