@@ -64,6 +64,7 @@ def main() -> None:
     shutil.copytree(ROOT / "docs", SITE / "src/docs")
     shutil.copy(ROOT / "dev/book.toml", SITE)
     shutil.copy(ROOT / "dev/site.css", SITE)
+    shutil.copy(ROOT / "dev/site.js", SITE)
     (SITE / "src/SUMMARY.md").write_text(summary)
     for page in pages:
         (SITE / "src" / page.relative_to(ROOT)).write_text(with_site_links(page, on_site))

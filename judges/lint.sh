@@ -16,7 +16,7 @@ mypy "${programs[@]}" ../dev/build_site.py
 shop=../e2e/src/test/resources/dev/apiarist/e2e/swarm/shop
 ruff check --config pyproject.toml "$shop" ../dev/build_site.py
 ruff format --check --config pyproject.toml "$shop" ../dev/build_site.py
-(cd .. && eslint --config judges/eslint.config.js --max-warnings 0 judges e2e/src)
+(cd .. && eslint --config judges/eslint.config.js --max-warnings 0 judges e2e/src dev/site.js)
 tsc
 (cd .. && actionlint .github/workflows/*.yml examples/shop/.github/workflows/*.yml)
 cfn-lint ../examples/shop/deploy/aws.yml

@@ -22,6 +22,8 @@ jobs:
         with:
           micromamba: true
       - run: dev/site.sh
+        env:
+          MDBOOK_OUTPUT__HTML__SITE_URL: /${{ github.event.repository.name }}/ # for the page 404
       - uses: actions/upload-pages-artifact@7b1f4a764d45c48632c6b24a0339c27f5614fb0b # v4
         with:
           path: target/site/book

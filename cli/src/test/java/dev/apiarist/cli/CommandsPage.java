@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CommandsPage {
   /** The text above this line is written by hand. */
   static final String MARKER =
-      "<!-- The rest of this page is generated from the commands' help. See CONTRIBUTING.md. -->\n";
+      "<!-- The rest of this page is generated from the commands' help. See cli/README.md. -->\n";
 
   /** The top of the page says this once. It stays where a further sentence depends on it. */
   private static final String DEFAULT_CLUSTER =

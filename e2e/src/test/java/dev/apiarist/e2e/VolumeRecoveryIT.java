@@ -94,7 +94,7 @@ class VolumeRecoveryIT {
 
     Files.writeString(
         folder.resolve("restore-table.sh"), new ManualPage("data.md").file("restore-table.sh"));
-    shell.succeed("sh restore-table.sh " + snapshot + " customers");
+    shell.succeed("PATH=$PWD:$PATH sh restore-table.sh " + snapshot + " customers");
     assertThat(query("select count(*) from customers")).containsExactly("100");
 
     fillUntilTheAlarm();

@@ -32,15 +32,6 @@ class ChecklistTest {
            "ContainerSpec": {"Image": "app:1", "Env": ["A=b"], "CapabilityDrop": ["CAP_NET_RAW"], "CapabilityAdd": ["CAP_KILL"],
              "Healthcheck": {"Test": ["CMD"]}, "StopGracePeriod": 60000000000, "Mounts": [{"Type": "tmpfs", "Source": "/srv", "Target": "/files"}]}}}}
       """;
-  private static final String NODE =
-      """
-      {"ID": "%s", "Spec": {"Role": "manager", "Availability": "active",
-        "Labels": {"apiarist.zone": "%s", "apiarist.group": "web", "apiarist.purchase": "spot"}}, "Status": {"State": "ready"}}
-      """;
-  private static final String TASK =
-      """
-      {"ID": "t%1$s", "ServiceID": "s", "NodeID": "%1$s", "DesiredState": "running", "Status": {"State": "running"}}
-      """;
   private static final List<ServiceRole> ROLES =
       ServiceRole.readAll(Section.lenient("", Json.parseObject("{\"roles\": {\"orders\": {}}}")));
 
@@ -129,10 +120,25 @@ class ChecklistTest {
     swarm.accept("nodes", Json.parse("{\"ID\": \"w\", \"Spec\": {\"Role\": \"worker\"}}"));
     swarm.accept("services", Json.parse(service));
     for (int number = 0; number < zones.length; number++) {
-      swarm.accept("nodes", Json.parse(NODE.formatted(number, zones[number])));
-      swarm.accept("tasks", Json.parse(TASK.formatted(number)));
+      swarm.accept("nodes", Json.parse(node(number, zones[number])));
+      swarm.accept("tasks", Json.parse(task(number)));
     }
     return new Checklist(swarm.state(), Optional.of(ROLES)).report();
+  }
+
+  private static String node(int number, String zone) {
+    return """
+      {"ID": "%s", "Spec": {"Role": "manager", "Availability": "active",
+        "Labels": {"apiarist.zone": "%s", "apiarist.group": "web", "apiarist.purchase": "spot"}}, "Status": {"State": "ready"}}
+      """
+        .formatted(number, zone);
+  }
+
+  private static String task(int node) {
+    return """
+      {"ID": "t%1$s", "ServiceID": "s", "NodeID": "%1$s", "DesiredState": "running", "Status": {"State": "running"}}
+      """
+        .formatted(node);
   }
 
   private static String verdicts(Map<String, @Nullable Object> report) {
