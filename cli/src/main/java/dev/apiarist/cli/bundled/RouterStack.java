@@ -7,6 +7,7 @@ import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.local.engine.DemoImages;
+import dev.apiarist.routing.ServiceRoutes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.function.BiConsumer;
 
 /** HAProxy on the nodes behind the load balancer. */
 public record RouterStack() implements BundledStack {
-  private static final String SERVICE = "ingress_router";
+  private static final String SERVICE = ServiceRoutes.ROUTER;
   private static final String GROUP = "INGRESS_GROUP";
   private static final String TRUST = "TRUST_FORWARDED_HEADERS";
   private static final String IMAGE = "HAPROXY_IMAGE";

@@ -21,7 +21,7 @@ record ProductionText(ProductionReport report) {
     return text
         + line("Accepted: ", ids(report.points(Verdict.ACCEPTED)))
         + line("Not checked, because they need a cluster on AWS: ", ids(report.unchecked()))
-        + line("Not checked, because Apiarist has stacks of these names: ", report.skippedStacks())
+        + line("Not checked, because they count as Apiarist's own stacks: ", report.skippedStacks())
         + line("The label apiarist.accept names an unknown point in: ", report.wrongLabels())
         + "What no command can see is in docs/production.md#check-these-yourself\n"
         + summary();

@@ -93,6 +93,8 @@ final class StackFileSpecs {
         Json.listAt(service, "command"),
         "Env",
         variables.toList(),
+        "Sysctls",
+        Json.objectAt(service, "sysctls"),
         "Mounts",
         volumes.toList());
   }

@@ -56,7 +56,7 @@ public enum Point {
       "The replicas of web services run on several nodes and in several zones.",
       "Otherwise one failure stops them all.",
       "deploy: {placement: {preferences: [{spread: node.labels.apiarist.zone}]}}",
-      "See docs/rescheduling.md#when-replicas-share-a-node"),
+      "Its group also needs a min of 2. See docs/rescheduling.md#when-replicas-share-a-node"),
   START_FIRST(
       "Web services start a new task before they stop an old one.",
       "Otherwise a release takes capacity away.",

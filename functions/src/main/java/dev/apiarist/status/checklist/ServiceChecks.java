@@ -62,7 +62,7 @@ final class ServiceChecks {
           hasFault(point, service) && (!service.hasLocalVolumes() || service.isGlobal());
       case SPOT -> hasData(service) && awaitsNode(service);
       case NET_RAW -> !service.traits().contains(Trait.DROPS_NET_RAW) && awaitsNode(service);
-      case HTTPS, ERROR_ALARM -> isCluster && ServiceRoutes.areRefused(service);
+      case HTTPS, ERROR_ALARM -> isCluster && ServiceRoutes.refusal(service).isPresent();
       default -> false;
     };
   }

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the labels that people write do, or what their owner reads about them. */
 class ServiceLabelsTest {
-  private static final Pattern ROUTE = Pattern.compile("use_backend (?!ambiguous)(\\S+) if (.*)\n");
+  private static final Pattern ROUTE =
+      Pattern.compile("use_backend (?!ambiguous|newest)(\\S+) if (.*)\n");
 
   static Stream<String> cases() throws IOException {
     try (InputStream in = ServiceLabelsTest.class.getResourceAsStream("labels.jsonl")) {

@@ -26,6 +26,7 @@ class PermissionsTest {
           "autoscaling:DescribeWarmPool",
           "cloudwatch:DescribeAlarms",
           "dynamodb:ListStreams",
+          "ec2:DescribeImages",
           "ec2:DescribeInstanceTypes",
           "ec2:DescribeInstances",
           "ec2:DescribeInternetGateways",

@@ -87,6 +87,7 @@ public final class DeploymentPlanner {
   private void accept(WantedService wanted) {
 
     refuse(wanted, SpecChecks.refusalOfLabels(wanted.spec()));
+    refuse(wanted, Routes.loss(wanted.spec(), situation));
     new SpecChecks(situation).warnings(wanted.spec()).forEach(warnings::add);
     unplanned.put(wanted.name(), new InheritedJobs(situation, warnings::add).keepSecrets(wanted));
   }

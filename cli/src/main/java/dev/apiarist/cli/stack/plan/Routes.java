@@ -4,12 +4,14 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.routing.RouterConfiguration;
+import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.snapshot.SwarmReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -35,6 +37,17 @@ public final class Routes {
       }
     }
     return refusals(services).stream().filter(it -> !known.contains(it.subject())).toList();
+  }
+
+  /** Returns why a service that the router serves would lose its routes, as by a mistyped label. */
+  static Optional<String> loss(Spec spec, Situation situation) {
+    boolean isServed =
+        situation.live(spec).filter(it -> ServiceRoutes.exist(it.service())).isPresent()
+            && situation.allServices().stream()
+                .anyMatch(it -> it.name().equals(ServiceRoutes.ROUTER));
+    return isServed
+        ? ServiceRoutes.refusal(spec.service()).map("it would go offline, because "::concat)
+        : Optional.empty();
   }
 
   /** The older service gets a route that two want. */
