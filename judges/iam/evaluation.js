@@ -89,6 +89,8 @@ export async function evaluate({ role, action, resource, keys, policies, resourc
   };
   // For this action the reference has only the resources of classic load balancers, so it must not be consulted.
   if (action === 'elasticloadbalancing:AddTags') return runUnsafeSimulation(simulation, {});
+  // It also lacks this key, and AWS's own documents, which have no account.
+  if ('ec2:osuser' in keys || resource.includes('::document/')) return runUnsafeSimulation(simulation, {});
   const result = await runSimulation(simulation, {});
   return result.resultType === 'error' ? JSON.stringify(result.errors) : result.overallResult;
 }
