@@ -7,6 +7,7 @@ cd "$(dirname "$0")"
 
 if [ "${1:-}" = remove ]; then
   docker stack rm ingress
+  echo 'The routers can keep ports 80 and 443 for up to five minutes, while they stop.'
   for _ in 1 2 3 4 5 6 7 8 9 10; do
     reason=$(docker network rm proxy 2>&1) && echo 'Removing network proxy' && exit
     case $reason in

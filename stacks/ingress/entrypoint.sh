@@ -52,27 +52,46 @@ header() {
   [ -z "$2" ] || [ -z "$3" ] || echo "$1: $(cat /proc/sys/kernel/hostname) $2 $3"
 }
 
-# Prints how many routers work. Docker's DNS server drops a task before that task gets the signal to stop.
-count_routers() {
-  { [ -z "${ROUTERS:-}" ] || timeout 2 getent ahostsv4 "$ROUTERS"; } 2>/dev/null | grep -c STREAM
-}
+addresses() { timeout 2 getent ahostsv4 "$1" 2>/dev/null | sed -n 's/[[:space:]]*STREAM.*//p'; }
+
+# Docker's DNS server drops a task before that task gets the signal to stop.
+working_routers() { [ -z "${ROUTERS:-}" ] || addresses "$ROUTERS"; }
+
+count() { echo "$1" | grep -c .; }
 
 now() { cut -d . -f 1 /proc/uptime; }
 
-# Notes by when a router that has gone should be back.
-routers=0 back_by=0
+is_healthy() { timeout 5 wget -q -O /dev/null "http://$1:$(sed -n '/^  bind/{s/.*://p;q;}' haproxy.cfg)/.apiarist/health"; }
+
+# Notes all routers. One that has gone stays in the list until it should be back.
+restart_seconds=150 # stop_grace_period in ingress.yml must cover this and the waits in leave()
+routers='' working='' back_by=0
 watch_routers() {
-  working=$(count_routers)
-  [ "$working" -gt 0 ] || return 0 # this one is starting or about to stop
-  [ "$working" -ge "$routers" ] || back_by=$(($(now) + 150))
-  [ "$working" -le "$routers" ] || back_by=0
-  routers=$working
+  before=$(count "$working")
+  working=$(working_routers)
+  [ "$(count "$working")" -ge "$before" ] || back_by=$(($(now) + restart_seconds))
+  if [ "$(count "$working")" -ge "$(count "$routers")" ] || [ "$(now)" -ge "$back_by" ]; then routers=$working; fi
+}
+
+must_wait() { [ "$(count "$routers")" -gt 1 ] && [ "$(now)" -lt "$back_by" ] && [ -z "$(working_routers)" ]; }
+
+# Of the routers that still serve, the one whose address sorts last stays.
+another_stays() {
+  own=$(echo "$routers" | grep -x -F "$(addresses "$(cat /proc/sys/kernel/hostname)")") || return 1
+  for other in $routers; do
+    # shellcheck disable=SC3012 # dash and BusyBox can compare texts
+    if [ "$other" \> "$own" ] && must_wait && is_healthy "$other"; then return 0; fi
+  done
+  return 1
 }
 
 # After a change of the leader or of a node, Swarm stops outdated routers without waiting for their turn (moby/swarmkit
-# orchestrator/global). So the last one waits for a router that is restarting.
+# orchestrator/global). So one of them serves until another has restarted.
 await_turn() {
-  while [ "$(now)" -lt "$back_by" ] && [ "$(count_routers)" -eq 0 ]; do sleep 1; done
+  back_by=$(($(now) + restart_seconds))
+  must_wait || return 0
+  sleep 3 # a router that has just begun to leave still looks healthy
+  another_stays || while must_wait; do sleep 1; done
 }
 
 # Fails the load balancer's health check first, answers requests until no new ones arrive, and stops.
@@ -81,11 +100,10 @@ leave() {
   await_turn
   # The last process has no newer one to pass requests to: see LongConnections.java.
   sed 's/^  monitor-uri.*/&\n  monitor fail if TRUE/; s/^\(  acl has_successor\) .*/\1 always_false/' routes.cfg >haproxy.cfg
-  port="$(sed -n '/^  bind/{s/.*://p;q;}' haproxy.cfg)"
   for _ in 1 2 3 4 5 6 7 8 9 10; do # HAProxy ignores the signal while it starts or reloads
     kill -USR2 "$proxy"
     sleep 1
-    timeout 5 wget -q -O /dev/null "http://127.0.0.1:$port/.apiarist/health" || break
+    is_healthy 127.0.0.1 || break
   done
   sleep "$LEAVE_SECONDS"
   kill -USR1 "$proxy"

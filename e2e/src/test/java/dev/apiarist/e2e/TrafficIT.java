@@ -1,8 +1,12 @@
 package dev.apiarist.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,6 +99,29 @@ class TrafficIT {
   }
 
   @Order(5)
+  @Test
+  void oneRouterServesWhenSwarmStopsAll() {
+    List<String> addresses = routers().stream().map(cloud::address).toList();
+    Set<String> restarted = new HashSet<>();
+    shell.succeed("docker service update --detach --force --update-parallelism 0 ingress_router");
+
+    cloud.await(
+        "the restart of each router",
+        () -> {
+          List<String> away = addresses.stream().filter(it -> !isHealthy(it)).toList();
+          assertThat(away).hasSizeLessThan(addresses.size());
+          restarted.addAll(away);
+          return away.isEmpty() && restarted.containsAll(addresses);
+        });
+  }
+
+  private boolean isHealthy(String router) {
+    return shell
+        .run("curl -fs -m 5 -o /dev/null http://" + router + "/.apiarist/health")
+        .succeeded();
+  }
+
+  @Order(6)
   @Test
   void connectionsToASilentWorkerEnd() {
     String worker = onNode(cloud.workers().getFirst());

@@ -110,7 +110,8 @@ class HaproxyTest {
     Files.writeString(folder.resolve("dfp_users_staff"), "ann:$1, bob : " + PASSWORD + " \n");
     if (test.getTags().contains(SHORT_PAUSES)) {
       replaceProgram("sleep", "exec /bin/sleep 0.3");
-      replaceProgram("getent", "cat routers; echo >>lookups");
+      replaceProgram(
+          "getent", "[ $2 = routers ] || exec echo 127.0.0.3 STREAM; cat routers; echo >>lookups");
       Files.writeString(folder.resolve("lookups"), "");
       environment.put("ROUTERS", "routers");
       environment.put("PATH", folder + ":" + environment.get("PATH"));
@@ -414,33 +415,72 @@ class HaproxyTest {
   @Test
   @Tag(SHORT_PAUSES)
   void staysAsTheLastRouterUntilAnotherHasRestarted() throws IOException, InterruptedException {
-    stopAfterSeeing(2, 1, 0);
+    stopAfterSeeing("3 4", "3", "");
 
-    awaitLookups(10);
-    assertThat(curl(port, "/.apiarist/health")).endsWith("200");
-    listRouters(1);
+    assertStaysUntilAnotherIsListed();
+  }
+
+  @Test
+  @Tag(SHORT_PAUSES)
+  void staysIfTheOtherBeganToLeaveSinceItsLastLook() throws IOException, InterruptedException {
+    anotherRouter(4, 503);
+    stopAfterSeeing("3 4", "");
+
+    assertStaysUntilAnotherIsListed();
+  }
+
+  @Test
+  @Tag(SHORT_PAUSES)
+  void staysWithTheLastAddressIfAllStopAtOnce() throws IOException, InterruptedException {
+    anotherRouter(2, 200);
+    stopAfterSeeing("3 2", "");
+
+    assertStaysUntilAnotherIsListed();
+  }
+
+  @Test
+  @Tag(SHORT_PAUSES)
+  void leavesIfAnotherStays() throws IOException, InterruptedException {
+    anotherRouter(4, 200);
+    stopAfterSeeing("3 4", "3", "");
+
     assertThat(router.waitFor(LIMIT)).isTrue();
   }
 
   @Test
   @Tag(SHORT_PAUSES)
-  void waitsForNoRouterWhenAllAreRemoved() throws IOException, InterruptedException {
-    stopAfterSeeing(2, 0);
+  void waitsForNobodyAsTheOnlyRouter() throws IOException, InterruptedException {
+    stopAfterSeeing("3", "");
 
     assertThat(router.waitFor(LIMIT)).isTrue();
   }
 
-  private void stopAfterSeeing(int... routers) throws IOException {
+  private void assertStaysUntilAnotherIsListed() throws IOException, InterruptedException {
+    awaitLookups(10);
+    assertThat(curl(port, "/.apiarist/health")).endsWith("200");
+    listRouters("5");
+    assertThat(router.waitFor(LIMIT)).isTrue();
+  }
+
+  private void anotherRouter(int number, int health) throws IOException {
+    serve(
+        new InetSocketAddress(InetAddress.ofLiteral("127.0.0." + number), port),
+        it -> send(it, health, "health"));
+  }
+
+  private void stopAfterSeeing(String... looks) throws IOException {
     client.close();
-    for (int count : routers) {
-      listRouters(count);
+    for (String numbers : looks) {
+      listRouters(numbers);
       awaitLookups(2);
     }
     router.destroy();
   }
 
-  private void listRouters(int count) throws IOException {
-    Files.writeString(folder.resolve("routers"), "198.18.0.2 STREAM\n".repeat(count));
+  /** Takes the last numbers of their addresses. That of the tested router is 3. */
+  private void listRouters(String numbers) throws IOException {
+    Files.writeString(
+        folder.resolve("routers"), numbers.replaceAll("(\\d) ?", "127.0.0.$1  STREAM\n"));
   }
 
   private void awaitLookups(int count) {
@@ -687,8 +727,11 @@ class HaproxyTest {
   }
 
   private int serve(HttpHandler handler) throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    return serve(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), handler);
+  }
+
+  private int serve(InetSocketAddress address, HttpHandler handler) throws IOException {
+    HttpServer server = HttpServer.create(address, 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", handler);
     server.start();
