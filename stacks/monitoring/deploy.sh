@@ -43,6 +43,12 @@ if [ "${GRAFANA_ROLE:-Viewer}" != Viewer ] || docker service inspect --format '{
   monitoring_grafana 2>/dev/null | grep -q monitoring_grafana; then
   set -- "$@" --compose-file grafana-volume.yml
 fi
+if [ -n "${KEPT_ALERTS:-}" ]; then
+  alerts=$(mktemp)
+  trap 'rm "$alerts"' EXIT
+  printf '{"version": "3.8", "services": %s}' "$KEPT_ALERTS" >"$alerts"
+  set -- "$@" --compose-file "$alerts"
+fi
 # Since Docker 26 the command prints a notice without this option, which earlier versions refuse.
 detach=$(docker help stack deploy 2>/dev/null | grep -e --detach || :)
 printf %s "$ALERT_TOKEN" | docker stack deploy ${detach:+--detach} ${RESOLVE_IMAGE:+"--resolve-image=$RESOLVE_IMAGE"} --prune "$@" monitoring

@@ -95,6 +95,8 @@ class UpdateIT {
         "PROMETHEUS_RETENTION=30d GRAFANA_ROLE=Editor MONITORING_CONSTRAINT='"
             + TOOLS
             + "' ./released monitoring --local small");
+    run(
+        "docker service update --detach --label-add apiarist.alertName=full --label-add apiarist.alertIf=@node_fs_limit:0.99 --label-add 'apiarist.alertAnnotations=summary={{ $value }}' monitoring_node-exporter");
     deploy("./released", "first");
     await(
         "the route on both routers",
@@ -179,6 +181,7 @@ class UpdateIT {
         .contains(ROUTER_SETTINGS.split(" "))
         .contains("TIMEOUT_SERVER=90", "group == edge");
     checks.assertThat(spec(PROMETHEUS)).contains("retention.time=30d", TOOLS);
+    checks.assertThat(spec("monitoring_node-exporter")).contains("{{ $value }}", "scrapePort");
     checks
         .assertThat(spec("monitoring_grafana"))
         .contains("ROLE=Editor", "/var/lib/grafana", TOOLS);

@@ -50,6 +50,7 @@ public record MonitoringStack() implements BundledStack {
     }
     choosePort(settings, alertmanager.publishedPort(), template);
     String constraint = settings.keep(CONSTRAINT, constraintOf(prometheus, alertmanager));
+    KeptAlerts.keep(state, settings);
     DataNodes data = new DataNodes(state.nodes(), constraint, settings::warn);
     settings.setInternal("PROMETHEUS_PIN", data.pinFor(prometheus).constraint());
     settings.setInternal("GRAFANA_PIN", data.pinFor(grafana).constraint());

@@ -8,6 +8,7 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Task;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -90,5 +91,22 @@ class MonitoringDeploymentTest {
 
     stack.deploy();
     assertThat(stack.nodeOf("prometheus")).isNotEqualTo(node);
+  }
+
+  @Test
+  void keepsTheAlertsThatWereAddedByHand() {
+    stack.deploy();
+    assertThat(stack.deploy()).doesNotContain("alerts on");
+    Spec spec = stack.live("node-exporter").spec();
+    var labels = new HashMap<>(spec.service().labels());
+    labels.put("com.df.alertAnnotations.1", "summary=$value °C");
+    var changed = new HashMap<>(spec.json());
+    changed.put("Labels", labels);
+    stack.engine.services.put(changed);
+
+    assertThat(stack.deploy()).contains("keeps your alerts on monitoring_node-exporter");
+    assertThat(stack.variables.get("KEPT_ALERTS"))
+        .contains("summary=$$value \\U000000B0C")
+        .doesNotContain("scrapePort");
   }
 }
