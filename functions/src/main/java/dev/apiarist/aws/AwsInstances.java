@@ -278,7 +278,12 @@ final class AwsInstances implements Instances {
             .map(each -> each.text("privateIpAddress"))
             .toList();
     return new Instance.NetworkInterface(
-        primary.text("networkInterfaceId"), primary.text("subnetId"), addresses);
+        primary.text("networkInterfaceId"),
+        primary.text("subnetId"),
+        addresses,
+        Optional.of(primary.at("attachment", "attachTime").text())
+            .filter(it -> !it.isEmpty())
+            .map(Instant::parse));
   }
 
   private static Instances.InstanceType typeInfo(XmlElement item) {

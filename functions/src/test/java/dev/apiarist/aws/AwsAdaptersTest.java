@@ -149,7 +149,8 @@ class AwsAdaptersTest {
                       new Instance.NetworkInterface(
                           "eni-0123456789abcdef0",
                           "subnet-0123456789abcdef0",
-                          List.of("10.0.1.5", "10.0.1.9")),
+                          List.of("10.0.1.5", "10.0.1.9"),
+                          Optional.of(Instant.parse("2026-01-01T00:00:00Z"))),
                       "t4g.small",
                       "eu-west-1b",
                       true,
@@ -248,7 +249,7 @@ class AwsAdaptersTest {
           <networkInterfaceSet><item>
             <networkInterfaceId>eni-0123456789abcdef0</networkInterfaceId>
             <subnetId>subnet-0123456789abcdef0</subnetId>
-            <attachment><deviceIndex>0</deviceIndex></attachment>
+            <attachment><deviceIndex>0</deviceIndex><attachTime>2026-01-01T00:00:00.000Z</attachTime></attachment>
             <privateIpAddressesSet>
               <item><privateIpAddress>10.0.1.9</privateIpAddress><primary>false</primary></item>
               <item><privateIpAddress>10.0.1.5</privateIpAddress><primary>true</primary></item>

@@ -38,16 +38,19 @@ record LaterChanges(
   static LaterChanges read(Journal journal, Backup backup, Workers workers) {
     try {
       List<Decision> all = journal.recent(MOST_DECISIONS, backup.createdAt()).reversed();
-      // The name of a backup has whole seconds.
-      Instant copied = backup.createdAt().plusSeconds(1);
       return new LaterChanges(
           backup,
-          all.stream().filter(it -> !it.at().isBefore(copied)).toList(),
+          all.stream().filter(it -> !it.at().isBefore(endOfCopy(backup))).toList(),
           doubt(all, backup),
           workers);
     } catch (DependencyException failed) {
       return new LaterChanges(backup, List.of(), Optional.of(failed.reason()), workers);
     }
+  }
+
+  /** The name of a backup has whole seconds. */
+  private static Instant endOfCopy(Backup backup) {
+    return backup.createdAt().plusSeconds(1);
   }
 
   /** A journal that has the backup itself has neither expired nor been lost since. */
@@ -141,7 +144,8 @@ record LaterChanges(
       lines.add(
           "warning: unless they have only restarted, these workers cannot return, and each service on them may run twice:");
       lines.add(uncertain.describe());
-      lines.add("After the restore, this command names those that have not returned.");
+      lines.add(
+          "If one has come from a warm pool since then, replace it before you restore: see docs/recovery.md#workers-do-not-return");
     }
     return lines;
   }
@@ -180,14 +184,14 @@ record LaterChanges(
     return services;
   }
 
-  /** A launch time proves nothing, because EC2 renews it when a stopped instance starts. */
   private Workers newerWorkers() {
     Set<String> joined =
         decisions.stream()
             .filter(SwarmJoiner::isJoin)
             .map(it -> it.subject().name())
             .collect(Collectors.toSet());
-    return workers.only(it -> joined.contains(it.id().value()));
+    return workers.only(
+        it -> joined.contains(it.id().value()) || it.wasCreatedAfter(endOfCopy(backup)));
   }
 
   private Stream<String> changed() {

@@ -22,9 +22,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code restore} says before and after it acts. */
 class RestoreReportTest {
@@ -88,6 +91,26 @@ class RestoreReportTest {
       assertThat(String.join("\n", LaterChanges.read(journal, backup, workers).describe()))
           .containsSubsequence("unless they have only restarted", "may run twice", "shop_db")
           .doesNotContain(old.id().value());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600, true", "-600, false"})
+    void withoutTheJournalEc2TellsWhichWorkersAreNew(int secondsAfterBackup, boolean mustGo) {
+      var network =
+          new Instance.NetworkInterface(
+              "", "", List.of(), Optional.of(clock.instant().plusSeconds(secondsAfterBackup)));
+      var worker =
+          new Instance(newer.id(), "running", network, "", "", false, newer.launchedAt(), 1);
+
+      var changes =
+          LaterChanges.read(journal, backup, new Workers(List.of(worker), Map.of(), Map.of()));
+
+      assertThat(
+              changes
+                  .describe()
+                  .toString()
+                  .contains("terminate-instances --instance-ids " + newer.id()))
+          .isEqualTo(mustGo);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.apiarist.cluster.group;
 import dev.apiarist.cluster.InstanceId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An EC2 instance.
@@ -35,10 +36,24 @@ public record Instance(
     return state.equals("terminated") || state.equals("shutting-down");
   }
 
+  /**
+   * Whether it certainly did not exist at a time. EC2 renews {@link #launchedAt} at each start, but
+   * not the attachment of its primary interface
+   * (https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_Instance.html).
+   */
+  public boolean wasCreatedAfter(Instant time) {
+    return network.attachedAt().filter(time::isBefore).isPresent();
+  }
+
   /** A network interface with its private IPv4 addresses, the primary one first. */
-  public record NetworkInterface(String id, String subnet, List<String> addresses) {
+  public record NetworkInterface(
+      String id, String subnet, List<String> addresses, Optional<Instant> attachedAt) {
     public NetworkInterface {
       addresses = List.copyOf(addresses);
+    }
+
+    public NetworkInterface(String id, String subnet, List<String> addresses) {
+      this(id, subnet, addresses, Optional.empty());
     }
   }
 }

@@ -119,6 +119,7 @@ final class DescribeInstances {
           .text("subnetId", instance.placement().subnetId())
           .open("attachment")
           .text("deviceIndex", 0)
+          .text("attachTime", instance.created().truncatedTo(ChronoUnit.SECONDS))
           .close()
           .open("privateIpAddressesSet");
       address(xml, address, true);

@@ -262,6 +262,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
     String id = "i-0" + HexFormat.of().toHexDigits(random.nextLong());
     Map<String, String> tags = new LinkedHashMap<>(template.tags());
     tags.putAll(groupTags);
+    Instant launched = clock.instant().minus(ageAtLaunch);
     Ec2Instance instance =
         new Ec2Instance(
             id,
@@ -269,7 +270,8 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
             placement,
             tags,
             identities.assume(template.role(), id),
-            clock.instant().minus(ageAtLaunch),
+            launched,
+            launched,
             new CompletableFuture<>(),
             new CopyOnWriteArrayList<>(),
             new AtomicReference<>(State.PENDING));
