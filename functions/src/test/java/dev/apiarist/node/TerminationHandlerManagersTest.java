@@ -138,7 +138,7 @@ class TerminationHandlerManagersTest {
     }
 
     @Test
-    void staysAlthoughItWasRestoredUntilAnotherManagerTakesTasks() {
+    void staysAlthoughItWasRestoredWhileItRunsReplicas() {
       NodeId node = cluster.node(leaving).id();
       NodeChange activation = NodeChange.availability(Node.Availability.ACTIVE);
       cluster.swarm.changeNode(node, activation);
@@ -156,8 +156,12 @@ class TerminationHandlerManagersTest {
       cluster.swarm.changeNode(cluster.node(managers.get(2)).id(), activation);
       cluster.run(Duration.ofMinutes(5));
 
-      assertThat(cluster.state(leaving)).isEqualTo("gone");
+      assertThat(cluster.state(leaving)).isEqualTo("InService");
       assertThat(cluster.swarm.serving(tool)).isEqualTo(1);
+      assertThat(cluster.journal.decisions(DecisionKind.CONTROLLER))
+          .map(Decision::reason)
+          .anyMatch(it -> it.contains("no other manager takes tasks"))
+          .anyMatch(it -> it.endsWith("it runs tool"));
     }
 
     @Test

@@ -160,7 +160,7 @@ public final class RestoreCommand implements Callable<Integer> {
       pause();
     }
     System.out.println(
-        "The swarm is restored on one manager. The other managers join now, and then replace the restored one.");
+        "The swarm is restored on one manager. The other managers join now, and then replace the restored one unless it runs replicas.");
   }
 
   private static void printNextSteps(List<Decision> decisions, LaterChanges changes) {

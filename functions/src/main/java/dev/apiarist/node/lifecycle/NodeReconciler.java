@@ -4,6 +4,9 @@ import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
@@ -114,7 +117,8 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
           new RemovalCheck(state.swarmState(), clients.now())
               .blocker(node)
               .map(Blocker::describe)
-              .or(() -> lastActiveManager(state, node));
+              .or(() -> lastActiveManager(state, node))
+              .or(() -> replicasOn(state, node));
       if (blocker.isPresent()) {
         report(
             instance,
@@ -137,12 +141,26 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
                         it.manager().isPresent()
                             && it.isSchedulable()
                             && !it.id().equals(node.id()));
-    boolean hasTasks =
-        state.tasks().stream()
-            .anyMatch(it -> it.isDesired() && it.node().equals(Optional.of(node.id())));
-    return hasTasks && !hasSuccessor
+    return !hasSuccessor && !servicesOn(state, node).isEmpty()
         ? Optional.of("no other manager takes tasks: see docs/access.md#tools-on-managers")
         : Optional.empty();
+  }
+
+  /** Unlike an upgrade, this replacement cannot be undone if they fail elsewhere. */
+  private static Optional<String> replicasOn(ClusterState state, Node node) {
+    return servicesOn(state, node).stream()
+        .filter(it -> !it.isGlobal())
+        .findFirst()
+        .map(it -> "it runs " + it.name());
+  }
+
+  private static List<Service> servicesOn(ClusterState state, Node node) {
+    List<ServiceId> ids =
+        state.tasks().stream()
+            .filter(it -> it.isDesired() && it.node().equals(Optional.of(node.id())))
+            .map(Task::service)
+            .toList();
+    return state.services().stream().filter(it -> ids.contains(it.id())).toList();
   }
 
   private boolean isCordonOverdue(Node node) {
