@@ -5,7 +5,6 @@ import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.change.DataPin;
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.scheduler.Constraint;
 import java.util.List;
 import java.util.Optional;
@@ -32,12 +31,7 @@ record DataNodes(List<Node> nodes, String constraint, Consumer<String> warn) {
     return DataPin.of(live.service())
         .flatMap(it -> it.nodeAmong(nodes))
         .or(() -> nodes.stream().filter(it -> last.contains(it.id())).findFirst())
-        .or(() -> nodes.stream().filter(it -> hasNote(it, live)).findFirst());
-  }
-
-  /** Finds a service without tasks. It comes last, because former nodes keep their notes too. */
-  private static boolean hasNote(Node node, LiveService live) {
-    return LocalData.of(node).stream().anyMatch(it -> it.isNeededBy(live.service()));
+        .or(() -> nodes.stream().filter(live::hasNoteOn).findFirst());
   }
 
   private DataPin pin(String service, Node node) {

@@ -2,9 +2,13 @@ package dev.apiarist.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Stored;
 import dev.apiarist.cli.stack.release.StackLock;
 import dev.apiarist.cli.stack.watch.Waiter;
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.routing.ServiceRoutes;
 import java.time.Duration;
 import java.time.Instant;
@@ -256,5 +260,22 @@ class DeploymentTest extends StackScenario {
 
     assertThat(deploy("db:2" + db, "api:2" + api, "--watch=3")).contains("shop_api: is resumed");
     assertThat(stack.running()).containsExactly("api:2", "api:2", "db:2");
+  }
+
+  @Test
+  void startsNoStoppedServiceAwayFromItsLocalVolume() {
+    deploy("db:1 volume=data replicas=0");
+    LiveService db = swarm().find("shop_db").orElseThrow();
+    Node home =
+        swarm().state().nodes().stream()
+            .filter(it -> it.hostname().equals("a"))
+            .findFirst()
+            .orElseThrow();
+    stack.engine.swarm.changeNode(
+        home.id(), NodeChange.labels(Map.of(LabelKeys.DATA, db.service().id() + ":1")));
+
+    assertThat(failToDeploy("db:1 volume=data"))
+        .contains("node.id==" + home.id(), "No service has changed");
+    deploy("db:1 volume=data on=a");
   }
 }

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
+import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.json.Json;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.snapshot.SwarmReader;
@@ -247,5 +248,13 @@ public final class LiveService {
         .flatMap(slot -> slot.reversed().stream().filter(it -> it.container().isPresent()).limit(1))
         .flatMap(it -> it.node().stream())
         .collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether a node's label says that it has had the service's data. Former nodes keep such notes
+   * too.
+   */
+  public boolean hasNoteOn(Node node) {
+    return LocalData.of(node).stream().anyMatch(it -> it.isNeededBy(service));
   }
 }

@@ -38,11 +38,25 @@ public record LocalVolumes(List<Node> nodes, boolean mayBeEmpty) {
       return Optional.empty();
     }
     Set<NodeId> used = owner.lastNodes();
+    if (used.isEmpty() && owner.service().replicas().orElse(1) == 0) {
+      return riskOfStart(service, owner);
+    }
     List<Node> homes = nodes.stream().filter(it -> used.contains(it.id())).toList();
     boolean mustLeave =
         homes.stream().anyMatch(it -> !Constraint.areMet(it, service.constraints()));
     boolean mayLeave = restarts && candidates(service).anyMatch(it -> !used.contains(it.id()));
     return homes.isEmpty() || !(mustLeave || mayLeave)
+        ? Optional.empty()
+        : Optional.of(describe(homes));
+  }
+
+  /**
+   * Swarm forgets the tasks of a service without replicas, so any node with a note may be the right
+   * one.
+   */
+  private Optional<String> riskOfStart(Service next, LiveService owner) {
+    List<Node> homes = nodes.stream().filter(owner::hasNoteOn).toList();
+    return homes.isEmpty() || candidates(next).allMatch(homes::contains)
         ? Optional.empty()
         : Optional.of(describe(homes));
   }
