@@ -121,7 +121,8 @@ class JointRestartTest extends StackScenario {
     deploy("db:1", "web:1" + web);
     Instant start = stack.engine.time.instant();
 
-    failToDeploy("db:2 health starts=100", "web:2 crashes=8" + web);
+    assertThat(failToDeploy("db:2 health starts=100", "web:2 crashes=8" + web))
+        .contains("warning: Swarm has not paused the update");
 
     assertThat(stack.running()).containsOnly("db:1", "web:1");
     assertThat(stack.engine.time.instant()).isBefore(start.plusSeconds(300));

@@ -17,11 +17,12 @@ import java.util.TreeMap;
  * The kind of a service that version 0.4 has deployed. That version judged by the tasks, so its
  * stack files need no label where the restart policy or the health check misleads.
  *
+ * <p>Tasks that have run for a day, or ran without completing, show a server. A first task that
+ * still runs may be a long job. Tasks that have completed for good show a job, and those that Swarm
+ * restarts within a minute show a worker. A mode, label, port or route always wins.
+ *
  * @param guess the kind that the specification implied
  * @param restartsCompletedTasks as in that specification
- *     <p>Tasks that have run for a day, or ran without completing, show a server. A first task that
- *     still runs may be a long job. Tasks that have completed for good show a job, and those that
- *     Swarm restarts within a minute show a worker. A mode, label, port or route always wins.
  */
 public record ObservedKind(Kind kind, Kind guess, boolean restartsCompletedTasks) {
   /** Returns the kinds that are not saved yet, by the names of their services. */

@@ -12,7 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the services whose start explains the failures of another one, from one look at them. */
+/**
+ * Finds the services whose start explains the failures of another one, from one look at them.
+ *
+ * <p>A dependency is starting until a task is healthy. Without a health check, a task must have run
+ * for the watch, or three times as long in a new service.
+ */
 final class Dependencies {
   private final Map<String, WatchedService> services;
   private final StackState state;

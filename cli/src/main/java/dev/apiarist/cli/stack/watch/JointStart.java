@@ -15,11 +15,6 @@ import java.util.Set;
  *
  * <p>That is a guess, and a wrong guess delays a rollback. So it has a time limit, and it allows
  * only the attempts that Swarm makes by itself.
- *
- * <p>A dependency needs no such guess. It is starting until a task is healthy. Without a health
- * check, a task must have run for the watch, or three times as long in a new service. A service
- * without {@code depends_on} is assumed to need the existing services with a writable volume, and
- * if it is new, the other new services too.
  */
 final class JointStart {
   private static final Duration LIMIT = Duration.ofMinutes(5);

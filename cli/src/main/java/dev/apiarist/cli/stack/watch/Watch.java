@@ -184,6 +184,11 @@ public final class Watch {
               ? TaskTexts.ifMeantToEnd(task, service.spec().service())
               : ". That does not count, because a service that it may need was starting";
       waiter.show(service.spec().name(), owner.redact(TaskTexts.failure(task)) + remark);
+      if (!service.counts(task) && service.spreadsFailure(state)) {
+        waiter.show(
+            service.spec().name(),
+            "warning: Swarm has not paused the update, and may replace more old tasks. It pauses only for a failure within update_config.monitor");
+      }
     }
   }
 
