@@ -9,6 +9,7 @@ Parameters:
     Default: ""
     AllowedPattern: "^(repo:[^*?$:]+:[^*?$]+)?$"
   CreateRepository: {Type: String, Default: "true", AllowedValues: ["true", "false"]}
+  # By this parameter, deploy/setup.sh also recognises its own stack.
   CreateProvider: {Type: String, Default: "true", AllowedValues: ["true", "false"]}
 
 Conditions:

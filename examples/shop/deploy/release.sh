@@ -7,6 +7,9 @@ cd "$(dirname "$0")/.."
 . ./deploy/settings.sh
 shift
 
+[ "$target" = local ] || apiarist connect --aws "$name" >/dev/null
+on_swarm docker network inspect proxy >/dev/null || fail "First run: sh deploy/setup.sh $target"
+
 tag=$(date -u +%Y%m%d-%H%M%S)$(git log -1 --format=-%h 2>/dev/null || true)
 
 if [ "$target" = aws ]; then
@@ -25,9 +28,6 @@ fi
 
 docker build ${BASE_IMAGE:+--build-arg BASE_IMAGE} --tag "$pushed" .
 docker push "$pushed"
-
-[ "$target" = local ] || apiarist connect --aws "$name" >/dev/null
-on_swarm docker network inspect proxy >/dev/null || fail "First run: sh deploy/setup.sh $target"
 
 # Prints a list of the image's settings, with each word in quotes.
 words() { docker image inspect --format "{{range index .Config \"$1\"}}'{{join (split . \"'\") \`'\"'\"'\`}}' {{end}}" "$pushed"; }

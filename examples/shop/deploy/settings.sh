@@ -22,6 +22,7 @@ target=${1:-}
 case $target in
   aws)
     [ "${AWS_ACCESS_KEY_ID:-}" != local ] || fail "This shell has the variables of the local cloud. Open another one."
+    unset BASE_IMAGE POSTGRES_IMAGE ENDPOINT_MODE # leftovers of a local trial must not reach production
     export AWS_REGION="$region" AWS_DEFAULT_REGION="$region" HTTPS_ONLY="${DOMAIN:+true}"
     on_swarm() { env -u DOCKER_HOST DOCKER_CONTEXT="$name" "$@"; }
     ;;

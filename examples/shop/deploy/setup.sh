@@ -29,15 +29,25 @@ if [ -n "$repository" ]; then
 fi
 
 stack=$name-deploy
-if [ "$(aws cloudformation describe-stacks --stack-name "$stack" --query 'Stacks[0].StackStatus' --output text 2>/dev/null)" = ROLLBACK_COMPLETE ]; then
-  echo "Deleting $stack, because its creation has failed."
-  aws cloudformation delete-stack --stack-name "$stack"
-  aws cloudformation wait stack-delete-complete --stack-name "$stack"
+# about_stack FIELD: prints nothing if there is no such stack.
+about_stack() { aws cloudformation describe-stacks --query "Stacks[?StackName=='$stack'].$1" --output text; }
+status=$(about_stack StackStatus)
+resources=''
+if [ -n "$status" ] && [ "$status" != REVIEW_IN_PROGRESS ]; then
+  parameters=$(about_stack 'Parameters[].ParameterKey')
+  echo "$parameters" | grep -qw CreateProvider || fail "The stack $stack is not from deploy/aws.yml. Choose another name for it in deploy/setup.sh."
+  if [ "$status" = ROLLBACK_COMPLETE ]; then
+    echo "Deleting $stack, because its creation has failed."
+    aws cloudformation delete-stack --stack-name "$stack"
+    aws cloudformation wait stack-delete-complete --stack-name "$stack"
+  else
+    resources=$(aws cloudformation describe-stack-resources --stack-name "$stack" --query 'StackResources[].LogicalResourceId' --output text)
+  fi
 fi
 
 # is_ours RESOURCE FOUND: whether the account lacks something, or the stack has created it.
 is_ours() {
-  if [ -z "$2" ] || aws cloudformation describe-stack-resource --stack-name "$stack" --logical-resource-id "$1" >/dev/null 2>&1; then echo true; else echo false; fi
+  if [ -z "$2" ] || echo "$resources" | grep -qw "$1"; then echo true; else echo false; fi
 }
 images=$(aws ecr describe-repositories --query "repositories[?repositoryName=='$name'].repositoryName" --output text)
 provider=$(aws iam list-open-id-connect-providers --query "OpenIDConnectProviderList[?ends_with(Arn, '/token.actions.githubusercontent.com')]" --output text)
