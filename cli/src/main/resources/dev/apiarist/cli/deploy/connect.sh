@@ -202,9 +202,18 @@ is_ours() {
   esac
 }
 
+# warn_of_move CLUSTER ENDPOINT: a local cluster and one on AWS can have the same name. is_ours has set $context.
+warn_of_move() {
+  case "$2 $context" in
+    host=ssh:*tcp://*) echo "warning: in every shell, the Docker context '$1' now leads to AWS instead of the local cloud" >&2 ;;
+    host=tcp:*ssh://*) echo "warning: in every shell, the Docker context '$1' now leads to the local cloud instead of AWS" >&2 ;;
+  esac
+}
+
 # make_context CLUSTER ENDPOINT
 make_context() {
   if is_ours "$1"; then
+    warn_of_move "$1" "$2"
     docker context update "$1" --docker "$2" >/dev/null
   else
     docker context create "$1" --description "Apiarist cluster $1" --docker "$2" >/dev/null

@@ -210,6 +210,16 @@ class ConnectCommandTest {
     }
 
     @Test
+    void warnsWhenAContextMovesBetweenTheLocalCloudAndAws() throws Exception {
+      connect("shop");
+
+      assertThat(connect("shop").output()).doesNotContain("now leads");
+      assertThat(connect("shop", "tcp://127.0.0.1:2376", "keys").output())
+          .contains("now leads to the local cloud");
+      assertThat(connect("shop").output()).contains("now leads to AWS");
+    }
+
+    @Test
     void leavesAContextAloneThatSomebodyElseMade() throws Exception {
       Path context = Files.writeString(home.resolve("contexts/shop"), "\"my own\" host=ssh://me");
 
