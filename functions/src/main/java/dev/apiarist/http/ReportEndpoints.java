@@ -1,6 +1,8 @@
 package dev.apiarist.http;
 
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.StrictCliSnapshot;
 import dev.apiarist.controller.job.RunLog;
@@ -8,6 +10,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.request.IntegerParser;
 import dev.apiarist.request.InvalidRequestException;
+import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
 import dev.apiarist.status.checklist.Checklist;
@@ -144,7 +147,15 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
   /** {@code GET /v1/checklist}: what {@code doctor --production} finds in the swarm. */
   HttpResponse checklist() {
     try {
-      Checklist checklist = new Checklist(clients.swarm().state(), Optional.of(settings.roles()));
+      ClusterSnapshot cluster = observer.observe(clients.swarm()).snapshot();
+      List<NodeTemplate> emptyGroups =
+          cluster.groups().stream()
+              .filter(
+                  it -> it.max() > 0 && it.members().stream().noneMatch(Group.Member::isInService))
+              .flatMap(it -> it.template().stream())
+              .toList();
+      Checklist checklist =
+          new Checklist(cluster.swarm(), Optional.of(settings.roles()), emptyGroups);
       return HttpResponse.json(Json.write(checklist.report()));
     } catch (DependencyException failed) {
       return HttpResponse.nok(500, "Unable to read the swarm: " + failed.getMessage());

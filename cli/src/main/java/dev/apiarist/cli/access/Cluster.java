@@ -205,7 +205,8 @@ public final class Cluster {
   /** The verdicts of {@link Checklist}. */
   public Map<String, @Nullable Object> checklist() {
     if (isForeign()) {
-      return new Checklist(DockerCommandTransport.connect().state(), Optional.empty()).report();
+      return new Checklist(DockerCommandTransport.connect().state(), Optional.empty(), List.of())
+          .report();
     }
     try (WebhookClient webhook = webhook()) {
       return webhook.checklist();

@@ -54,13 +54,27 @@ record ProductionReport(
       return report;
     }
     Map<String, String> outputs = cluster.stack().outputs();
-    report.put(Point.LOGS, Verdict.failedIf(!outputs.containsKey("ContainerLogGroup")));
+    report.put(
+        Point.LOGS,
+        outputs.containsKey("ContainerLogGroup")
+            ? ofNodeSetting(cluster.status())
+            : Verdict.FAILED);
     if (cluster.isLocal()) {
       report.verdicts.remove(Point.HTTPS);
     } else {
       report.put(Point.MAIL, mail(cluster, outputs.getOrDefault("MailTopicArn", "")));
     }
     return report;
+  }
+
+  /** A setting reaches only the nodes that are launched after it. */
+  static Verdict ofNodeSetting(Map<String, @Nullable Object> status) {
+    List<Boolean> areCurrent =
+        Json.listAt(status, "groups").stream()
+            .flatMap(it -> Json.listAt(it, "instances").stream())
+            .map(it -> Boolean.FALSE.equals(Json.at(it, "outOfDate")))
+            .toList();
+    return areCurrent.isEmpty() || areCurrent.contains(false) ? Verdict.UNKNOWN : Verdict.PASSED;
   }
 
   private static Verdict mail(Cluster cluster, String topic) {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.json.Json;
 import dev.apiarist.status.checklist.Point;
 import dev.apiarist.status.checklist.Verdict;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProductionTextTest {
   private final ProductionReport report =
@@ -35,5 +38,14 @@ class ProductionTextTest {
   @Test
   void aPointThatTheFunctionsLackHasNotPassed() {
     assertThat(report.points(Verdict.UNKNOWN)).contains(Point.SECRETS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, PASSED", "true, UNKNOWN"})
+  void aNodeThatIsOutOfDateMayLackASetting(boolean isOutOfDate, Verdict verdict) {
+    var group = Json.object("instances", List.of(Json.object("outOfDate", isOutOfDate)));
+
+    assertThat(ProductionReport.ofNodeSetting(Json.object("groups", List.of(group))))
+        .isEqualTo(verdict);
   }
 }

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.ServiceRole;
 import java.util.EnumSet;
@@ -20,15 +21,17 @@ import org.jspecify.annotations.Nullable;
  * Checks the points that a swarm shows. The CLI adds those that only AWS knows.
  *
  * @param roles those of the cluster; absent if Apiarist does not run the swarm
+ * @param emptyGroups the next nodes of the groups that have none
  */
-public record Checklist(SwarmState swarm, Optional<List<ServiceRole>> roles) {
+public record Checklist(
+    SwarmState swarm, Optional<List<ServiceRole>> roles, List<NodeTemplate> emptyGroups) {
   /** The subject of a point that is about no service. No service can have this name. */
   public static final String CLUSTER = "the cluster";
 
   /** Under {@code points}, each point has the verdicts of the subjects that have not passed. */
   public Map<String, @Nullable Object> report() {
     List<Service> services = swarm.services().stream().filter(this::isChecked).toList();
-    ServiceChecks checks = new ServiceChecks(swarm, roles);
+    ServiceChecks checks = new ServiceChecks(swarm, roles, emptyGroups);
     Map<String, Object> points = new LinkedHashMap<>();
     for (Point point : EnumSet.complementOf(EnumSet.copyOf(Point.OUTSIDE_THE_SWARM))) {
       Map<String, String> verdicts = new TreeMap<>();
@@ -78,7 +81,7 @@ public record Checklist(SwarmState swarm, Optional<List<ServiceRole>> roles) {
   private Verdict managers() {
     List<String> zones =
         swarm.nodes().stream()
-            .filter(it -> it.role() == Node.Role.MANAGER)
+            .filter(it -> it.role() == Node.Role.MANAGER && it.state() != Node.State.DOWN)
             .map(Node::zone)
             .toList();
     return zones.size() >= 3 && zones.contains("")

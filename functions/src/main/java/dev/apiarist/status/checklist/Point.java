@@ -37,7 +37,7 @@ public enum Point {
       "Routes redirect to HTTPS.",
       "Otherwise the site also answers without encryption.",
       "deploy: {labels: {apiarist.httpsOnly: \"true\"}}",
-      "The cluster needs a certificate first: docs/applications.md#https"),
+      "Only Apiarist's router reads it, and the cluster needs a certificate first: docs/applications.md#https"),
   NET_RAW(
       "Services in groups with roles drop NET_RAW.",
       "It lets a container intercept another's AWS credentials.",
@@ -90,12 +90,13 @@ public enum Point {
       "deploy: {labels: {apiarist.errorAlarm: 2%}}"),
   TIME_LIMIT(
       "Scheduled jobs have a time limit.",
-      "A run that hangs is reported only after 25 hours.",
+      "A run that hangs is reported only an hour after the next one was due.",
       "deploy: {labels: {apiarist.runTimeout: 1h}}"),
   LOGS(
       "Container logs go to CloudWatch.",
       "Otherwise they are lost with their node.",
-      "logs: {containers: cloudwatch}");
+      "logs: {containers: cloudwatch}",
+      "Nodes that are out of date may lack it until you run ./apiarist upgrade.");
 
   /** Only the cluster's stack shows these. */
   public static final Set<Point> OUTSIDE_THE_SWARM = Set.of(MAIL, LOGS);

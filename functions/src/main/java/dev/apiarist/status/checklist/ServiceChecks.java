@@ -12,12 +12,14 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Workload;
+import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.Quantities;
 import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.status.IdleConnections;
 import dev.apiarist.status.SpotOnlyServices;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,16 +31,22 @@ import java.util.stream.Stream;
 final class ServiceChecks {
   private final boolean isCluster;
   private final List<Node> nodes;
+  private final List<Node> futureNodes;
   private final List<Node> spotNodes;
   private final List<Node> nodesWithRoles;
   private final Map<ServiceId, List<Task>> runningTasks;
   private final Set<String> losingConnections;
 
-  ServiceChecks(SwarmState swarm, Optional<List<ServiceRole>> roles) {
+  ServiceChecks(
+      SwarmState swarm, Optional<List<ServiceRole>> roles, List<NodeTemplate> emptyGroups) {
     isCluster = roles.isPresent();
     nodes = swarm.nodes();
     spotNodes = nodes.stream().filter(SpotOnlyServices::isSpot).toList();
-    nodesWithRoles = nodes.stream().filter(it -> hasRole(it, roles.orElse(List.of()))).toList();
+    futureNodes = emptyGroups.stream().map(ServiceChecks::asSpotNode).toList();
+    nodesWithRoles =
+        Stream.concat(nodes.stream(), futureNodes.stream())
+            .filter(it -> hasRole(it, roles.orElse(List.of())))
+            .toList();
     runningTasks =
         swarm.tasks().stream()
             .filter(Task::isRunning)
@@ -60,9 +68,14 @@ final class ServiceChecks {
       // A bind mount may lead to a shared file system, and an agent's files may be about its node.
       case LOCAL_DATA ->
           hasFault(point, service) && (!service.hasLocalVolumes() || service.isGlobal());
-      case SPOT -> hasData(service) && awaitsNode(service);
+      case SPOT ->
+          fearsSpot(service)
+              && !hasFault(point, service)
+              && (awaitsNode(service) || mayRunOn(futureNodes, service));
       case NET_RAW -> !service.traits().contains(Trait.DROPS_NET_RAW) && awaitsNode(service);
-      case HTTPS, ERROR_ALARM -> isCluster && ServiceRoutes.refusal(service).isPresent();
+      // Another proxy, or the service itself, may redirect.
+      case HTTPS -> isWeb(service) && !ServiceRoutes.exist(service);
+      case ERROR_ALARM -> isCluster && ServiceRoutes.refusal(service).isPresent();
       default -> false;
     };
   }
@@ -71,7 +84,7 @@ final class ServiceChecks {
     Set<Trait> traits = service.traits();
     return switch (point) {
       case LOCAL_DATA -> service.keepsFiles();
-      case SPOT -> hasData(service) && !service.isGlobal() && mayRunOn(spotNodes, service);
+      case SPOT -> fearsSpot(service) && mayRunOn(spotNodes, service);
       case SECRETS -> traits.contains(Trait.PASSWORD_IN_VARIABLE);
       case HTTPS -> ServiceRoutes.allowPlainHttp(service);
       case NET_RAW -> !traits.contains(Trait.DROPS_NET_RAW) && mayRunOn(nodesWithRoles, service);
@@ -90,6 +103,15 @@ final class ServiceChecks {
       case TIME_LIMIT -> service.isScheduled() && !hasLabel(service, "runTimeout");
       case MANAGERS, MAIL, LOGS -> false;
     };
+  }
+
+  /** Only an instance shows whether its group buys Spot. */
+  private static Node asSpotNode(NodeTemplate next) {
+    Map<String, String> labels = new HashMap<>(next.nodeLabels());
+    labels.put(LabelKeys.PURCHASE, "spot");
+    return new NodeTemplate(
+            next.resources(), next.engineLabels(), labels, next.platform(), next.plugins())
+        .node(new NodeId("next"), Node.Role.WORKER);
   }
 
   private boolean awaitsNode(Service service) {
@@ -115,6 +137,10 @@ final class ServiceChecks {
 
   private static boolean hasData(Service service) {
     return service.keepsFiles() || service.traits().contains(Trait.OWN_VOLUME);
+  }
+
+  private static boolean fearsSpot(Service service) {
+    return hasData(service) && !service.isGlobal();
   }
 
   /** A second task could damage the data of the first. */

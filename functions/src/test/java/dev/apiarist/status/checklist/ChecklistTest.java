@@ -2,6 +2,9 @@ package dev.apiarist.status.checklist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.Platform;
+import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.Section;
 import dev.apiarist.settings.ServiceRole;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,6 +51,7 @@ class ChecklistTest {
           A=b -> DB_PASSWORD_FILE=x", "TOKEN=/run/secrets/a", "ALLOW_EMPTY_PASSWORD=yes", "URL=http://db:5/a@b | ''
           httpsOnly -> denyHttp | ''
           "true" -> "false" | https failed
+          apiarist.servicePath -> c; apiarist.port -> traefik.port | https unknown
           CAP_NET_RAW -> ALL | ''
           CAP_NET_RAW -> ALL; CAP_KILL -> NET_RAW | net-raw failed
           CAP_NET_RAW -> CAP_MKNOD; [] -> ["node.labels.apiarist.group == data"] | net-raw unknown
@@ -91,6 +96,32 @@ class ChecklistTest {
   }
 
   @Test
+  void countsNoManagerThatIsDown() {
+    SwarmReader swarm = swarm(WEB, "a", "b");
+    swarm.accept("nodes", Json.parse(node(2, "c").replace("ready", "down")));
+
+    assertThat(verdicts(report(swarm, List.of()))).isEqualTo("managers failed");
+  }
+
+  @Test
+  void countsGroupsThatHaveNoNodeYet() {
+    String service = WEB.replace("NET_RAW", "MKNOD").replace("tmpfs", "volume");
+    String noSpot = service.replace("[]", "[\"node.labels.apiarist.purchase != spot\"]");
+    var jobs =
+        new NodeTemplate(
+            Resources.NONE,
+            Map.of(),
+            Map.of("apiarist.group", "jobs"),
+            new Platform("linux", "amd64"),
+            Set.of());
+
+    assertThat(verdicts(report(service))).doesNotContain("spot", "net-raw");
+    assertThat(verdicts(report(swarm(service), List.of(jobs))))
+        .contains("spot unknown", "net-raw failed");
+    assertThat(verdicts(report(swarm(noSpot), List.of(jobs)))).doesNotContain("spot");
+  }
+
+  @Test
   void namesAServiceThatAcceptsAnUnknownPoint() {
     assertThat(report(WEB.replace("\"a\":", "\"apiarist.accept\":")))
         .containsEntry("wrongLabels", List.of("app"));
@@ -116,6 +147,15 @@ class ChecklistTest {
   }
 
   private static Map<String, @Nullable Object> report(String service, String... zones) {
+    return report(swarm(service, zones), List.of());
+  }
+
+  private static Map<String, @Nullable Object> report(
+      SwarmReader swarm, List<NodeTemplate> emptyGroups) {
+    return new Checklist(swarm.state(), Optional.of(ROLES), emptyGroups).report();
+  }
+
+  private static SwarmReader swarm(String service, String... zones) {
     SwarmReader swarm = new SwarmReader();
     swarm.accept("nodes", Json.parse("{\"ID\": \"w\", \"Spec\": {\"Role\": \"worker\"}}"));
     swarm.accept("services", Json.parse(service));
@@ -123,7 +163,7 @@ class ChecklistTest {
       swarm.accept("nodes", Json.parse(node(number, zones[number])));
       swarm.accept("tasks", Json.parse(task(number)));
     }
-    return new Checklist(swarm.state(), Optional.of(ROLES)).report();
+    return swarm;
   }
 
   private static String node(int number, String zone) {
