@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -119,13 +120,8 @@ class RecoveryIT {
         .contains(silent);
 
     silent.forEach(ec2()::stop);
-    var command =
-        CompletableFuture.supplyAsync(
-            () -> shell.succeed(RESTORE + "--from-survivor --yes"), Thread::startVirtualThread);
-    cloud.await("the recovery", () -> command.isDone() || hasLeader(survivor));
-    silent.forEach(ec2()::start);
+    recoverAndStart(survivor, silent);
 
-    assertThat(command.join()).contains("2 of 2 workers");
     assertUndisturbed(before);
     for (String manager : silent) {
       assertThat(cloud.journal("leave", manager, Decision.Outcome.DONE))
@@ -136,6 +132,49 @@ class RecoveryIT {
 
   @Test
   @Order(3)
+  void twoStoppedManagersStartAgainButAreCutOff() {
+    List<String> before = containers();
+    List<String> old = managers().subList(0, 2);
+    String survivor = managers().getLast();
+    List<String> others = new ArrayList<>(List.of(survivor));
+    Stream.of("web", "data")
+        .flatMap(it -> cloud.members(it).stream())
+        .forEach(it -> others.add(it.instance().value()));
+    String rule =
+        " INPUT -j DROP -s " + String.join(",", old.stream().map(cloud::address).toList());
+    old.forEach(ec2()::stop);
+    others.forEach(it -> cloud.engine().exec(it, "iptables -I" + rule));
+    cloud.await("the loss of the leader", () -> !hasLeader(survivor));
+
+    recoverAndStart(survivor, old);
+
+    for (String manager : old) {
+      cloud.await(
+          "the end of " + manager,
+          () ->
+              cloud.journal("leave", manager, Decision.Outcome.FORCED).stream()
+                  .anyMatch(it -> it.reason().contains("it is cut off")));
+    }
+    cloud.await(
+        "their termination",
+        () ->
+            cloud.members("managers").stream()
+                .noneMatch(it -> old.contains(it.instance().value())));
+    others.forEach(it -> cloud.engine().exec(it, "iptables -D" + rule));
+    assertUndisturbed(before);
+  }
+
+  private void recoverAndStart(String survivor, List<String> stopped) {
+    var command =
+        CompletableFuture.supplyAsync(
+            () -> shell.succeed(RESTORE + "--from-survivor --yes"), Thread::startVirtualThread);
+    cloud.await("the recovery", () -> command.isDone() || hasLeader(survivor));
+    stopped.forEach(ec2()::start);
+    assertThat(command.join()).contains("2 of 2 workers");
+  }
+
+  @Test
+  @Order(4)
   void allManagersAreLostAfterARelease() {
     query("create role second superuser login password 'new'");
     deploy("TAG=new-column LOGIN=second:new");
@@ -151,7 +190,7 @@ class RecoveryIT {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void anOlderBackupIsChosen() throws IOException {
     cloud.deploy("migration", 1, "--label apiarist.migration=true");
     String backup = awaitBackup();

@@ -1053,8 +1053,12 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
    * CanRemoveMember} of moby/swarmkit.
    */
   private void refuseUnsafe(FakeNode node, Node.Role role) {
-    if (role != Node.Role.WORKER || !node.member || node.role == Node.Role.WORKER) {
+    if (role != Node.Role.WORKER || node.role == Node.Role.WORKER) {
       return;
+    }
+    // moby/swarmkit manager/controlapi/node.go: UpdateNode
+    if (!node.member) {
+      throw new DependencyException(ErrorCode.NOT_FOUND, "can't find manager in raft memberlist");
     }
     if (nodes.values().stream().noneMatch(other -> other.member && other != node)) {
       throw atRisk("attempting to demote the last manager of the swarm");

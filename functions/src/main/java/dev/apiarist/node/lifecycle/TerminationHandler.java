@@ -19,6 +19,7 @@ import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ public record TerminationHandler(
     LifecycleActions actions,
     NodeDrainer drainer) {
   private static final Duration REPEAT_AFTER = Duration.ofMinutes(30);
+  private static final Duration TIME_TO_REJOIN = Duration.ofMinutes(2);
 
   public void cordon(ClusterState state, Guard guard) {
     for (PendingLifecycleAction action : state.pendingActions()) {
@@ -113,6 +115,9 @@ public record TerminationHandler(
             true,
             List.of("it is stopped, and no longer a member of the quorum"));
       }
+      if (!terminated && isOutsideRaft(entry) && !entry.isReady()) {
+        return endCutOffManager(state, termination, entry);
+      }
       if (!terminated && awaitsSuccessor(state, termination, entry)) {
         return waitFor(termination, "it stays a manager until its successor has joined");
       }
@@ -144,9 +149,32 @@ public record TerminationHandler(
    */
   private static boolean isLeftOutByRecovery(
       ClusterState state, PendingLifecycleAction termination, Node node) {
-    return node.role() == Node.Role.MANAGER
-        && node.manager().isEmpty()
+    return isOutsideRaft(node)
         && state.instance(termination.instance()).filter(Instance::isStopped).isPresent();
+  }
+
+  private static boolean isOutsideRaft(Node node) {
+    return node.role() == Node.Role.MANAGER && node.manager().isEmpty();
+  }
+
+  /**
+   * An old manager that runs, but does not rejoin, may be part of a second swarm. Its node goes
+   * first, so that it cannot rejoin just before it dies. Swarm refuses that if it has just
+   * rejoined.
+   */
+  private Optional<String> endCutOffManager(
+      ClusterState state, PendingLifecycleAction termination, Node node) {
+    Instant recently = clients.now().minus(TIME_TO_REJOIN);
+    if (node.state() != Node.State.DOWN
+        || state
+            .instance(termination.instance())
+            .filter(it -> it.launchedAt().isAfter(recently))
+            .isPresent()) {
+      return waitFor(termination, "it is no member of the quorum, but may rejoin");
+    }
+    NodeDrainer.remove(state, node);
+    return completeHook(
+        state, termination, true, List.of("it is cut off, and no member of the quorum"));
   }
 
   /**

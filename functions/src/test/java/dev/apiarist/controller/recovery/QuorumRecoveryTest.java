@@ -87,6 +87,27 @@ class QuorumRecoveryTest {
     assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(3, 3));
     assertThat(cluster.swarm.nodes()).hasSize(3);
     assertThat(inService()).hasSize(3).contains(managers.getLast());
+    assertThat(managers.subList(0, 2))
+        .as("cannot start again")
+        .map(cluster::state)
+        .containsOnly("gone");
+  }
+
+  @Test
+  void terminatesOldManagersThatStartAgainButAreCutOff() {
+    List<InstanceId> old = managers.subList(0, 2);
+    lose(2, "stopped");
+    SurvivorOrder order = order();
+    for (int i = 0; i < 30 && cluster.swarm.forcedStarts.isEmpty(); i++) {
+      await(order, 5);
+    }
+    assertThat(old).map(cluster::state).containsOnly("Terminating:Wait");
+
+    old.forEach(it -> cluster.instances.state(it, "running"));
+    cluster.run(Duration.ofMinutes(5));
+
+    assertThat(old).map(cluster::state).containsOnly("gone");
+    assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(3, 3));
   }
 
   @Test
