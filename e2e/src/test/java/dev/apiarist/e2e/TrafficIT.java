@@ -124,6 +124,7 @@ class TrafficIT {
   @Order(6)
   @Test
   void connectionsToASilentWorkerEnd() {
+    spreadTheTasks();
     String worker = onNode(cloud.workers().getFirst());
     play(
         "deadWorker",
@@ -131,6 +132,14 @@ class TrafficIT {
             + "iptables -I INPUT -i eth0 -j DROP; "
             + worker
             + "iptables -I OUTPUT -o eth0 -j DROP");
+  }
+
+  /** A release can leave both on one worker. */
+  private void spreadTheTasks() {
+    shell.succeed(
+        "docker service scale shop_app=1 >/dev/null && docker service scale shop_app=2 >/dev/null");
+    String nodes = "docker service ps --filter desired-state=running --format '{{.Node}}' shop_app";
+    assertThat(shell.succeed(nodes).lines()).hasSize(2).doesNotHaveDuplicates();
   }
 
   private void play(String scenario, String event) {
