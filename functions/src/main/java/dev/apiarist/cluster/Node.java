@@ -182,6 +182,11 @@ public record Node(
     return manager.isPresent() && manager.get().reachable();
   }
 
+  /** Whether it is a manager that has yet to join the quorum, or that a recovery has left out. */
+  public boolean isManagerOutsideRaft() {
+    return role == Role.MANAGER && manager.isEmpty();
+  }
+
   public boolean isReady() {
     return state == State.READY;
   }

@@ -54,6 +54,11 @@ public record ManagerDirectory(ClusterClients clients) {
       Kind.text("UNSTORED_MANAGERS", Duration.ofDays(1), "list");
 
   /**
+   * The instances of the managers that a recovery has left out. They may answer for a second swarm.
+   */
+  private static final Kind<Boolean> LEFT_OUT = Kind.present("LEFT_OUT", Duration.ofDays(7));
+
+  /**
    * A connection with the swarm's nodes, the stored manager list to compare, and the stored pause,
    * which the same call has read.
    */
@@ -165,12 +170,25 @@ public record ManagerDirectory(ClusterClients clients) {
     store(stored, present);
   }
 
+  /** From now on, calls only the managers of a recovered swarm, and those that join it. */
+  public void followRecovery(List<Node> nodes, ControllerMemory memory) {
+    nodes.stream()
+        .filter(Node::isManagerOutsideRaft)
+        .flatMap(it -> it.instance().stream())
+        .forEach(it -> memory.put(LEFT_OUT, it.value(), true));
+    rememberIfPossible(nodes, storedText(), memory);
+  }
+
   /** The list is only a cache, so the controller goes on while it cannot be written. */
   void rememberIfPossible(SwarmView view, ControllerMemory memory) {
-    String present = list(view.nodes);
-    noteChange(memory.get(UNSTORED, ControllerMemory.CLUSTER).orElse(view.storedManagers), present);
+    rememberIfPossible(view.nodes, view.storedManagers, memory);
+  }
+
+  private void rememberIfPossible(List<Node> nodes, String stored, ControllerMemory memory) {
+    String present = list(nodes);
+    noteChange(memory.get(UNSTORED, ControllerMemory.CLUSTER).orElse(stored), present);
     try {
-      store(view.storedManagers, present);
+      store(stored, present);
     } catch (DependencyException failed) {
       memory.put(UNSTORED, ControllerMemory.CLUSTER, present);
       clients
@@ -260,7 +278,19 @@ public record ManagerDirectory(ClusterClients clients) {
   }
 
   private Set<String> readableAddresses() {
-    return addresses(InstanceDescriptions.read(clients.instances(), members()).found());
+    List<String> leftOut = leftOut();
+    List<Group.Member> trusted =
+        members().stream().filter(it -> !leftOut.contains(it.instance().value())).toList();
+    return addresses(InstanceDescriptions.read(clients.instances(), trusted).found());
+  }
+
+  /** Reports must also find the managers while the table fails. */
+  private List<String> leftOut() {
+    try {
+      return clients.memory().subjects(LEFT_OUT);
+    } catch (DependencyException unreadable) {
+      return List.of();
+    }
   }
 
   private List<Group.Member> members() {

@@ -67,6 +67,7 @@ class SavedFactsTest {
             "LAST_VOLUMES": {"us-east-1a/shop_data": "shop_db"},
             "LEADERLESS": {"since": "2027-01-02T04:00:00Z"},
             "LED": {"since": "2027-01-02T04:00:00Z"},
+            "LEFT_OUT": {},
             "PLACEMENT": {"i-0123456789abcdef0": "shop_db, shop_web"},
             "REPAIR_PURCHASE": {},
             "SNAPSHOTS_CHECKED": {},

@@ -3,6 +3,7 @@ package dev.apiarist.controller.recovery;
 import static dev.apiarist.store.ControllerMemory.CLUSTER;
 
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.port.ManagerEngine;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.Quorum;
@@ -48,9 +49,10 @@ record SurvivorRestart(ClusterClients clients, ControllerMemory memory, Survivor
             .flatMap(Survivor::heartbeat)
             .orElseGet(engine::heartbeat);
     memory.put(Survivor.SAVED, CLUSTER, survivor.with(Optional.of(original)));
+    clients.directory().followRecovery(nodes(), memory);
     if (original.compareTo(LONG_HEARTBEAT) < 0
         && clients.managerChange().begin(survivor.instance()).isEmpty()
-        && isAlone()) {
+        && Quorum.of(nodes()).members() == 1) {
       engine.setHeartbeat(LONG_HEARTBEAT);
       start(Optional.of(original));
     } else {
@@ -70,9 +72,8 @@ record SurvivorRestart(ClusterClients clients, ControllerMemory memory, Survivor
             survivor.advertised(), SwarmKeySettings.lastKnown(memory).rotations(), heartbeat);
   }
 
-  private boolean isAlone() {
-    return Quorum.of(clients.managers().connect(List.of(survivor.address())).nodes()).members()
-        == 1;
+  private List<Node> nodes() {
+    return clients.managers().connect(List.of(survivor.address())).nodes();
   }
 
   private ManagerEngine engine() {

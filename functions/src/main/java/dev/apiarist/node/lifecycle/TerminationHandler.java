@@ -115,7 +115,7 @@ public record TerminationHandler(
             true,
             List.of("it is stopped, and no longer a member of the quorum"));
       }
-      if (!terminated && isOutsideRaft(entry) && !entry.isReady()) {
+      if (!terminated && entry.isManagerOutsideRaft() && !entry.isReady()) {
         return endCutOffManager(state, termination, entry);
       }
       if (!terminated && awaitsSuccessor(state, termination, entry)) {
@@ -149,12 +149,8 @@ public record TerminationHandler(
    */
   private static boolean isLeftOutByRecovery(
       ClusterState state, PendingLifecycleAction termination, Node node) {
-    return isOutsideRaft(node)
+    return node.isManagerOutsideRaft()
         && state.instance(termination.instance()).filter(Instance::isStopped).isPresent();
-  }
-
-  private static boolean isOutsideRaft(Node node) {
-    return node.role() == Node.Role.MANAGER && node.manager().isEmpty();
   }
 
   /**

@@ -104,6 +104,10 @@ class QuorumRecoveryTest {
     assertThat(old).map(cluster::state).containsOnly("Terminating:Wait");
 
     old.forEach(it -> cluster.instances.state(it, "running"));
+    assertThat(cluster.clients().directory().candidates())
+        .contains(cluster.instances.get(managers.getLast()).privateAddress())
+        .doesNotContainAnyElementsOf(
+            old.stream().map(it -> cluster.instances.get(it).privateAddress()).toList());
     cluster.run(Duration.ofMinutes(5));
 
     assertThat(old).map(cluster::state).containsOnly("gone");
