@@ -26,9 +26,11 @@ unpack() {
 
 # At a reload, HAProxy runs the program that its first argument names.
 write_launcher() {
-  local loaders=("$folder"/root/usr/lib/*-linux-gnu/ld-linux*)
+  # Before Debian 13, some libraries are outside /usr.
+  shopt -s nullglob
+  local IFS=: loaders=("$folder"/root{,/usr}/lib/*-linux-gnu/ld-linux*) libraries=("$folder"/root{,/usr}/lib/*-linux-gnu)
   printf '#!/bin/bash\nexec %q --library-path %q --argv0 %q %q "$@"\n' \
-    "${loaders[0]}" "${loaders[0]%/*}" "$folder/bin/haproxy" "$folder/root/usr/sbin/haproxy" >"$folder/bin/haproxy"
+    "${loaders[0]}" "${libraries[*]}" "$folder/bin/haproxy" "$folder/root/usr/sbin/haproxy" >"$folder/bin/haproxy"
   chmod +x "$folder/bin/haproxy"
 }
 
@@ -36,4 +38,5 @@ if [[ ! -x "$folder/bin/haproxy" ]]; then
   unpack
   write_launcher
 fi
+"$folder/bin/haproxy" -v >/dev/null
 echo "$folder/bin"
