@@ -24,6 +24,7 @@ import dev.apiarist.store.PauseParameter;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,7 @@ public record ManagerDirectory(ClusterClients clients) {
   /** The private addresses to try, best first. Some may belong to terminated instances. */
   public List<String> candidates() {
     Set<String> addresses = addresses(storedText());
-    addresses.addAll(readableAddresses());
+    addresses.addAll(addressesBesides(addresses));
     return List.copyOf(addresses);
   }
 
@@ -152,8 +153,7 @@ public record ManagerDirectory(ClusterClients clients) {
 
   /** Leaves out addresses that have just failed, because each may cost a timeout. */
   private Set<String> unstoredAddresses(Set<String> known) {
-    Set<String> members = readableAddresses();
-    members.removeAll(known);
+    Set<String> members = addressesBesides(known);
     if (members.isEmpty()) {
       throw new DependencyException(
           ErrorCode.SWARM_UNREACHABLE,
@@ -277,11 +277,15 @@ public record ManagerDirectory(ClusterClients clients) {
         clients.instances().describe(members().stream().map(Group.Member::instance).toList()));
   }
 
-  private Set<String> readableAddresses() {
-    List<String> leftOut = leftOut();
-    List<Group.Member> trusted =
-        members().stream().filter(it -> !leftOut.contains(it.instance().value())).toList();
-    return addresses(InstanceDescriptions.read(clients.instances(), trusted).found());
+  /** Usually all managers are known, and the table is not read. */
+  private Set<String> addressesBesides(Set<String> known) {
+    Map<InstanceId, Instance> others =
+        new LinkedHashMap<>(InstanceDescriptions.read(clients.instances(), members()).found());
+    others.values().removeIf(it -> known.contains(it.privateAddress()));
+    if (!others.isEmpty()) {
+      leftOut().forEach(it -> others.remove(new InstanceId(it)));
+    }
+    return addresses(others);
   }
 
   /** Reports must also find the managers while the table fails. */
