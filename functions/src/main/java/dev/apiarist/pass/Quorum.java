@@ -135,9 +135,8 @@ public record Quorum(int members, int reachable) {
 
   /** A manager that is neither a Raft member nor Ready is the remains of a failed join. */
   static boolean isChangingRole(Node node) {
-    return node.manager().isPresent()
-        ? node.role() == Node.Role.WORKER
-        : node.role() == Node.Role.MANAGER && node.isReady();
+    return (node.manager().isPresent() && node.role() == Node.Role.WORKER)
+        || (node.isManagerOutsideRaft() && node.isReady());
   }
 
   /** Returns which other manager must finish its promotion or demotion first. */

@@ -155,8 +155,8 @@ public record TerminationHandler(
 
   /**
    * An old manager that runs, but does not rejoin, may be part of a second swarm. Its node goes
-   * first, so that it cannot rejoin just before it dies. Swarm refuses that if it has just
-   * rejoined.
+   * first, so that it cannot rejoin just before it dies. Swarm refuses that if it has just rejoined
+   * (moby/swarmkit {@code manager/controlapi/node.go}: RemoveNode).
    */
   private Optional<String> endCutOffManager(
       ClusterState state, PendingLifecycleAction termination, Node node) {
@@ -164,8 +164,8 @@ public record TerminationHandler(
     if (node.state() != Node.State.DOWN
         || state
             .instance(termination.instance())
-            .filter(it -> it.launchedAt().isAfter(recently))
-            .isPresent()) {
+            .filter(it -> it.state().equals("running") && !it.launchedAt().isAfter(recently))
+            .isEmpty()) {
       return waitFor(termination, "it is no member of the quorum, but may rejoin");
     }
     NodeDrainer.remove(state, node);

@@ -63,6 +63,14 @@ class QuorumRecoveryTest {
     return order.answer(cluster.clients().memory()).orElseThrow();
   }
 
+  private void recoverWhileTwoAreStopped() {
+    lose(2, "stopped");
+    SurvivorOrder order = order();
+    for (int i = 0; i < 30 && cluster.swarm.forcedStarts.isEmpty(); i++) {
+      await(order, 5);
+    }
+  }
+
   private void assertRefused(String text) {
     Answer answer = await(order(), 150);
     assertThat(answer.outcome()).isEqualTo(Outcome.REFUSED);
@@ -96,11 +104,7 @@ class QuorumRecoveryTest {
   @Test
   void terminatesOldManagersThatStartAgainButAreCutOff() {
     List<InstanceId> old = managers.subList(0, 2);
-    lose(2, "stopped");
-    SurvivorOrder order = order();
-    for (int i = 0; i < 30 && cluster.swarm.forcedStarts.isEmpty(); i++) {
-      await(order, 5);
-    }
+    recoverWhileTwoAreStopped();
     assertThat(old).map(cluster::state).containsOnly("Terminating:Wait");
 
     old.forEach(it -> cluster.instances.state(it, "running"));
@@ -215,6 +219,17 @@ class QuorumRecoveryTest {
 
     assertRefused("--lost " + managers.getFirst());
     assertRecovers(order(managers.getFirst().value()));
+  }
+
+  @Test
+  void keepsTheNodeOfAnOldManagerThatEc2CannotDescribe() {
+    InstanceId unseen = managers.getFirst();
+    recoverWhileTwoAreStopped();
+
+    cluster.instances.disrupt(cluster.instances.get(unseen).zone());
+    cluster.run(Duration.ofMinutes(5));
+
+    assertThat(cluster.swarm.nodesOf(unseen)).hasSize(1);
   }
 
   @Test
