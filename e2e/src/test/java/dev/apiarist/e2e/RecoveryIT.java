@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -140,28 +142,34 @@ class RecoveryIT {
     Stream.of("web", "data")
         .flatMap(it -> cloud.members(it).stream())
         .forEach(it -> others.add(it.instance().value()));
-    String rule =
-        " INPUT -j DROP -s " + String.join(",", old.stream().map(cloud::address).toList());
+    List<String> addresses = old.stream().map(cloud::address).toList();
+    String rule = " INPUT -j DROP -s " + String.join(",", addresses);
     old.forEach(ec2()::stop);
     others.forEach(it -> cloud.engine().exec(it, "iptables -I" + rule));
     cloud.await("the loss of the leader", () -> !hasLeader(survivor));
 
     recoverAndStart(survivor, old);
 
-    for (String manager : old) {
-      cloud.await(
-          "the end of " + manager,
-          () ->
-              cloud.journal("leave", manager, Decision.Outcome.FORCED).stream()
-                  .anyMatch(it -> it.reason().contains("it is cut off")));
-    }
+    Set<String> peers = new HashSet<>();
+    cloud.await(
+        "the end of the old managers",
+        () -> {
+          peers.addAll(cloud.gossipPeers(survivor));
+          return old.stream().allMatch(this::isGivenUp);
+        });
     cloud.await(
         "their termination",
         () ->
             cloud.members("managers").stream()
                 .noneMatch(it -> old.contains(it.instance().value())));
     others.forEach(it -> cloud.engine().exec(it, "iptables -D" + rule));
+    assertThat(peers).contains(cloud.address(survivor)).doesNotContainAnyElementsOf(addresses);
     assertUndisturbed(before);
+  }
+
+  private boolean isGivenUp(String manager) {
+    return cloud.journal("leave", manager, Decision.Outcome.FORCED).stream()
+        .anyMatch(it -> it.reason().contains("it is cut off"));
   }
 
   private void recoverAndStart(String survivor, List<String> stopped) {

@@ -453,19 +453,17 @@ final class SmallCloud implements AutoCloseable {
   /** Waits until every manager exchanges the names of tasks with these workers. */
   void awaitGossipWith(List<String> workers) {
     List<String> addresses = workers.stream().map(this::address).toList();
-    String peers =
-        "docker network inspect ingress --format '{{range .Peers}}{{println .IP}}{{end}}'";
     await(
         "the gossip",
         () ->
             members("managers").stream()
-                .allMatch(
-                    it ->
-                        engine
-                            .tryExec(it.instance().value(), peers)
-                            .lines()
-                            .toList()
-                            .containsAll(addresses)));
+                .allMatch(it -> gossipPeers(it.instance().value()).containsAll(addresses)));
+  }
+
+  List<String> gossipPeers(String instance) {
+    String peers =
+        "docker network inspect ingress --format '{{range .Peers}}{{println .IP}}{{end}}'";
+    return engine.tryExec(instance, peers).lines().toList();
   }
 
   /** Runs a script on a manager. */

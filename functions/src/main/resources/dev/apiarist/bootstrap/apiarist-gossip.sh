@@ -16,11 +16,17 @@ ingress_network() {
   get /networks | grep -oE '"Id":"[a-z0-9]+"|"Ingress":true' | grep -m 1 -B 1 Ingress | sed -n 's/"Id":"\(.*\)"/\1/p' | grep . || echo ingress
 }
 
+# members: prints a line for each node, except for managers that a recovery has left out of Raft. One that runs and cannot rejoin
+# is cut off, and would tell its peers that the workers have failed.
+members() {
+  get /nodes | sed 's/"Spec":{/\n/g' | sed '/"ManagerStatus":{/b; /"Role":"manager","Availability"/d'
+}
+
 # missing: prints the addresses of the nodes that may be running, and are no peers of this engine.
 missing() {
   local peers
   peers=$(get "/networks/$(ingress_network)") || return 0
-  get /nodes | grep -oE '"Status":\{"State":"(ready|unknown)"[^}]*"Addr":"[1-9][0-9.]*' | while read -r node; do
+  members | grep -oE '"Status":\{"State":"(ready|unknown)"[^}]*"Addr":"[1-9][0-9.]*' | while read -r node; do
     [[ $peers == *"\"IP\":\"${node##*\"}\""* ]] || printf '%s\n' "${node##*\"}"
   done
 }

@@ -28,7 +28,7 @@ class GossipProgramTest {
         case ${!#} in
         */networks) echo '[{"Id":"n1","Ingress":false},{"Id":"n2","Ingress":true},{"Id":"n3"}]' ;;
         */networks/n2) echo '{"Peers":[{"Name":"a","IP":"10.0.0.1"}]}' ;;
-        */nodes) printf '{"Status":{"State":"%s","Message":"m","Addr":"%s"}},' NODES ;;
+        */nodes) echo '[NODES]' ;;
         *=10.0.0.3) echo FAIL ;;
         *) grep -q diagnostic-port etc/docker/daemon.json && echo "${!#}" >>calls && echo OK ;;
         esac
@@ -49,10 +49,21 @@ class GossipProgramTest {
     assertThat(machine.boot().status()).isZero();
   }
 
-  private List<String> calls(String nodes) throws IOException {
+  private static String worker(String state, String address) {
+    return node("worker", state, address, "");
+  }
+
+  private static String node(String role, String state, String address, String more) {
+    return """
+        {"Spec":{"Labels":{"Role":"manager"},"Role":"%s","Availability":"active"},\
+        "Status":{"State":"%s","Message":"m","Addr":"%s"}%s}"""
+        .formatted(role, state, address, more);
+  }
+
+  private List<String> calls(String... nodes) throws IOException {
     String settings = machine.file(SETTINGS);
-    machine.write(
-        "test", machine.file(PROGRAM).replace("keep_connected\n", ENGINE.replace("NODES", nodes)));
+    String engine = ENGINE.replace("NODES", String.join(",", nodes));
+    machine.write("test", machine.file(PROGRAM).replace("keep_connected\n", engine));
     assertThat(machine.run("test").status()).isZero();
     assertThat(machine.file(SETTINGS)).isEqualTo(settings);
     return machine.lines("calls");
@@ -60,19 +71,33 @@ class GossipProgramTest {
 
   @Test
   void leavesAConnectedEngineAlone() throws IOException {
-    assertThat(calls("ready 10.0.0.1 down 10.0.0.2 ready 0.0.0.0")).isEmpty();
+    assertThat(
+            calls(
+                worker("ready", "10.0.0.1"),
+                worker("down", "10.0.0.2"),
+                worker("ready", "0.0.0.0")))
+        .isEmpty();
     assertThat(Commands.run(machine.root, "shellcheck", PROGRAM).output()).isEmpty();
   }
 
   @Test
   void callsAMissingNodeOnce() throws IOException {
-    assertThat(calls("ready 10.0.0.1 unknown 10.0.0.11"))
+    assertThat(calls(worker("ready", "10.0.0.1"), worker("unknown", "10.0.0.11")))
         .containsExactly("-HUP", "http://127.0.0.1:7947/join?members=10.0.0.11", "-HUP");
   }
 
   @Test
+  void doesNotCallAManagerThatARecoveryHasLeftOut() throws IOException {
+    String leftOut = node("manager", "unknown", "10.0.0.4", "");
+    String member = node("manager", "unknown", "10.0.0.5", ",\"ManagerStatus\":{}");
+
+    assertThat(calls(leftOut, member))
+        .containsExactly("-HUP", "http://127.0.0.1:7947/join?members=10.0.0.5", "-HUP");
+  }
+
+  @Test
   void keepsReportingANodeThatRefuses() throws IOException {
-    assertThat(calls("ready 10.0.0.2 ready 10.0.0.3"))
+    assertThat(calls(worker("ready", "10.0.0.2"), worker("ready", "10.0.0.3")))
         .filteredOn(it -> it.startsWith("gossip"))
         .hasSize(2)
         .containsOnly("gossip ,\"unreached\":\"10.0.0.3\"");
