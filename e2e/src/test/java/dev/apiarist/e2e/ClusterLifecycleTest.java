@@ -334,7 +334,8 @@ class ClusterLifecycleTest {
       String instance = cloud.addWorker();
       cloud.await("its address", () -> cloud.machines().isRunning(instance));
       CompletableFuture<String> arguments =
-          CompletableFuture.supplyAsync(() -> scanner.watchArguments(instance));
+          CompletableFuture.supplyAsync(
+              () -> scanner.watchArguments(instance), Thread::startVirtualThread);
 
       cloud.await(
           "a labelled node while the hook is open",

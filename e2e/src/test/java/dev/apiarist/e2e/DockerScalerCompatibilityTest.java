@@ -164,7 +164,8 @@ abstract class DockerScalerCompatibilityTest {
             .mapToObj(
                 i ->
                     CompletableFuture.supplyAsync(
-                        () -> post("/v1/scale-service?service=crowded&scale=up&by=1")))
+                        () -> post("/v1/scale-service?service=crowded&scale=up&by=1"),
+                        Thread::startVirtualThread))
             .toList();
 
     assertThat(answers.stream().map(answer -> messageOf(answer.join())))

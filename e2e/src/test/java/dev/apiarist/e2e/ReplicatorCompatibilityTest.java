@@ -160,7 +160,10 @@ abstract class ReplicatorCompatibilityTest {
 
     List<CompletableFuture<HttpResponse<String>>> answers =
         IntStream.range(0, 3)
-            .mapToObj(i -> CompletableFuture.supplyAsync(() -> api.post("/v1/replicate/" + task)))
+            .mapToObj(
+                i ->
+                    CompletableFuture.supplyAsync(
+                        () -> api.post("/v1/replicate/" + task), Thread::startVirtualThread))
             .toList();
 
     assertThat(answers.stream().map(answer -> WebhookApi.messageOf(answer.join())))

@@ -274,7 +274,10 @@ class StackReleaseTest extends StackShell {
 
   private void assertServes(String answer, int replicas) {
     assertThat(running("web")).isEqualTo(replicas);
-    assertThat(answers().reversed().subList(0, 10)).containsOnly(answer);
+    int earlier = answers().size();
+    assertThat(Polling.until(Duration.ofMinutes(1), () -> answers().size() >= earlier + 10))
+        .isTrue();
+    assertThat(answers().stream().skip(earlier)).containsOnly(answer);
   }
 
   private long running(String service) {

@@ -110,12 +110,15 @@ final class NodeScenarios extends Script {
     eventually(() -> assertThat(tasks(id, isOn("a"))).singleElement().matches(Task::hasEnded));
   }
 
+  /**
+   * In the slot that is being updated, the resumed update may stop the old task before the check.
+   */
   public void aNewLeaderChecksAllNodesAndDeletesDeadSlots() {
-    App shop = app().startsFirst();
+    App shop = app().startsFirst().replicas(2);
     App worker = app().countsSignals();
     ServiceId shopId = stage.deploy(shop);
     ServiceId workerId = start(worker, 1);
-    awaitRunning(shopId, 1);
+    awaitRunning(shopId, 2);
     stage.deploy(shop.on("none"));
     stage.deploy(worker.replicas(0));
     awaitTask(shopId, Task::hasNoSuitableNode);
@@ -124,7 +127,11 @@ final class NodeScenarios extends Script {
 
     stage.electLeader();
 
-    awaitTask(shopId, task -> task.state() == Task.State.REJECTED);
+    eventually(
+        () ->
+            assertThat(tasks(shopId, Task::hasEnded))
+                .hasSize(2)
+                .anyMatch(it -> it.state() == Task.State.REJECTED));
     eventually(() -> assertThat(listed(workerId)).isEmpty());
     assertThat(stage.containers(workerId)).containsExactly(stopping.id());
     awaitSignals(workerId, 2);
