@@ -14,6 +14,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.FormerManagers;
+import dev.apiarist.pass.LeftOutManagers;
 import dev.apiarist.pass.ManagerChange;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.pass.PendingLifecycleAction;
@@ -333,10 +334,11 @@ public final class SwarmJoiner {
 
   /**
    * Whether the instance's own engine may confirm that it has joined. This holds for the first
-   * manager and for all managers of a known swarm.
+   * manager and for the managers of a known swarm, unless a recovery has left them out.
    */
   private boolean canConfirmItself(JoiningInstance instance) {
     return instance.role() == Node.Role.MANAGER
+        && !new LeftOutManagers(clients.memory()).contains(instance.id())
         && lease
             .current()
             .map(lease -> lease.swarmId().isPresent() || lease.owner().equals(instance.id()))

@@ -572,7 +572,7 @@ public final class ClusterState {
 
   /** An instance that was pending in an earlier pass may have got its address since. */
   private static boolean isRunning(@Nullable Instance described) {
-    return described != null && described.state().equals("running");
+    return described != null && described.isRunning();
   }
 
   private InstanceDescriptions describe(List<Group.Member> some, List<Group.Member> all) {

@@ -55,11 +55,6 @@ public record ManagerDirectory(ClusterClients clients) {
       Kind.text("UNSTORED_MANAGERS", Duration.ofDays(1), "list");
 
   /**
-   * The instances of the managers that a recovery has left out. They may answer for a second swarm.
-   */
-  private static final Kind<Boolean> LEFT_OUT = Kind.present("LEFT_OUT", Duration.ofDays(7));
-
-  /**
    * A connection with the swarm's nodes, the stored manager list to compare, and the stored pause,
    * which the same call has read.
    */
@@ -175,7 +170,7 @@ public record ManagerDirectory(ClusterClients clients) {
     nodes.stream()
         .filter(Node::isManagerOutsideRaft)
         .flatMap(it -> it.instance().stream())
-        .forEach(it -> memory.put(LEFT_OUT, it.value(), true));
+        .forEach(new LeftOutManagers(memory)::add);
     rememberIfPossible(nodes, storedText(), memory);
   }
 
@@ -185,6 +180,7 @@ public record ManagerDirectory(ClusterClients clients) {
   }
 
   private void rememberIfPossible(List<Node> nodes, String stored, ControllerMemory memory) {
+    new LeftOutManagers(memory).forgetRejoined(nodes);
     String present = list(nodes);
     noteChange(memory.get(UNSTORED, ControllerMemory.CLUSTER).orElse(stored), present);
     try {
@@ -282,19 +278,12 @@ public record ManagerDirectory(ClusterClients clients) {
     Map<InstanceId, Instance> others =
         new LinkedHashMap<>(InstanceDescriptions.read(clients.instances(), members()).found());
     others.values().removeIf(it -> known.contains(it.privateAddress()));
-    if (!others.isEmpty()) {
-      leftOut().forEach(it -> others.remove(new InstanceId(it)));
+    try {
+      others.keySet().removeIf(new LeftOutManagers(clients.memory())::contains);
+    } catch (DependencyException _) {
+      // Reports must also find the managers while the table fails.
     }
     return addresses(others);
-  }
-
-  /** Reports must also find the managers while the table fails. */
-  private List<String> leftOut() {
-    try {
-      return clients.memory().subjects(LEFT_OUT);
-    } catch (DependencyException unreadable) {
-      return List.of();
-    }
   }
 
   private List<Group.Member> members() {

@@ -17,7 +17,7 @@ ingress_network() {
 }
 
 # members: prints a line for each node, except for managers that a recovery has left out of Raft. One that runs and cannot rejoin
-# is cut off, and would tell its peers that the workers have failed.
+# is cut off, and would tell its peers that the workers have failed. Node.isManagerOutsideRaft makes the same test.
 members() {
   get /nodes | sed 's/"Spec":{/\n/g' | sed '/"ManagerStatus":{/b; /"Role":"manager","Availability"/d'
 }

@@ -12,6 +12,7 @@ import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.fake.EnrollTestCluster;
 import dev.apiarist.fake.InMemoryFirstManagerLease;
 import dev.apiarist.json.Json;
+import dev.apiarist.pass.LeftOutManagers;
 import dev.apiarist.pass.ManagerChange;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.pass.Quorum;
@@ -98,6 +99,18 @@ class SwarmJoinerTest {
           .isEqualTo(new EnrollResponse.Accepted());
       assertThat(cluster.firstManager.current().orElseThrow().swarmId())
           .contains(cluster.swarm.swarmId());
+    }
+
+    @Test
+    void isNotAskedOnceARecoveryHasLeftItOut() {
+      Instance manager = cluster.launch("managers", Node.Role.MANAGER, 1).getFirst();
+      cluster.ask(manager, Node.Role.MANAGER, "join");
+      cluster.swarm.init(manager.id(), manager.privateAddress(), Map.of());
+      new LeftOutManagers(cluster.clients().memory()).add(manager.id());
+
+      assertThat(cluster.ask(manager, Node.Role.MANAGER, "joined"))
+          .isInstanceOf(EnrollResponse.Wait.class);
+      assertThat(ManagerDirectory.lastKnown(cluster.parameters)).isEmpty();
     }
 
     @Test

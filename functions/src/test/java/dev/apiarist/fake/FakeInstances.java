@@ -158,7 +158,16 @@ public final class FakeInstances implements Instances {
         old, old.state(), Stream.concat(network.addresses().stream(), Stream.of(address)).toList());
   }
 
+  /** Starts a stopped instance. As on EC2, that renews its time of launch. */
+  public void start(InstanceId id, Instant now) {
+    replace(get(id), "running", get(id).network().addresses(), now);
+  }
+
   private void replace(Instance old, String state, List<String> addresses) {
+    replace(old, state, addresses, old.launchedAt());
+  }
+
+  private void replace(Instance old, String state, List<String> addresses, Instant launchedAt) {
     Instance.NetworkInterface network =
         new Instance.NetworkInterface(old.network().id(), old.network().subnet(), addresses);
     instances.put(
@@ -170,7 +179,7 @@ public final class FakeInstances implements Instances {
             old.type(),
             old.zone(),
             old.spot(),
-            old.launchedAt(),
+            launchedAt,
             old.metadataHops()));
   }
 

@@ -60,7 +60,7 @@ final class Restore {
         members.stream()
             .filter(Group.Member::isLaunching)
             .flatMap(member -> Optional.ofNullable(instances.get(member.instance())).stream())
-            .filter(instance -> instance.state().equals("running") || instance.isTerminating())
+            .filter(instance -> instance.isRunning() || instance.isTerminating())
             .filter(instance -> !replace(instance, memory, now))
             .toList();
     launching.stream()

@@ -34,7 +34,7 @@ record Workers(
             .toList();
     return new Workers(
         InstanceDescriptions.read(ec2, members).found().values().stream()
-            .filter(it -> it.state().equals("running"))
+            .filter(Instance::isRunning)
             .sorted(Comparator.comparing(it -> it.id().value()))
             .toList(),
         VolumeNote.all(memory),

@@ -28,6 +28,10 @@ public record Instance(
     return network.addresses().isEmpty() ? "" : network.addresses().getFirst();
   }
 
+  public boolean isRunning() {
+    return state.equals("running");
+  }
+
   public boolean isStopped() {
     return state.equals("stopped");
   }

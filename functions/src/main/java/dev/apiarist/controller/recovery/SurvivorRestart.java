@@ -49,14 +49,18 @@ record SurvivorRestart(ClusterClients clients, ControllerMemory memory, Survivor
             .flatMap(Survivor::heartbeat)
             .orElseGet(engine::heartbeat);
     memory.put(Survivor.SAVED, CLUSTER, survivor.with(Optional.of(original)));
-    clients.directory().followRecovery(nodes(), memory);
-    if (original.compareTo(LONG_HEARTBEAT) < 0
-        && clients.managerChange().begin(survivor.instance()).isEmpty()
-        && Quorum.of(nodes()).members() == 1) {
-      engine.setHeartbeat(LONG_HEARTBEAT);
-      start(Optional.of(original));
-    } else {
-      engine.setHeartbeat(original);
+    boolean hasLease = clients.managerChange().begin(survivor.instance()).isEmpty();
+    List<Node> nodes = nodes();
+    try {
+      if (original.compareTo(LONG_HEARTBEAT) < 0 && hasLease && Quorum.of(nodes).members() == 1) {
+        engine.setHeartbeat(LONG_HEARTBEAT);
+        start(Optional.of(original));
+      } else {
+        engine.setHeartbeat(original);
+      }
+    } finally {
+      // Not earlier: until the second start, the workers' short time runs.
+      clients.directory().followRecovery(nodes, memory);
     }
     end();
   }

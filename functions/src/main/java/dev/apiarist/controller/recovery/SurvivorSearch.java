@@ -1,5 +1,7 @@
 package dev.apiarist.controller.recovery;
 
+import static java.util.Comparator.comparing;
+
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Group;
@@ -9,6 +11,7 @@ import dev.apiarist.cluster.port.ManagerEngine.Membership;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.FormerManagers;
+import dev.apiarist.pass.LeftOutManagers;
 import dev.apiarist.pass.SwarmKeySettings;
 import dev.apiarist.store.ControllerMemory;
 import java.util.ArrayList;
@@ -45,10 +48,7 @@ record SurvivorSearch(
       return new Refused(doubt.get());
     }
     Result refusal = new Refused(noSurvivor(former.existing()));
-    for (Instance instance : former.existing()) {
-      if (!instance.state().equals("running")) {
-        continue;
-      }
+    for (Instance instance : possibleSurvivors(former)) {
       Optional<Membership> membership;
       try {
         membership = askAsSurvivor(instance);
@@ -69,6 +69,18 @@ record SurvivorSearch(
     return refusal;
   }
 
+  /** Those that an earlier recovery has left out come last, because their state is older. */
+  private List<Instance> possibleSurvivors(FormerManagers former) {
+    return former.existing().stream()
+        .filter(Instance::isRunning)
+        .sorted(comparing(this::isLeftOut))
+        .toList();
+  }
+
+  private boolean isLeftOut(Instance instance) {
+    return new LeftOutManagers(state.memory()).contains(instance.id());
+  }
+
   /** A start that has failed leaves the engine outside the swarm, but with its state. */
   private Optional<Membership> askAsSurvivor(Instance instance) {
     return clients
@@ -86,6 +98,15 @@ record SurvivorSearch(
   }
 
   private Result check(Instance survivor, Membership membership, List<Instance> former) {
+    if (isLeftOut(survivor) && former.stream().filter(Instance::isRunning).count() > 1) {
+      return new Refused(
+          """
+          an earlier recovery has left %1$s out, so it lacks all later changes, and may be part of a second swarm
+          Stop it, and run this command again. To go on with its old state instead, stop all other managers.
+            aws ec2 stop-instances --instance-ids %1$s\
+          """
+              .formatted(survivor.id()));
+    }
     if (membership.hasLeader()) {
       return new Refused(
           survivor.id() + " has a leader, so the swarm has its quorum. See ./apiarist doctor");

@@ -9,6 +9,7 @@ import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.GroupCapacity;
+import dev.apiarist.pass.LeftOutManagers;
 import dev.apiarist.pass.Quorum;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -53,10 +54,13 @@ final class NodeRepair {
 
   void replaceIfDue(Group group, InstanceId instance, Node node) {
     Duration down = downTime(node);
-    if (down.compareTo(policy.downGrace().plus(REBOOT_TIME)) < 0) {
+    // Such a manager may be part of a second swarm, and the user has given it up.
+    boolean isLeftOut = new LeftOutManagers(state.memory()).contains(instance);
+    if (down.compareTo(policy.downGrace().plus(isLeftOut ? Duration.ZERO : REBOOT_TIME)) < 0) {
       return;
     }
-    Optional<String> obstacle = outage(group, down).or(() -> obstacle(group, node, down));
+    Optional<String> obstacle =
+        outage(group, down).filter(_ -> !isLeftOut).or(() -> obstacle(group, node, down));
     clients
         .journalWriter(DecisionKind.CONTROLLER)
         .recordOnce(

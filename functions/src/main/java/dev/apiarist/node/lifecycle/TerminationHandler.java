@@ -19,7 +19,6 @@ import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,15 +107,8 @@ public record TerminationHandler(
       if (termination.isManager() && entry.manager().isEmpty()) {
         clients.managerChange().end(termination.instance());
       }
-      if (isLeftOutByRecovery(state, termination, entry)) {
-        return completeHook(
-            state,
-            termination,
-            true,
-            List.of("it is stopped, and no longer a member of the quorum"));
-      }
-      if (!terminated && entry.isManagerOutsideRaft() && !entry.isReady()) {
-        return endCutOffManager(state, termination, entry);
+      if (!terminated && entry.isManagerOutsideRaft()) {
+        return endManagerOutsideRaft(state, termination, entry);
       }
       if (!terminated && awaitsSuccessor(state, termination, entry)) {
         return waitFor(termination, "it stays a manager until its successor has joined");
@@ -143,34 +135,37 @@ public record TerminationHandler(
   }
 
   /**
-   * Swarm cannot demote such a manager. Its node must stay until its instance is gone: if it starts
-   * again, only a known node is told that it has been removed from Raft, and two that are not told
-   * form a second swarm (moby/swarmkit {@code manager/state/raft}: ProcessRaftMessage).
+   * Swarm cannot demote such a manager, which is left over from a recovery or a failed join.
+   *
+   * <ul>
+   *   <li>A stopped one keeps its node until its instance is gone. If it starts again, only a known
+   *       node is told that it has been removed from Raft, and two that are not told form a second
+   *       swarm (moby/swarmkit {@code manager/state/raft}: ProcessRaftMessage).
+   *   <li>A running one gets time to join. Then its node goes before its instance, so that it
+   *       cannot join just before it dies. Swarm refuses that if it has just joined ({@code
+   *       manager/controlapi/node.go}: RemoveNode).
+   * </ul>
    */
-  private static boolean isLeftOutByRecovery(
+  private Optional<String> endManagerOutsideRaft(
       ClusterState state, PendingLifecycleAction termination, Node node) {
-    return node.isManagerOutsideRaft()
-        && state.instance(termination.instance()).filter(Instance::isStopped).isPresent();
-  }
-
-  /**
-   * An old manager that runs, but does not rejoin, may be part of a second swarm. Its node goes
-   * first, so that it cannot rejoin just before it dies. Swarm refuses that if it has just rejoined
-   * (moby/swarmkit {@code manager/controlapi/node.go}: RemoveNode).
-   */
-  private Optional<String> endCutOffManager(
-      ClusterState state, PendingLifecycleAction termination, Node node) {
-    Instant recently = clients.now().minus(TIME_TO_REJOIN);
-    if (node.state() != Node.State.DOWN
-        || state
-            .instance(termination.instance())
-            .filter(it -> it.state().equals("running") && !it.launchedAt().isAfter(recently))
-            .isEmpty()) {
+    Optional<Instance> instance = state.instance(termination.instance());
+    if (instance.filter(Instance::isStopped).isPresent()) {
+      return completeHook(
+          state, termination, true, List.of("it is stopped, and no longer a member of the quorum"));
+    }
+    boolean isHopeless = node.state() == Node.State.DOWN || isOverdue(termination);
+    if (!isHopeless || instance.filter(this::hadTimeToRejoin).isEmpty()) {
       return waitFor(termination, "it is no member of the quorum, but may rejoin");
     }
     NodeDrainer.remove(state, node);
     return completeHook(
         state, termination, true, List.of("it is cut off, and no member of the quorum"));
+  }
+
+  /** EC2 renews the time of launch at each start. */
+  private boolean hadTimeToRejoin(Instance instance) {
+    return instance.isRunning()
+        && !instance.launchedAt().plus(TIME_TO_REJOIN).isAfter(clients.now());
   }
 
   /**

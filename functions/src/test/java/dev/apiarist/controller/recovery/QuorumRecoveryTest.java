@@ -8,6 +8,7 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.recovery.SurvivorOrder.Answer;
 import dev.apiarist.fake.Interruptions;
+import dev.apiarist.pass.LeftOutManagers;
 import dev.apiarist.pass.Quorum;
 import dev.apiarist.pass.SwarmKeySettings;
 import dev.apiarist.store.ControllerMemory;
@@ -107,15 +108,66 @@ class QuorumRecoveryTest {
     recoverWhileTwoAreStopped();
     assertThat(old).map(cluster::state).containsOnly("Terminating:Wait");
 
-    old.forEach(it -> cluster.instances.state(it, "running"));
+    old.forEach(it -> cluster.instances.start(it, cluster.clock.instant()));
     assertThat(cluster.clients().directory().candidates())
         .contains(cluster.instances.get(managers.getLast()).privateAddress())
         .doesNotContainAnyElementsOf(
             old.stream().map(it -> cluster.instances.get(it).privateAddress()).toList());
-    cluster.run(Duration.ofMinutes(5));
+    cluster.run(Duration.ofSeconds(110));
+    assertThat(old).as("may still rejoin").map(cluster::state).containsOnly("Terminating:Wait");
+    cluster.run(Duration.ofMinutes(3));
 
     assertThat(old).map(cluster::state).containsOnly("gone");
     assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(3, 3));
+  }
+
+  @Test
+  void replacesCutOffManagersThatTheirGroupHasNotGivenUp() {
+    List<InstanceId> old = managers.subList(0, 2);
+    lose(2, "running");
+    old.forEach(it -> cluster.instances.state(it, "stopped"));
+    assertRecovers(order());
+
+    old.forEach(it -> cluster.instances.start(it, cluster.clock.instant()));
+    cluster.run(Duration.ofMinutes(6));
+
+    assertThat(old).map(cluster::state).containsOnly("gone");
+    assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(3, 3));
+  }
+
+  @Test
+  void terminatesAReadyManagerThatNeverJoinsRaft() {
+    InstanceId stuck = managers.getLast();
+    cluster.swarm.setRaftMember(cluster.node(stuck).id(), false);
+    cluster.swarm.setReachable(cluster.node(stuck).id(), false);
+
+    cluster.asg.terminate(stuck);
+    cluster.run(Duration.ofMinutes(1));
+    assertThat(cluster.state(stuck)).isEqualTo("Terminating:Wait");
+    cluster.run(Duration.ofMinutes(15));
+
+    assertThat(cluster.state(stuck)).isEqualTo("gone");
+  }
+
+  @Test
+  void trustsAManagerAgainOnceItHasRejoined() {
+    leftOut().add(managers.getLast());
+
+    cluster.run(Duration.ofMinutes(1));
+
+    assertThat(managers).noneMatch(leftOut()::contains);
+  }
+
+  @Test
+  void doesNotPreferAManagerThatAnEarlierRecoveryHasLeftOut() {
+    leftOut().add(managers.getLast());
+    lose(2, "running");
+
+    assertRefused("stop-instances --instance-ids " + managers.getLast());
+  }
+
+  private LeftOutManagers leftOut() {
+    return new LeftOutManagers(cluster.clients().memory());
   }
 
   @Test
