@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * The managers that a recovery has left out of Raft, until they rejoin. They may answer for a
- * second swarm, so nobody may ask them for the nodes.
+ * second swarm, so their list of nodes cannot be trusted.
  */
 public record LeftOutManagers(ControllerMemory memory) {
   private static final Kind<Boolean> LEFT_OUT = Kind.present("LEFT_OUT", Duration.ofDays(7));

@@ -102,7 +102,8 @@ record SurvivorSearch(
       return new Refused(
           """
           an earlier recovery has left %1$s out, so it lacks all later changes, and may be part of a second swarm
-          Stop it, and run this command again. To go on with its old state instead, stop all other managers.
+          A stopped manager is replaced, and its state and local volumes are lost. Stop the others only to go on with that old state.
+          Otherwise stop this one, and run this command again:
             aws ec2 stop-instances --instance-ids %1$s\
           """
               .formatted(survivor.id()));

@@ -139,8 +139,8 @@ public record TerminationHandler(
    *
    * <ul>
    *   <li>A stopped one keeps its node until its instance is gone. If it starts again, only a known
-   *       node is told that it has been removed from Raft, and two that are not told form a second
-   *       swarm (moby/swarmkit {@code manager/state/raft}: ProcessRaftMessage).
+   *       node learns of its removal from Raft. Two unknown ones would form a second swarm
+   *       (moby/swarmkit {@code manager/state/raft}: ProcessRaftMessage).
    *   <li>A running one gets time to join. Then its node goes before its instance, so that it
    *       cannot join just before it dies. Swarm refuses that if it has just joined ({@code
    *       manager/controlapi/node.go}: RemoveNode).
@@ -162,7 +162,10 @@ public record TerminationHandler(
         state, termination, true, List.of("it is cut off, and no member of the quorum"));
   }
 
-  /** EC2 renews the time of launch at each start. */
+  /**
+   * The launch time is that of the last start:
+   * https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_Instance.html
+   */
   private boolean hadTimeToRejoin(Instance instance) {
     return instance.isRunning()
         && !instance.launchedAt().plus(TIME_TO_REJOIN).isAfter(clients.now());
