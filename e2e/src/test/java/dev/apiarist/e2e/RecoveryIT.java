@@ -3,6 +3,7 @@ package dev.apiarist.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.port.BackupStore;
+import dev.apiarist.local.autoscaling.InstanceFleet;
 import dev.apiarist.local.ec2.Ec2;
 import dev.apiarist.local.engine.DjangoImage;
 import dev.apiarist.program.ShellWord;
@@ -12,7 +13,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -102,9 +102,7 @@ class RecoveryIT {
     assertUndisturbed(before);
   }
 
-  /**
-   * Started again, the two have a majority of the old swarm. They can leave only after rejoining.
-   */
+  /** The one that can still start rejoins, and then leaves. */
   @Test
   @Order(2)
   void twoManagersGoSilentAreStoppedAndStartAgain() {
@@ -122,47 +120,43 @@ class RecoveryIT {
         .contains(silent);
 
     silent.forEach(ec2()::stop);
-    recoverAndStart(survivor, silent);
+    String restarted = recoverAndStart(survivor, silent);
 
     assertUndisturbed(before);
-    for (String manager : silent) {
-      assertThat(cloud.journal("leave", manager, Decision.Outcome.DONE))
-          .map(Decision::reason)
-          .anyMatch(it -> it.startsWith("its node is drained and removed"));
-    }
+    assertThat(cloud.journal("leave", restarted, Decision.Outcome.DONE))
+        .map(Decision::reason)
+        .anyMatch(it -> it.startsWith("its node is drained and removed"));
   }
 
+  /** They could reach each other and the workers, but not the survivor. */
   @Test
   @Order(3)
   void twoStoppedManagersStartAgainButAreCutOff() {
     List<String> before = containers();
     List<String> old = managers().subList(0, 2);
     String survivor = managers().getLast();
-    List<String> others = new ArrayList<>(List.of(survivor));
-    Stream.of("web", "data")
-        .flatMap(it -> cloud.members(it).stream())
-        .forEach(it -> others.add(it.instance().value()));
     List<String> addresses = old.stream().map(cloud::address).toList();
     String rule = " INPUT -j DROP -s " + String.join(",", addresses);
     old.forEach(ec2()::stop);
-    others.forEach(it -> cloud.engine().exec(it, "iptables -I" + rule));
+    cloud.engine().exec(survivor, "iptables -I" + rule);
     cloud.await("the loss of the leader", () -> !hasLeader(survivor));
 
-    recoverAndStart(survivor, old);
+    String restarted = recoverAndStart(survivor, old);
 
     Set<String> peers = new HashSet<>();
     cloud.await(
         "the end of the old managers",
         () -> {
           peers.addAll(cloud.gossipPeers(survivor));
-          return old.stream().allMatch(this::isGivenUp);
+          assertThat(old).as("no second swarm").noneMatch(this::hasLeader);
+          return isGivenUp(restarted);
         });
     cloud.await(
         "their termination",
         () ->
             cloud.members("managers").stream()
                 .noneMatch(it -> old.contains(it.instance().value())));
-    others.forEach(it -> cloud.engine().exec(it, "iptables -D" + rule));
+    cloud.engine().exec(survivor, "iptables -D" + rule);
     assertThat(peers).contains(cloud.address(survivor)).doesNotContainAnyElementsOf(addresses);
     assertUndisturbed(before);
   }
@@ -172,13 +166,18 @@ class RecoveryIT {
         .anyMatch(it -> it.reason().contains("it is cut off"));
   }
 
-  private void recoverAndStart(String survivor, List<String> stopped) {
+  /** Returns the only manager that could start again. */
+  private String recoverAndStart(String survivor, List<String> stopped) {
     var command =
         CompletableFuture.supplyAsync(
             () -> shell.succeed(RESTORE + "--from-survivor --yes"), Thread::startVirtualThread);
     cloud.await("the recovery", () -> command.isDone() || hasLeader(survivor));
     stopped.forEach(ec2()::start);
+    List<String> started =
+        stopped.stream().filter(it -> ec2().health(it) != InstanceFleet.Health.TERMINATED).toList();
     assertThat(command.join()).contains("2 of 2 workers");
+    assertThat(started).hasSize(1);
+    return started.getFirst();
   }
 
   @Test

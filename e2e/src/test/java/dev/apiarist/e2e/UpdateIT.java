@@ -9,6 +9,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.engine.DjangoImage;
 import dev.apiarist.local.engine.Docker;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -126,10 +128,22 @@ class UpdateIT {
         .contains("keeps PROMETHEUS_RETENTION=30d", "warning: with GRAFANA_ROLE=Editor", "is ready")
         .doesNotContain("changes ");
     checks
-        .assertThat(run("./apiarist router --local small"))
+        .assertThat(updateRoutersWhileNodesChange())
         .contains("keeps INGRESS_GROUP=edge", "is ready")
         .doesNotContain("changes ");
     run("./released status --local small");
+  }
+
+  /** Swarm then stops each outdated router on an active node, as after a change of the leader. */
+  private String updateRoutersWhileNodesChange() {
+    var command =
+        CompletableFuture.supplyAsync(
+            () -> run("./apiarist router --local small"), Thread::startVirtualThread);
+    await("the first router's stop", () -> command.isDone() || tasksOf(ROUTER).size() < 2);
+    run("docker node ls -q | xargs -n 1 docker node update --label-add rack=1");
+    String output = command.join();
+    checks.assertThat(stackOf(ROUTER).nodes()).noneMatch(LastRouter::awaitsTurn);
+    return output;
   }
 
   private void changeOneSettingOfTheRouter() {

@@ -7,7 +7,6 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -53,7 +52,7 @@ record SpecEdit(
         },
         false,
         object -> path + "/update?version=",
-        object -> edit(Json.objectAt(object, "Spec"), change));
+        object -> change.applyTo(Json.objectAt(object, "Spec")));
   }
 
   static SpecEdit service(String nameOrId, Edit edit) {
@@ -129,18 +128,5 @@ record SpecEdit(
       edit.refused();
       throw notSent;
     }
-  }
-
-  private static boolean edit(Map<String, @Nullable Object> spec, NodeChange change) {
-    Map<String, @Nullable Object> before = new LinkedHashMap<>(spec);
-    change.availability().ifPresent(it -> spec.put("Availability", it.word()));
-    change.role().ifPresent(it -> spec.put("Role", it.word()));
-    Map<String, @Nullable Object> labels = new LinkedHashMap<>(Json.objectAt(spec, "Labels"));
-    labels.putAll(change.setLabels());
-    labels.keySet().removeAll(change.removeLabels());
-    if (!labels.isEmpty() || spec.get("Labels") != null) {
-      spec.put("Labels", labels);
-    }
-    return !spec.equals(before);
   }
 }

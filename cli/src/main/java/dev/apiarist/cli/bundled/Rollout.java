@@ -15,6 +15,7 @@ import dev.apiarist.cli.stack.watch.Watch;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.Workload.Kind;
+import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.json.Json;
 import java.time.Duration;
@@ -76,8 +77,24 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
    * @throws CommandException when a service fails, a paused node keeps an old task, or after the
    *     timeout
    */
-  void await(StackState before) {
+  void await(StackState before, RouterHandover handover) {
     Waiter waiter = waiter(before);
+    StackState state = watch(before, waiter);
+    if (state.nodes().stream().anyMatch(LastRouter::awaitsTurn)) {
+      awaitNone(waiter, handover::step);
+      state = watch(before, waiter);
+    }
+    List<Failure> outdated =
+        state.services().values().stream().flatMap(Rollout::onPausedNodes).toList();
+    if (!outdated.isEmpty()) {
+      throw new CommandException(
+          Failure.list(
+              "some tasks are not updated. Run the command again when their nodes are active",
+              outdated));
+    }
+  }
+
+  private StackState watch(StackState before, Waiter waiter) {
     Watch watch = new Watch(swarm, waiter, WATCH, this);
     for (LiveService live : awaitNone(waiter, Rollout::obstacle).services().values()) {
       Optional<LiveService> earlier = before.find(live.name());
@@ -86,14 +103,7 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
       Optional<LiveService> known = live.service().isImageInEcr() ? Optional.of(live) : earlier;
       watch.add(live.spec(), new Expectation(Kind.SERVER, change, Set.of(), true), known);
     }
-    List<Failure> outdated =
-        watch.await().services().values().stream().flatMap(Rollout::onPausedNodes).toList();
-    if (!outdated.isEmpty()) {
-      throw new CommandException(
-          Failure.list(
-              "some tasks are not updated. Run the command again when their nodes are active",
-              outdated));
-    }
+    return watch.await();
   }
 
   private Waiter waiter(StackState before) {
@@ -137,9 +147,7 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
   }
 
   private static Stream<Failure> onPausedNodes(LiveService live) {
-    return live.tasks().stream()
-        .filter(it -> it.isRunning() && !live.isCurrent(it))
-        .flatMap(it -> live.pausedNodeOf(it).stream())
+    return live.pausedOutdatedNodes()
         .map(
             it ->
                 new Failure(

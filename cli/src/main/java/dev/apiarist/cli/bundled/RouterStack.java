@@ -61,10 +61,6 @@ public record RouterStack() implements BundledStack {
       settings.warn("there is only one router. If it must restart, requests fail meanwhile");
     } else if (router.runningTasks() > 1) {
       settings.note("Routers that change restart one at a time, for about two minutes each");
-      if (router.variable("ROUTERS").isEmpty()) {
-        settings.warn(
-            "routers of earlier versions do not wait for each other. Do not change a node or restart a manager meanwhile: they could stop together");
-      }
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.bundled;
 
+import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.LiveService;
@@ -25,11 +26,17 @@ record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
     keepDigestsWithoutRegistry(settings, before);
     settings.report().forEach(out::line);
     stack.pullAhead(settings.variables(), before, trial::run);
+    RouterHandover handover = new RouterHandover(swarm, out);
     // A node may have begun to leave meanwhile.
-    rollout.awaitTurn();
-    write.run();
-    printMovedTags(before);
-    rollout.await(before);
+    handover.begin(rollout.awaitTurn());
+    try {
+      write.run();
+      printMovedTags(before);
+      rollout.await(before, handover);
+    } catch (CommandException failed) {
+      handover.abandon();
+      throw failed;
+    }
   }
 
   /** Docker would drop the digest, and so restart tasks with a tag that their nodes cannot pull. */

@@ -95,7 +95,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private void useSurvivor(Cluster cluster, LostManagers managers) {
     var _ = managers.group(); // refuses an unknown cluster
     System.out.println(
-        "If the swarm has no leader, one manager will go on alone, and the others are replaced. Changes that had not reached it are lost, and its own tasks restart.");
+        "If the swarm has no leader, one manager will go on alone, and the others are terminated and replaced. Changes that had not reached it are lost, and its own tasks restart.");
     if (!isDryRun && !isConfirmed) {
       System.out.println("In a script, pass --yes.");
       Prompt.standard().requireName(cluster.name(), "recover from its last manager");

@@ -43,6 +43,7 @@ final class BundledTestStack {
   Map<String, String> variables = Map.of();
 
   Runnable beforeWrite = () -> {};
+  Runnable afterWrite = () -> {};
 
   private final BundledStack stack;
   private final Swarm swarm;
@@ -88,6 +89,7 @@ final class BundledTestStack {
     for (Spec spec : StackFileSpecs.of(stack, variables)) {
       engine.services.put(spec.withImage(resolve(spec)).json());
     }
+    afterWrite.run();
   }
 
   private Image resolve(Spec spec) {

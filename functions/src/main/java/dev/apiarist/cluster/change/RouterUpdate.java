@@ -14,28 +14,48 @@ import java.util.stream.Stream;
  * Keeps the update of a router apart from planned changes of nodes. When a node changes, Swarm
  * replaces its outdated global tasks at once, whatever the update's parallelism (moby/swarmkit
  * {@code orchestrator/global}). A new leader changes every node, so all routers would stop
- * together. Only our own wait for each other, and only since version 0.6.
+ * together. Only our own wait for each other, and only since version 0.6. Earlier ones get a {@link
+ * LastRouter}.
  */
 public final class RouterUpdate {
   /** An update that takes longer may hang. */
-  private static final Duration LONGEST = Duration.ofMinutes(15);
+  static final Duration LONGEST = Duration.ofMinutes(15);
 
   private RouterUpdate() {}
 
   /** Returns the router for whose update an upgrade must wait. */
-  public static Optional<Service> inProgress(List<Service> services, Instant now) {
-    return allInProgress(services, now).findFirst();
+  public static Optional<Service> inProgress(SwarmState swarm, Instant now) {
+    return unfinished(swarm, now).findFirst();
   }
 
-  private static Stream<Service> allInProgress(List<Service> services, Instant now) {
-    return services.stream()
-        .filter(it -> isRouter(it) && it.updateStatus() == Service.UpdateStatus.IN_PROGRESS)
+  /** Swarm calls an update complete without the tasks that it replaces out of turn. */
+  private static Stream<Service> unfinished(SwarmState swarm, Instant now) {
+    return recentlyUpdated(swarm, now).filter(it -> isRolling(it) || hasLateTask(it, swarm));
+  }
+
+  private static Stream<Service> recentlyUpdated(SwarmState swarm, Instant now) {
+    return swarm.services().stream()
+        .filter(RouterUpdate::isRouter)
         .filter(it -> it.updateStartedAt().filter(now.minus(LONGEST)::isBefore).isPresent());
+  }
+
+  static boolean isRolling(Service router) {
+    return router.updateStatus() == Service.UpdateStatus.IN_PROGRESS;
+  }
+
+  private static boolean hasLateTask(Service router, SwarmState swarm) {
+    List<Task> outdated = outdatedTasksOf(router, swarm);
+    return tasksOf(router, swarm).stream().anyMatch(it -> it.isDesired() && !it.isRunning())
+        || swarm.nodes().stream()
+            .anyMatch(it -> LastRouter.awaitsTurn(it) && runsOneOf(it, outdated));
   }
 
   /** Returns why the removal of a node must not begin yet. */
   public static Optional<String> whyKeep(Node node, SwarmState swarm, Instant now) {
-    return allInProgress(swarm.services(), now)
+    if (node.isReady() && LastRouter.on(node).isPresent()) {
+      return Optional.of("its router serves while the others are updated");
+    }
+    return unfinished(swarm, now)
         .filter(it -> node.isReady() && affects(node, tasksOf(it, swarm)))
         .findFirst()
         .map(it -> it.name() + " is being updated");
@@ -43,8 +63,8 @@ public final class RouterUpdate {
 
   /** Returns what a write to a node, or the end of its pause, would stop before its turn. */
   public static Optional<String> riskOfWrite(Node node, SwarmState swarm, Instant now) {
-    return allInProgress(swarm.services(), now)
-        .filter(it -> runsOneOf(node, outdatedTasksOf(it, swarm)))
+    return recentlyUpdated(swarm, now)
+        .filter(it -> isRolling(it) && runsOneOf(node, outdatedTasksOf(it, swarm)))
         .findFirst()
         .map(it -> "a task of " + it.name() + " while another one restarts");
   }
@@ -72,8 +92,13 @@ public final class RouterUpdate {
   }
 
   private static boolean runsOneOf(Node node, List<Task> tasks) {
+    return runningOn(node, tasks).isPresent();
+  }
+
+  static Optional<Task> runningOn(Node node, List<Task> tasks) {
     return tasks.stream()
-        .anyMatch(it -> it.isRunning() && it.node().equals(Optional.of(node.id())));
+        .filter(it -> it.isRunning() && it.node().equals(Optional.of(node.id())))
+        .findFirst();
   }
 
   private static boolean isRouter(Service service) {

@@ -5,6 +5,7 @@ import static dev.apiarist.store.ControllerMemory.CLUSTER;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.controller.recovery.SurvivorOrder.Answer;
+import dev.apiarist.node.lifecycle.TerminationHandler;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.ManagerDirectory;
@@ -23,7 +24,11 @@ import java.util.Optional;
  *
  * @param isAdopted whether the swarm existed before the cluster
  */
-public record QuorumRecovery(ClusterClients clients, ClusterState state, boolean isAdopted) {
+public record QuorumRecovery(
+    ClusterClients clients,
+    ClusterState state,
+    TerminationHandler terminations,
+    boolean isAdopted) {
   /** Longer than a manager takes to reboot. */
   private static final Duration WITHOUT_LEADER = Duration.ofMinutes(2);
 
@@ -124,14 +129,19 @@ public record QuorumRecovery(ClusterClients clients, ClusterState state, boolean
         .run()) {
       case SurvivorSearch.Refused(String why) -> new Answer(Outcome.REFUSED, why);
       case SurvivorSearch.NotYet(String why) -> Answer.waiting(why);
-      case SurvivorSearch.Found(Survivor survivor) -> recover(order, survivor);
+      case SurvivorSearch.Found(Survivor survivor, StoppedManagers stopped) ->
+          recover(order, survivor, stopped);
     };
   }
 
-  private Answer recover(SurvivorOrder order, Survivor survivor) {
+  private Answer recover(SurvivorOrder order, Survivor survivor, StoppedManagers stopped) {
     if (order.isDryRun()) {
       return new Answer(
-          Outcome.DONE, survivor.instance() + " would become the only manager" + warning(survivor));
+          Outcome.DONE,
+          survivor.instance()
+              + " would become the only manager"
+              + stopped.announcement()
+              + warning(survivor));
     }
     if (!state.memory().hasLasted(WITHOUT_LEADER, LEADERLESS, order.id())
         || !state.hasTimeFor(TIME_TO_RESTART)
@@ -139,10 +149,12 @@ public record QuorumRecovery(ClusterClients clients, ClusterState state, boolean
       return Answer.waiting(
           survivor.instance()
               + " becomes the only manager, unless it finds a leader within two minutes"
+              + stopped.announcement()
               + warning(survivor));
     }
-    return restart(survivor)
-        .run()
+    return stopped
+        .terminate(terminations)
+        .or(restart(survivor)::run)
         .map(Answer::waiting)
         .orElse(
             new Answer(

@@ -34,7 +34,7 @@ record SurvivorSearch(
 
   sealed interface Result {}
 
-  record Found(Survivor survivor) implements Result {}
+  record Found(Survivor survivor, StoppedManagers stopped) implements Result {}
 
   record Refused(String why) implements Result {}
 
@@ -129,6 +129,7 @@ record SurvivorSearch(
     }
     List<String> unknown = new ArrayList<>(membership.peers());
     others.forEach(it -> unknown.removeAll(it.network().addresses()));
+    unknown.removeIf(it -> state.memory().has(StoppedManagers.GIVEN_UP, it));
     if (mayRun(unknown) && !lost.contains(FormerManagers.FOREIGN)) {
       return new Refused(
           """
@@ -138,14 +139,20 @@ record SurvivorSearch(
           """
               .formatted(String.join(", ", unknown), COMMAND, FormerManagers.FOREIGN));
     }
-    return new Found(
-        saved(survivor)
-            .orElse(
-                new Survivor(
-                    survivor.id(),
-                    survivor.privateAddress(),
-                    membership.address(),
-                    Optional.empty())));
+    StoppedManagers stopped =
+        StoppedManagers.of(
+            state, others.stream().filter(it -> !lost.contains(it.id().value())).toList());
+    return stopped
+        .refusal()
+        .<Result>map(Refused::new)
+        .orElseGet(() -> new Found(describe(survivor, membership), stopped));
+  }
+
+  private Survivor describe(Instance survivor, Membership membership) {
+    return saved(survivor)
+        .orElse(
+            new Survivor(
+                survivor.id(), survivor.privateAddress(), membership.address(), Optional.empty()));
   }
 
   /** A terminated instance has no address. One that has it may be in another VPC, or detached. */

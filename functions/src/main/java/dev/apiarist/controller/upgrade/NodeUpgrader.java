@@ -320,7 +320,7 @@ public record NodeUpgrader(ClusterClients clients) {
       if (paused.isPresent()) {
         return Optional.of(Progress.acting(remaining + "the upgrade " + paused.get().why()));
       }
-      Optional<Service> router = RouterUpdate.inProgress(state.services(), clients.now());
+      Optional<Service> router = RouterUpdate.inProgress(state.swarmState(), clients.now());
       if (router.isPresent()) {
         return router.map(
             it -> Progress.acting(remaining + "waiting for the update of " + it.name()));

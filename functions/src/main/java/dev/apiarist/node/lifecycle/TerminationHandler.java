@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
@@ -70,6 +71,25 @@ public record TerminationHandler(
         // Managers come last, because their removal may change the leader.
         .sorted(comparing(PendingLifecycleAction::isManager))
         .forEach(action -> LifecycleActions.step(state, guard, action, () -> step(state, action)));
+  }
+
+  /** Takes the next step to terminate an instance without the swarm, which keeps its node. */
+  public void giveUp(ClusterState state, InstanceId instance, String why) {
+    List<PendingLifecycleAction> pending = state.pendingActions();
+    Optional<PendingLifecycleAction> termination =
+        pending.stream().filter(it -> !it.isLaunch() && it.instance().equals(instance)).findFirst();
+    if (termination.filter(it -> it.answer().isEmpty()).isPresent()) {
+      var _ = completeHook(state, termination.get(), true, List.of(why));
+      state.pendingActions(pending.stream().filter(it -> !it.equals(termination.get())).toList());
+    } else if (isInService(state, instance)) {
+      clients.terminate(instance, "it is replaced: " + why, Map.of());
+    }
+  }
+
+  private static boolean isInService(ClusterState state, InstanceId instance) {
+    return state.groups().stream()
+        .flatMap(it -> it.members().stream())
+        .anyMatch(it -> it.isInService() && it.instance().equals(instance));
   }
 
   /** Empty when the termination is complete or cannot make progress now. */

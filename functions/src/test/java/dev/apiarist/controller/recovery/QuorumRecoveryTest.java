@@ -2,12 +2,14 @@ package dev.apiarist.controller.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.recovery.SurvivorOrder.Answer;
 import dev.apiarist.fake.Interruptions;
+import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.LeftOutManagers;
 import dev.apiarist.pass.Quorum;
 import dev.apiarist.pass.SwarmKeySettings;
@@ -64,8 +66,13 @@ class QuorumRecoveryTest {
     return order.answer(cluster.clients().memory()).orElseThrow();
   }
 
-  private void recoverWhileTwoAreStopped() {
-    lose(2, "stopped");
+  private void stopTwoInService() {
+    lose(2, "running");
+    managers.subList(0, 2).forEach(it -> cluster.instances.state(it, "stopped"));
+  }
+
+  private void recoverWhileStopped(int count) {
+    lose(count, "stopped");
     SurvivorOrder order = order();
     for (int i = 0; i < 30 && cluster.swarm.forcedStarts.isEmpty(); i++) {
       await(order, 5);
@@ -103,9 +110,9 @@ class QuorumRecoveryTest {
   }
 
   @Test
-  void terminatesOldManagersThatStartAgainButAreCutOff() {
-    List<InstanceId> old = managers.subList(0, 2);
-    recoverWhileTwoAreStopped();
+  void terminatesAnOldManagerThatStartsAgainButIsCutOff() {
+    List<InstanceId> old = managers.subList(0, 1);
+    recoverWhileStopped(2);
     assertThat(old).map(cluster::state).containsOnly("Terminating:Wait");
 
     old.forEach(it -> cluster.instances.start(it, cluster.clock.instant()));
@@ -124,15 +131,67 @@ class QuorumRecoveryTest {
   @Test
   void replacesCutOffManagersThatTheirGroupHasNotGivenUp() {
     List<InstanceId> old = managers.subList(0, 2);
-    lose(2, "running");
-    old.forEach(it -> cluster.instances.state(it, "stopped"));
+    stopTwoInService();
     assertRecovers(order());
-
-    old.forEach(it -> cluster.instances.start(it, cluster.clock.instant()));
+    assertThat(old).map(cluster::state).containsExactly("InService", "gone");
+    cluster.instances.start(old.getFirst(), cluster.clock.instant());
     cluster.run(Duration.ofMinutes(6));
 
     assertThat(old).map(cluster::state).containsOnly("gone");
     assertThat(Quorum.of(cluster.swarm.nodes())).isEqualTo(new Quorum(3, 3));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 5})
+  void leavesOnlyTheLastLeaderAbleToStartAgain(int count) {
+    cluster.asg.resize(cluster.managers, count, count);
+    cluster.runUntilIdle();
+    managers = inService();
+
+    recoverWhileStopped(count - 1);
+
+    assertThat(cluster.swarm.forcedStarts).isNotEmpty();
+    assertThat(cluster.state(managers.getFirst())).isEqualTo("Terminating:Wait");
+    assertThat(managers.subList(1, count - 1)).map(cluster::state).containsOnly("gone");
+  }
+
+  @Test
+  void waitsWhileAStoppedManagerCannotBeTerminated() {
+    stopTwoInService();
+    cluster.asg.failTerminations(ErrorCode.CLOUD_UNAVAILABLE);
+
+    assertThat(await(order(), 200).outcome()).isEqualTo(Outcome.WAITING);
+    assertThat(cluster.swarm.forcedStarts).isEmpty();
+  }
+
+  @Test
+  void terminatesNoManagerInADryRunOrAfterAnInterruption() {
+    lose(2, "stopped");
+
+    assertThat(await(new SurvivorOrder("dry", List.of(), true), 150).text())
+        .contains("terminates " + managers.get(1));
+    await(order(), 80);
+    cluster.run(Duration.ofMinutes(3));
+
+    assertThat(managers.subList(0, 2)).map(cluster::state).containsOnly("Terminating:Wait");
+  }
+
+  @Test
+  void needsTheOperatorsWordForStoppedManagersThatTheirGroupKeeps() {
+    cluster.asg.suspend(cluster.managers, "ReplaceUnhealthy");
+    stopTwoInService();
+
+    assertRefused("--lost " + managers.get(1));
+    assertRecovers(order(managers.get(1).value()));
+    assertThat(managers).map(cluster::state).containsOnly("InService");
+  }
+
+  @Test
+  void doesNotMistakeAManagerThatItHasTerminatedForAForeignOne() {
+    lose(2, "stopped");
+    cluster.clients().memory().put(ClusterState.SHARED_QUORUM, ControllerMemory.CLUSTER, true);
+
+    assertRecovers(order());
   }
 
   @Test
@@ -276,7 +335,7 @@ class QuorumRecoveryTest {
   @Test
   void keepsTheNodeOfAnOldManagerThatEc2CannotDescribe() {
     InstanceId unseen = managers.getFirst();
-    recoverWhileTwoAreStopped();
+    recoverWhileStopped(2);
 
     cluster.instances.disrupt(cluster.instances.get(unseen).zone());
     cluster.run(Duration.ofMinutes(5));

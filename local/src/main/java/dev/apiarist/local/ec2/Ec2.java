@@ -304,8 +304,9 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
   @Override
   public void start(String instanceId) {
     Ec2Instance instance =
-        instances.computeIfPresent(instanceId, (_, old) -> old.startedAgain(clock.instant()));
-    if (instance != null) {
+        instances.computeIfPresent(
+            instanceId, (_, old) -> old.isTerminating() ? old : old.startedAgain(clock.instant()));
+    if (instance != null && !instance.isTerminating()) {
       start(
           "start-" + instanceId,
           () -> {

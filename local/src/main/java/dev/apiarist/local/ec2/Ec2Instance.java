@@ -78,4 +78,12 @@ record Ec2Instance(
   boolean advanceTo(State next) {
     return current.getAndUpdate(old -> next.compareTo(old) > 0 ? next : old).compareTo(next) < 0;
   }
+
+  /**
+   * Such an instance cannot start again:
+   * https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/ec2-instance-lifecycle.html
+   */
+  boolean isTerminating() {
+    return state().compareTo(State.SHUTTING_DOWN) >= 0;
+  }
 }

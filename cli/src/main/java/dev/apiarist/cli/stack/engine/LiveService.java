@@ -76,7 +76,7 @@ public final class LiveService {
     return nodeOf(task).filter(it -> !Constraint.areMet(it, service.constraints())).isPresent();
   }
 
-  private Optional<Node> nodeOf(Task task) {
+  public Optional<Node> nodeOf(Task task) {
     return task.node().flatMap(id -> nodes.stream().filter(it -> it.id().equals(id)).findFirst());
   }
 
@@ -161,6 +161,13 @@ public final class LiveService {
   public Optional<Node> pausedNodeOf(Task task) {
     return nodeOf(task)
         .filter(it -> service.isGlobal() && it.availability() == Node.Availability.PAUSE);
+  }
+
+  /** Returns the paused nodes on which a global task keeps an earlier version. */
+  public Stream<Node> pausedOutdatedNodes() {
+    return tasks.stream()
+        .filter(it -> it.isRunning() && !isCurrent(it))
+        .flatMap(it -> pausedNodeOf(it).stream());
   }
 
   /** Whether a task of an earlier version runs that Swarm has yet to stop. */

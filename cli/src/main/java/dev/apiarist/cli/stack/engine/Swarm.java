@@ -8,6 +8,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.net.URLEncoder;
@@ -84,6 +85,15 @@ public final class Swarm {
 
   public Node node(NodeId id) {
     return SwarmReader.readNode(get("/nodes/" + id.value()));
+  }
+
+  public void change(NodeId id, NodeChange change) {
+    String path = "/nodes/" + id.value();
+    Object node = get(path);
+    Map<String, @Nullable Object> spec = Json.objectAt(node, "Spec");
+    if (change.applyTo(spec)) {
+      var _ = post(path + "/update?version=" + Json.longAt(node, 0, "Version", "Index"), "", spec);
+    }
   }
 
   /** Takes three requests, however large the stack is. */

@@ -1,0 +1,99 @@
+package dev.apiarist.controller.recovery;
+
+import static java.util.Comparator.comparing;
+
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.node.lifecycle.TerminationHandler;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.store.ControllerMemory.Kind;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps stopped managers from forming a second swarm if someone starts them again. One alone is no
+ * majority, so all others are terminated before a recovery. That one keeps a second copy of the
+ * state until the survivor leads.
+ *
+ * @param surplus those that must be terminated
+ */
+record StoppedManagers(ClusterState state, List<Instance> surplus) {
+  /** By address: the survivor knows its peers only by that, and EC2 soon forgets it. */
+  static final Kind<Boolean> GIVEN_UP = Kind.present("MANAGER_GIVEN_UP", Duration.ofDays(1));
+
+  /** Keeps the first of these, unless another is less easy to terminate. */
+  static StoppedManagers of(ClusterState state, List<Instance> stopped) {
+    return new StoppedManagers(
+        state,
+        stopped.stream()
+            .sorted(
+                comparing((Instance it) -> state.memory().has(GIVEN_UP, it.privateAddress()))
+                    .thenComparing(it -> wouldBeReplaced(state, it)))
+            .skip(1)
+            .toList());
+  }
+
+  /** Returns why the operator must terminate some of them. */
+  Optional<String> refusal() {
+    List<Instance> kept = surplus.stream().filter(it -> !wouldBeReplaced(state, it)).toList();
+    if (kept.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        """
+        stopped managers could form a second swarm if they start again, and their group does not replace them now
+        Terminate these, which deletes their local volumes, and run this command again:
+          aws ec2 terminate-instances --instance-ids %s
+        To keep instances that will never run again, add --lost %s\
+        """
+            .formatted(ids(kept, " "), ids(kept, ",")));
+  }
+
+  /** Returns a line to append to an answer; empty if none must be terminated. */
+  String announcement() {
+    return surplus.isEmpty()
+        ? ""
+        : "\nBefore that, Apiarist terminates %s, so that the stopped managers cannot form a second swarm"
+            .formatted(ids(surplus, " "));
+  }
+
+  /** Returns what the recovery must wait for. */
+  Optional<String> terminate(TerminationHandler terminations) {
+    if (surplus.isEmpty()) {
+      return Optional.empty();
+    }
+    for (Instance manager : surplus) {
+      manager.network().addresses().forEach(it -> state.memory().put(GIVEN_UP, it, true));
+      terminations.giveUp(state, manager.id(), "it is stopped, and could form a second swarm");
+    }
+    return Optional.of(
+        "waiting for %1$s to terminate. If that hangs: aws ec2 terminate-instances --instance-ids %1$s"
+            .formatted(ids(surplus, " ")));
+  }
+
+  /**
+   * Whether its group terminates a stopped instance anyway. Otherwise someone may want to keep it:
+   * https://docs.aws.amazon.com/autoscaling/ec2/userguide/as-suspend-resume-processes.html
+   */
+  private static boolean wouldBeReplaced(ClusterState state, Instance stopped) {
+    return state.groups().stream()
+        .anyMatch(
+            group ->
+                group.members().stream()
+                    .filter(it -> it.instance().equals(stopped.id()))
+                    .anyMatch(
+                        it -> it.isTerminating() || (it.isInService() && replacesStopped(group))));
+  }
+
+  private static boolean replacesStopped(Group group) {
+    return Collections.disjoint(
+        group.suspendedProcesses(), List.of("HealthCheck", "ReplaceUnhealthy", "Terminate"));
+  }
+
+  private static String ids(List<Instance> instances, String separator) {
+    return InstanceId.join(instances.stream().map(Instance::id), separator);
+  }
+}

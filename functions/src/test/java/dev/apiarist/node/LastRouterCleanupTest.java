@@ -1,0 +1,92 @@
+package dev.apiarist.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.change.LastRouter;
+import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.change.Removal;
+import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.routing.ServiceRoutes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The command {@code router} has paused a node, and is then killed. */
+class LastRouterCleanupTest {
+  private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
+  private final List<InstanceId> workers = cluster.workers(2);
+  private final NodeId last = cluster.node(workers.getLast()).id();
+  private final NodeId other = cluster.node(workers.getFirst()).id();
+  private final ServiceId router =
+      cluster.swarm.createGlobalService(
+          ServiceRoutes.ROUTER, Map.of(), List.of("node.role==worker"));
+
+  @BeforeEach
+  void pauseANode() {
+    cluster.swarm.change(router, it -> it.hostPort(new TaskTemplate.HostPort("tcp", 80)));
+    cluster.swarm.settle();
+    cluster.swarm.changeNode(last, LastRouter.begin(cluster.clock.instant()));
+  }
+
+  private void assertActiveAfter(int minutes) {
+    cluster.run(Duration.ofMinutes(minutes));
+    assertThat(cluster.swarm.node(last).isSchedulable()).isTrue();
+    assertThat(cluster.swarm.node(last).nodeLabels())
+        .doesNotContainKeys(LabelKeys.LAST_ROUTER, LabelKeys.HELD);
+  }
+
+  private void assertPausedAfter(int minutes) {
+    cluster.run(Duration.ofMinutes(minutes));
+    assertThat(cluster.swarm.node(last).availability()).isEqualTo(Node.Availability.PAUSE);
+  }
+
+  @Test
+  void givesTheCommandTimeToWrite() {
+    assertPausedAfter(9);
+    assertActiveAfter(2);
+  }
+
+  @Test
+  void waitsForAnotherRouter() {
+    cluster.swarm.edit(router, it -> it.newRevision());
+    cluster.swarm.changeNode(other, NodeChange.availability(Node.Availability.DRAIN));
+    assertPausedAfter(12);
+
+    cluster.swarm.changeNode(other, NodeChange.availability(Node.Availability.ACTIVE));
+    assertPausedAfter(1);
+    assertActiveAfter(1);
+  }
+
+  @Test
+  void endsThePauseWhenTheRoutersAreRemoved() {
+    cluster.swarm.removeService(router);
+    assertActiveAfter(1);
+  }
+
+  @Test
+  void forgetsAPauseThatTheUserHasEnded() {
+    cluster.swarm.changeNode(last, NodeChange.availability(Node.Availability.ACTIVE));
+    assertActiveAfter(1);
+  }
+
+  @Test
+  void aSurplusNodeLeavesAfterTheLastRouterIsUpdated() {
+    cluster.swarm.edit(router, it -> it.newRevision());
+    cluster.run(Duration.ofSeconds(10));
+    cluster.asg.setDesiredCapacity(cluster.web, 1);
+
+    assertPausedAfter(9);
+    assertThat(cluster.swarm.nodes()).hasSize(5).noneMatch(Removal::isLeaving);
+
+    cluster.run(Duration.ofMinutes(15));
+    assertThat(cluster.swarm.nodes()).hasSize(4);
+  }
+}
