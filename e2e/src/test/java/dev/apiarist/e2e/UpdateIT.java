@@ -14,6 +14,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.local.engine.DjangoImage;
 import dev.apiarist.local.engine.Docker;
 import dev.apiarist.local.engine.ImageRegistry;
+import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.local.engine.PostgresImage;
 import dev.apiarist.program.ShellWord;
 import java.io.IOException;
@@ -86,6 +87,8 @@ class UpdateIT {
 
   private void startWithTheLastRelease() throws IOException {
     cloud.start(FILES);
+    // The images of the shop start from today's node image, which the release has not built.
+    NodeImage.TRIXIE.ensure(new Docker(), Progress::say);
     ImageRegistry.Address registry = StackInstaller.images(cloud.endpoints()).registry();
     images =
         "SHOP_IMAGE=%s POSTGRES_IMAGE=%s"
@@ -142,7 +145,7 @@ class UpdateIT {
     await("the first router's stop", () -> command.isDone() || tasksOf(ROUTER).size() < 2);
     run("docker node ls -q | xargs -n 1 docker node update --label-add rack=1");
     String output = command.join();
-    checks.assertThat(stackOf(ROUTER).nodes()).noneMatch(LastRouter::awaitsTurn);
+    checks.assertThat(stackOf(ROUTER).nodes()).noneMatch(LastRouter::awaitsActivation);
     return output;
   }
 
