@@ -17,20 +17,23 @@ import java.util.Optional;
  * Keeps stopped managers from forming a second swarm if someone starts them again. One alone is no
  * majority, so all others are terminated before a recovery. That one keeps a second copy of the
  * state until the survivor leads.
- *
- * @param surplus those that must be terminated
  */
-record StoppedManagers(ClusterState state, List<Instance> surplus) {
+record StoppedManagers(ClusterState state, List<Instance> toTerminate) {
   /** By address: the survivor knows its peers only by that, and EC2 soon forgets it. */
-  static final Kind<Boolean> GIVEN_UP = Kind.present("MANAGER_GIVEN_UP", Duration.ofDays(1));
+  static final Kind<Boolean> TERMINATED = Kind.present("MANAGER_TERMINATED", Duration.ofDays(1));
 
-  /** Keeps the first of these, unless another is less easy to terminate. */
-  static StoppedManagers of(ClusterState state, List<Instance> stopped) {
+  /**
+   * Keeps the first of these, unless another is less easy to terminate.
+   *
+   * @param lost those of them that may stay too, if their group keeps them
+   */
+  static StoppedManagers of(ClusterState state, List<Instance> stopped, List<String> lost) {
     return new StoppedManagers(
         state,
         stopped.stream()
+            .filter(it -> !lost.contains(it.id().value()) || wouldBeReplaced(state, it))
             .sorted(
-                comparing((Instance it) -> state.memory().has(GIVEN_UP, it.privateAddress()))
+                comparing((Instance it) -> state.memory().has(TERMINATED, it.privateAddress()))
                     .thenComparing(it -> wouldBeReplaced(state, it)))
             .skip(1)
             .toList());
@@ -38,7 +41,7 @@ record StoppedManagers(ClusterState state, List<Instance> surplus) {
 
   /** Returns why the operator must terminate some of them. */
   Optional<String> refusal() {
-    List<Instance> kept = surplus.stream().filter(it -> !wouldBeReplaced(state, it)).toList();
+    List<Instance> kept = toTerminate.stream().filter(it -> !wouldBeReplaced(state, it)).toList();
     if (kept.isEmpty()) {
       return Optional.empty();
     }
@@ -54,24 +57,25 @@ record StoppedManagers(ClusterState state, List<Instance> surplus) {
 
   /** Returns a line to append to an answer; empty if none must be terminated. */
   String announcement() {
-    return surplus.isEmpty()
+    return toTerminate.isEmpty()
         ? ""
         : "\nBefore that, Apiarist terminates %s, so that the stopped managers cannot form a second swarm"
-            .formatted(ids(surplus, " "));
+            .formatted(ids(toTerminate, " "));
   }
 
   /** Returns what the recovery must wait for. */
   Optional<String> terminate(TerminationHandler terminations) {
-    if (surplus.isEmpty()) {
+    if (toTerminate.isEmpty()) {
       return Optional.empty();
     }
-    for (Instance manager : surplus) {
-      manager.network().addresses().forEach(it -> state.memory().put(GIVEN_UP, it, true));
-      terminations.giveUp(state, manager.id(), "it is stopped, and could form a second swarm");
+    for (Instance manager : toTerminate) {
+      manager.network().addresses().forEach(it -> state.memory().put(TERMINATED, it, true));
+      terminations.terminateWithoutDrain(
+          state, manager.id(), "it is stopped, and could form a second swarm");
     }
     return Optional.of(
         "waiting for %1$s to terminate. If that hangs: aws ec2 terminate-instances --instance-ids %1$s"
-            .formatted(ids(surplus, " ")));
+            .formatted(ids(toTerminate, " ")));
   }
 
   /**
@@ -79,13 +83,14 @@ record StoppedManagers(ClusterState state, List<Instance> surplus) {
    * https://docs.aws.amazon.com/autoscaling/ec2/userguide/as-suspend-resume-processes.html
    */
   private static boolean wouldBeReplaced(ClusterState state, Instance stopped) {
-    return state.groups().stream()
-        .anyMatch(
-            group ->
-                group.members().stream()
-                    .filter(it -> it.instance().equals(stopped.id()))
-                    .anyMatch(
-                        it -> it.isTerminating() || (it.isInService() && replacesStopped(group))));
+    return state.groups().stream().anyMatch(it -> replaces(it, stopped.id()));
+  }
+
+  private static boolean replaces(Group group, InstanceId stopped) {
+    return group
+        .member(stopped)
+        .filter(it -> it.isTerminating() || (it.isInService() && replacesStopped(group)))
+        .isPresent();
   }
 
   private static boolean replacesStopped(Group group) {

@@ -129,7 +129,7 @@ record SurvivorSearch(
     }
     List<String> unknown = new ArrayList<>(membership.peers());
     others.forEach(it -> unknown.removeAll(it.network().addresses()));
-    unknown.removeIf(it -> state.memory().has(StoppedManagers.GIVEN_UP, it));
+    unknown.removeIf(it -> state.memory().has(StoppedManagers.TERMINATED, it));
     if (mayRun(unknown) && !lost.contains(FormerManagers.FOREIGN)) {
       return new Refused(
           """
@@ -139,9 +139,7 @@ record SurvivorSearch(
           """
               .formatted(String.join(", ", unknown), COMMAND, FormerManagers.FOREIGN));
     }
-    StoppedManagers stopped =
-        StoppedManagers.of(
-            state, others.stream().filter(it -> !lost.contains(it.id().value())).toList());
+    StoppedManagers stopped = StoppedManagers.of(state, others, lost);
     return stopped
         .refusal()
         .<Result>map(Refused::new)

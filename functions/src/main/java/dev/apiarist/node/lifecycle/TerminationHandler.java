@@ -73,8 +73,8 @@ public record TerminationHandler(
         .forEach(action -> LifecycleActions.step(state, guard, action, () -> step(state, action)));
   }
 
-  /** Takes the next step to terminate an instance without the swarm, which keeps its node. */
-  public void giveUp(ClusterState state, InstanceId instance, String why) {
+  /** Takes the next step to terminate an instance while no manager leads. Its node stays. */
+  public void terminateWithoutDrain(ClusterState state, InstanceId instance, String why) {
     List<PendingLifecycleAction> pending = state.pendingActions();
     Optional<PendingLifecycleAction> termination =
         pending.stream().filter(it -> !it.isLaunch() && it.instance().equals(instance)).findFirst();
@@ -88,8 +88,8 @@ public record TerminationHandler(
 
   private static boolean isInService(ClusterState state, InstanceId instance) {
     return state.groups().stream()
-        .flatMap(it -> it.members().stream())
-        .anyMatch(it -> it.isInService() && it.instance().equals(instance));
+        .flatMap(it -> it.member(instance).stream())
+        .anyMatch(Group.Member::isInService);
   }
 
   /** Empty when the termination is complete or cannot make progress now. */

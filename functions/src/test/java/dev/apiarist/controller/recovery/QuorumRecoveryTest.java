@@ -8,6 +8,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.recovery.SurvivorOrder.Answer;
+import dev.apiarist.fake.FakeAutoScalingGroups;
 import dev.apiarist.fake.Interruptions;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.LeftOutManagers;
@@ -184,6 +185,28 @@ class QuorumRecoveryTest {
     assertRefused("--lost " + managers.get(1));
     assertRecovers(order(managers.get(1).value()));
     assertThat(managers).map(cluster::state).containsOnly("InService");
+  }
+
+  @Test
+  void terminatesALostManagerThatItsGroupWouldReplace() {
+    stopTwoInService();
+
+    assertRecovers(order(managers.get(0).value(), managers.get(1).value()));
+
+    assertThat(managers).map(cluster::state).containsExactly("InService", "gone", "InService");
+  }
+
+  @Test
+  void terminatesAManagerThatItsGroupHasRetained() {
+    lose(2, "stopped");
+    cluster.controllerIsDown = true;
+    cluster.run(FakeAutoScalingGroups.HOOK_TIMEOUT.plusMinutes(1));
+    assertThat(cluster.state(managers.get(1))).isEqualTo("Terminating:Retained");
+    cluster.controllerIsDown = false;
+
+    assertThat(await(order(), 200).outcome()).isEqualTo(Outcome.DONE);
+
+    assertThat(cluster.state(managers.get(1))).isEqualTo("gone");
   }
 
   @Test
