@@ -9,7 +9,7 @@ services:
     environment:
       WEBHOOK_URL: "${WEBHOOK_URL:?must be the URL of the webhook}"
       ROUTES_TOKEN_FILE: /run/secrets/routes-token
-      ROUTERS: tasks.{{.Service.Name}}.
+      ROUTERS: tasks.{{.Service.Name}}. # also tells the CLI that these routers wait for each other
       # A Network Load Balancer sends new connections for up to 40 s after a health check has failed.
       LEAVE_SECONDS: "${LEAVE_SECONDS:-60}"
       # Whether a proxy in front of the load balancer sets X-Forwarded-For and similar headers. Otherwise visitors could.

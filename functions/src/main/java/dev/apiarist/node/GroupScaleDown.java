@@ -6,6 +6,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.group.Fleet;
 import dev.apiarist.cluster.group.Group;
@@ -88,6 +89,7 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
                     .filter(Blocker::holdsAgainstRequests)
                     .or(() -> it.node().flatMap(check::longJob))
                     .map(Blocker::why)
+                    .or(() -> it.node().flatMap(LastRouter::whyKeep))
                     .or(() -> new MissingNodes(memory).whyStay(it))
                     .or(() -> minimumOfSize.apply(it.instance())),
             (it, _) -> {

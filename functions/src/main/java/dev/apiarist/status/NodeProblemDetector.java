@@ -134,7 +134,8 @@ final class NodeProblemDetector {
       swarm.add(
           node.id().value(),
           "it stays paused until the other routers are updated and run",
-          "see docker service ps --no-trunc " + ServiceRoutes.ROUTER);
+          "see docker service ps --no-trunc %s. If there is no other router, add a node to its group, or accept a short outage: docker node update --availability active %s"
+              .formatted(ServiceRoutes.ROUTER, node.id()));
     }
   }
 

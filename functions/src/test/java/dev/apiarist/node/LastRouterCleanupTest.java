@@ -8,21 +8,26 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.routing.ServiceRoutes;
+import dev.apiarist.settings.CapacitySettings;
+import dev.apiarist.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The command {@code router} has paused a node, and is then killed. */
 class LastRouterCleanupTest {
   private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
-  private final List<InstanceId> workers = cluster.workers(2);
+  private final List<InstanceId> workers = cluster.oldWorkers(2);
   private final NodeId last = cluster.node(workers.getLast()).id();
   private final NodeId other = cluster.node(workers.getFirst()).id();
   private final ServiceId router =
@@ -63,6 +68,75 @@ class LastRouterCleanupTest {
     cluster.swarm.changeNode(other, NodeChange.availability(Node.Availability.ACTIVE));
     assertPausedAfter(1);
     assertActiveAfter(1);
+  }
+
+  @Test
+  void doesNotRelyOnARouterWhoseNodeIsCordoned() {
+    cluster.swarm.edit(router, it -> it.newRevision());
+    assertPausedAfter(9);
+    cluster.swarm.changeNode(other, GroupScaleDown.cordon(cluster.clock.instant()));
+
+    assertPausedAfter(2);
+    assertThat(cluster.swarm.servingOn(other)).isNotEmpty();
+  }
+
+  @Test
+  void waitsForAllOtherRouters() {
+    cluster.workers(1);
+    assertPausedAfter(6);
+    UpdateConfig slow = new UpdateConfig(1, Duration.ofMinutes(1), Duration.ZERO, 0);
+    cluster.swarm.edit(router, it -> it.updateConfig(slow).newRevision());
+
+    cluster.run(Duration.ofMinutes(5));
+
+    assertThat(cluster.swarm.service(router).isUpdating()).isTrue();
+    assertThat(LastRouter.on(cluster.swarm.node(last))).isPresent();
+    assertActiveAfter(12);
+  }
+
+  @Test
+  void needsNoOtherRouterIfItsOwnIsCurrent() {
+    cluster.swarm.changeNode(other, NodeChange.availability(Node.Availability.DRAIN));
+    assertActiveAfter(11);
+  }
+
+  @Test
+  void endsThePauseAtOnceWhenItsRouterFails() {
+    cluster.swarm.fail(router, "task: non-zero exit (1)");
+    assertActiveAfter(1);
+  }
+
+  @Test
+  void namesTheWayOutForTheOnlyRouter() {
+    cluster.swarm.edit(router, it -> it.newRevision());
+    cluster.swarm.changeNode(other, NodeChange.availability(Node.Availability.DRAIN));
+    String command = "docker node update --availability active " + last;
+
+    assertPausedAfter(14);
+    assertThat(advice()).noneMatch(it -> it.endsWith(command));
+    assertPausedAfter(2);
+    assertThat(advice()).anyMatch(it -> it.endsWith(command));
+  }
+
+  private Stream<String> advice() {
+    ClusterObserver observer =
+        new ClusterObserver(
+            cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels());
+    return ClusterStatus.read(cluster.cluster(), observer, List.of()).problems().stream()
+        .map(ClusterStatus.Problem::action);
+  }
+
+  @Test
+  void aScaleRequestChoosesAnotherNode() {
+    assertThat(cluster.shrink(1).leaving()).containsExactly(workers.getFirst());
+  }
+
+  @Test
+  void aSmallerGroupKeepsItsNode() {
+    cluster.asg.setDesiredCapacity(cluster.web, 1);
+    cluster.run(Duration.ofMinutes(9));
+
+    assertThat(workers).map(cluster::state).containsExactly("gone", "InService");
   }
 
   @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** While one router restarts, the controller stops no other. */
 class RouterUpdateTest {
   private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
-  private final List<InstanceId> workers = cluster.workers(3);
+  private final List<InstanceId> workers = cluster.oldWorkers(3);
   private final ServiceId router =
       cluster.swarm.createGlobalService("router", Map.of(), List.of("node.role==worker"));
 

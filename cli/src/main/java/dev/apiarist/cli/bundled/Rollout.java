@@ -80,7 +80,7 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
   void await(StackState before, RouterHandover handover) {
     Waiter waiter = waiter(before);
     StackState state = watch(before, waiter);
-    if (state.nodes().stream().anyMatch(LastRouter::awaitsTurn)) {
+    if (state.nodes().stream().anyMatch(LastRouter::awaitsActivation)) {
       awaitNone(waiter, handover::step);
       state = watch(before, waiter);
     }

@@ -2,52 +2,82 @@ package dev.apiarist.cli.bundled;
 
 import static java.util.Comparator.comparing;
 
+import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.SwarmException;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.routing.ServiceRoutes;
+import dev.apiarist.scheduler.NodeRecheck;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Keeps a {@link LastRouter} while routers are replaced that do not wait for each other. */
 record RouterHandover(Swarm swarm, Terminal out) {
-  /** Comes before the write of the stack. */
+  /**
+   * Comes before the write of the stack.
+   *
+   * @throws CommandException if no node can be paused safely
+   */
   void begin(StackState state) {
     DeployedService deployed = DeployedService.in(state, ServiceRoutes.ROUTER);
     boolean waitForEachOther = deployed.variable("ROUTERS").isPresent(); // since version 0.6
-    deployed
-        .live()
-        .filter(_ -> !waitForEachOther && deployed.runningTasks() > 1)
-        .flatMap(RouterHandover::choose)
-        .ifPresent(this::pause);
+    if (!waitForEachOther && deployed.runningTasks() > 1) {
+      deployed.live().flatMap(this::choose).ifPresent(this::pause);
+    }
   }
 
-  /** Takes the node of an interrupted command, or else that of the oldest router. */
-  private static Optional<Node> choose(LiveService routers) {
+  /** Takes the node of an interrupted command, or else prefers that of the oldest router. */
+  private Optional<Node> choose(LiveService routers) {
     List<Node> nodes =
         routers.tasks().stream()
             .filter(Task::isRunning)
             .sorted(comparing(Task::created))
             .flatMap(it -> routers.nodeOf(it).stream())
             .toList();
+    Optional<Node> paused = nodes.stream().filter(LastRouter::awaitsActivation).findFirst();
+    // Not only Ready ones: after a change of the leader, all nodes are unknown.
     List<Node> active =
         nodes.stream().filter(it -> it.availability() == Node.Availability.ACTIVE).toList();
-    return nodes.stream()
-        .filter(LastRouter::awaitsTurn)
-        .findFirst()
-        .or(() -> active.stream().findFirst().filter(_ -> active.size() > 1));
+    if (paused.isPresent() || active.size() < 2) {
+      return paused;
+    }
+    return Optional.of(firstWithoutRisk(active, routers.service().id()));
+  }
+
+  private Node firstWithoutRisk(List<Node> nodes, ServiceId routers) {
+    NodeRecheck recheck =
+        new NodeRecheck(swarm.stateOfAllStacks().only(it -> !it.service().equals(routers)));
+    List<String> risks = new ArrayList<>();
+    for (Node node : nodes) {
+      Optional<String> risk = recheck.risk(node);
+      if (risk.isEmpty()) {
+        return node;
+      }
+      risks.add("on " + node.name() + ": " + risk.get());
+    }
+    throw new CommandException(
+        "this update must pause the node of one router, and Swarm could stop other tasks when that pause ends. Fix one of these, or add a node to their group:\n  "
+            + String.join("\n  ", risks));
   }
 
   private void pause(Node node) {
+    try {
+      swarm.change(node.id(), LastRouter.begin(swarm.now()));
+    } catch (SwarmException failed) {
+      throw new CommandException(
+          "cannot pause " + node.name() + ": " + failed.reason() + ". Run the command again",
+          failed);
+    }
     out.line(
         node.name()
             + " is paused until the other routers are updated, so that its router keeps serving. Its tasks keep running");
-    swarm.change(node.id(), LastRouter.begin(swarm.now()));
   }
 
   /** Ends the pause when that is safe. Returns what a paused router still waits for. */
@@ -55,20 +85,21 @@ record RouterHandover(Swarm swarm, Terminal out) {
     if (!live.name().equals(ServiceRoutes.ROUTER)) {
       return Optional.empty();
     }
-    return live.nodes().stream()
-        .flatMap(it -> LastRouter.on(it).stream())
-        .filter(it -> LastRouter.awaitsTurn(it.node()))
+    Optional<LastRouter> last =
+        live.nodes().stream()
+            .filter(LastRouter::awaitsActivation)
+            .flatMap(it -> LastRouter.on(it).stream())
+            .findFirst();
+    if (last.isPresent()) {
+      return Optional.of(endIfSafe(last.get(), live));
+    }
+    return live.pausedOutdatedNodes()
+        .filter(Node::isHeld)
         .findFirst()
-        .map(it -> step(it, live))
-        .or(
-            () ->
-                live.pausedOutdatedNodes()
-                    .filter(Node::isHeld)
-                    .findFirst()
-                    .map(RouterHandover::describeHold));
+        .map(RouterHandover::describeHold);
   }
 
-  private String step(LastRouter last, LiveService live) {
+  private String endIfSafe(LastRouter last, LiveService live) {
     Optional<String> why = last.whyWait(live.service(), live.tasks(), live.nodes(), swarm.now());
     if (why.isPresent()) {
       return last.node().name() + " stays paused, because " + why.get();

@@ -11,9 +11,12 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.json.Json;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replaces routers of version 0.5, which do not wait for each other. */
 class RouterHandoverTest {
@@ -76,7 +79,7 @@ class RouterHandoverTest {
     stack.beforeWrite = () -> {};
     stack.afterWrite = kill;
     assertThatThrownBy(stack::deploy).hasMessage("killed");
-    assertThat(swarm.nodes()).filteredOn(LastRouter::awaitsTurn).hasSize(1);
+    assertThat(swarm.nodes()).filteredOn(LastRouter::awaitsActivation).hasSize(1);
     stack.afterWrite = () -> {};
 
     stack.deploy();
@@ -99,17 +102,59 @@ class RouterHandoverTest {
   }
 
   @Test
-  void oneStaysIfNoOtherRouterStarts() {
-    stack.beforeWrite =
-        () -> {
-          stack.engine.registry.fail("haproxy");
-          stack.engine.containers.forgetImages();
-        };
+  void aRefusedPauseChangesNothing() {
+    long version = stack.live("router").service().version();
+    swarm.failNextNodeChanges(1);
+
+    assertThatThrownBy(stack::deploy).hasMessageContainingAll("cannot pause", "again");
+
+    assertThat(stack.live("router").service().version()).isEqualTo(version);
+  }
+
+  @Test
+  void oneKeepsServingIfNoOtherRouterStarts() {
+    stack.beforeWrite = this::breakPulls;
 
     assertThatThrownBy(stack::deploy).hasMessageContaining("No such image");
     stack.engine.time.pause(Duration.ofMinutes(5));
 
     assertThat(fewestRouters).isOne();
-    assertThat(swarm.nodes()).filteredOn(LastRouter::awaitsTurn).hasSize(1);
+  }
+
+  private void breakPulls() {
+    stack.engine.registry.fail("haproxy");
+    stack.engine.containers.forgetImages();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void pausesNoNodeWhoseActivationCouldStopAnotherTask(int endangered) {
+    stallARelease("node.hostname==edge" + endangered);
+
+    assertThat(stack.deploy()).contains("edge" + (3 - endangered) + " is paused until");
+  }
+
+  @Test
+  void refusesIfThatHoldsForAllNodes() {
+    stallARelease("node.labels.apiarist.group==edge");
+
+    assertThatThrownBy(stack::deploy)
+        .hasMessageContainingAll("on edge1: tasks of agent, whose release", "on edge2: ");
+
+    assertComplete();
+  }
+
+  /** The new version can run nowhere, so Swarm would stop the tasks at a write to their nodes. */
+  private void stallARelease(String constraint) {
+    String spec =
+        """
+        {"Name": "agent", "Mode": {"Replicated": {"Replicas": 4}},
+         "UpdateConfig": {"Parallelism": 1},
+         "TaskTemplate": {"ContainerSpec": {"Image": "agent"}, "Placement": {"Constraints": ["%s"]}}}
+        """;
+    for (String each : List.of(constraint, "node.hostname==none")) {
+      stack.engine.services.put(Json.parseObject(spec.formatted(each)));
+      stack.engine.time.pause(Duration.ofMinutes(1));
+    }
   }
 }

@@ -46,8 +46,15 @@ public record LastRouter(Node node) {
   }
 
   /** Whether the node is paused, and will become active without the user. */
-  public static boolean awaitsTurn(Node node) {
+  public static boolean awaitsActivation(Node node) {
     return node.isHeld() || on(node).filter(LastRouter::isPaused).isPresent();
+  }
+
+  /** Returns why no scale-down may choose the node. */
+  public static Optional<String> whyKeep(Node node) {
+    return node.isReady() && on(node).isPresent()
+        ? Optional.of("its router serves while the others are updated")
+        : Optional.empty();
   }
 
   /** Whether the command that has paused the node may not have written the service yet. */
@@ -75,7 +82,8 @@ public record LastRouter(Node node) {
     if (RouterUpdate.isRolling(service)) {
       return Optional.of("the other routers are being updated");
     }
-    return nodes.stream().anyMatch(it -> canTakeOver(it, routers, now))
+    return isCurrent(service, routers)
+            || nodes.stream().anyMatch(it -> canTakeOver(it, routers, now))
         ? Optional.empty()
         : Optional.of("no other router has run for a minute");
   }
@@ -85,10 +93,16 @@ public record LastRouter(Node node) {
     return isPaused() && RouterUpdate.runningOn(node, routers).isPresent();
   }
 
-  private boolean canTakeOver(Node other, List<Task> routers, Instant now) {
-    return !other.id().equals(node.id())
-        && other.isReady()
-        && !Removal.isLeaving(other)
+  /** After a rollback, or without a write, the end of the pause stops no router. */
+  private boolean isCurrent(Service service, List<Task> routers) {
+    return RouterUpdate.runningOn(node, routers)
+        .filter(it -> it.revision().equals(service.currentRevision()))
+        .isPresent();
+  }
+
+  /** A node that leaves is paused first, and its router runs on after its deregistration. */
+  private static boolean canTakeOver(Node other, List<Task> routers, Instant now) {
+    return other.isSchedulable()
         && RouterUpdate.runningOn(other, routers)
             .filter(it -> it.changed().plus(TIME_TO_GET_REQUESTS).isBefore(now))
             .isPresent();

@@ -47,14 +47,15 @@ public final class RouterUpdate {
     List<Task> outdated = outdatedTasksOf(router, swarm);
     return tasksOf(router, swarm).stream().anyMatch(it -> it.isDesired() && !it.isRunning())
         || swarm.nodes().stream()
-            .anyMatch(it -> LastRouter.awaitsTurn(it) && runsOneOf(it, outdated));
+            .anyMatch(it -> LastRouter.awaitsActivation(it) && runsOneOf(it, outdated));
   }
 
   /** Returns why the removal of a node must not begin yet. */
   public static Optional<String> whyKeep(Node node, SwarmState swarm, Instant now) {
-    if (node.isReady() && LastRouter.on(node).isPresent()) {
-      return Optional.of("its router serves while the others are updated");
-    }
+    return LastRouter.whyKeep(node).or(() -> awaitedUpdate(node, swarm, now));
+  }
+
+  private static Optional<String> awaitedUpdate(Node node, SwarmState swarm, Instant now) {
     return unfinished(swarm, now)
         .filter(it -> node.isReady() && affects(node, tasksOf(it, swarm)))
         .findFirst()
@@ -77,8 +78,11 @@ public final class RouterUpdate {
         .findFirst();
   }
 
+  /** A router that is starting counts, because the update relies on it. */
   private static boolean affects(Node leaving, List<Task> routers) {
-    return leaving.manager().isPresent() || runsOneOf(leaving, routers);
+    return leaving.manager().isPresent()
+        || routers.stream()
+            .anyMatch(it -> it.isActive() && it.node().equals(Optional.of(leaving.id())));
   }
 
   private static List<Task> tasksOf(Service router, SwarmState swarm) {

@@ -12,10 +12,14 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.change.LastRouter;
+import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.port.Instances;
 import dev.apiarist.controller.CapacityTestCluster;
 import dev.apiarist.fake.FunctionKilledError;
 import dev.apiarist.fake.Interruptions;
+import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -616,6 +620,30 @@ class GroupAutoscalerTest {
     assertThat(cluster.desired("web")).isEqualTo(1);
     assertThat(cluster.nodesOf("web")).extracting(node -> node.id().value()).containsExactly(full);
     cluster.run(Duration.ofMinutes(10));
+    assertThat(cluster.desired("web")).isEqualTo(1);
+  }
+
+  @Test
+  void keepsAnUnneededRouterWhileTheLastOneIsOutdated() {
+    cluster.policy("{\"scaleDown\": \"on\", \"consolidateAfter\": \"1m\"}");
+    cluster.launchGroup("web", 1, 10);
+    cluster.asg.setDesiredCapacity(CapacityTestCluster.name("web"), 2);
+    cluster.launchInstances();
+    cluster.pass();
+    ServiceId router = cluster.swarm.createGlobalService(ServiceRoutes.ROUTER, Map.of(), List.of());
+    cluster.swarm.change(router, it -> it.hostPort(new TaskTemplate.HostPort("tcp", 80)));
+    cluster.swarm.settle();
+    cluster.swarm.changeNode(
+        cluster.nodesOf("web").getLast().id(), LastRouter.begin(cluster.clock.instant()));
+    cluster.swarm.edit(router, it -> it.newRevision());
+    cluster.swarm.settle();
+
+    cluster.runWithSwarm(Duration.ofMinutes(9));
+    assertThat(cluster.nodesOf("web")).hasSize(2).noneMatch(Removal::isLeaving);
+    assertThat(cluster.reasons())
+        .contains("web: its unneeded nodes stay for now: ingress_router is being updated");
+
+    cluster.runWithSwarm(Duration.ofMinutes(8));
     assertThat(cluster.desired("web")).isEqualTo(1);
   }
 

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.Hash;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.StackDeployment;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.json.Json;
@@ -115,6 +116,15 @@ public final class Swarm {
       services.put(service.name(), service);
     }
     return new StackState(services, nodes, now);
+  }
+
+  /** Returns all nodes, and the services and tasks of all stacks. */
+  public SwarmState stateOfAllStacks() {
+    SwarmReader reader = new SwarmReader();
+    for (String list : List.of("nodes", "services", "tasks")) {
+      Json.listAt(get("/" + list)).forEach(it -> reader.accept(list, it));
+    }
+    return reader.state();
   }
 
   /** Returns the services of all stacks, without their tasks. */
