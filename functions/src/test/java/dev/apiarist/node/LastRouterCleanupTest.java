@@ -12,14 +12,17 @@ import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
+import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.status.ClusterStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -137,6 +140,40 @@ class LastRouterCleanupTest {
     cluster.run(Duration.ofMinutes(9));
 
     assertThat(workers).map(cluster::state).containsExactly("gone", "InService");
+  }
+
+  @Test
+  void keepsTheOtherNodeWhileTheLastRouterRestarts() {
+    cluster.swarm.edit(router, it -> it.newRevision());
+    cluster.swarm.settle();
+    cluster.swarm.changeNode(last, NodeChange.availability(Node.Availability.ACTIVE));
+    cluster.swarm.orchestrate();
+    assertThat(cluster.swarm.service(router).isUpdating()).isFalse();
+
+    assertThat(whyKeep(other)).isPresent();
+    cluster.swarm.settle();
+    assertThat(whyKeep(other)).isEmpty();
+  }
+
+  private Optional<String> whyKeep(NodeId node) {
+    return RouterUpdate.whyKeep(
+        cluster.swarm.node(node), cluster.swarm.state(), cluster.clock.instant());
+  }
+
+  @Test
+  void leavesThePauseOfARemovalThatBeganAtTheSameTime() {
+    Instant now = cluster.clock.instant();
+    Removal removal = Removal.begin(cluster.swarm.node(last), Removal.Cause.UPGRADE, now);
+    Node leaving = cluster.swarm.changeNode(last, removal.change(Map.of()));
+
+    assertThat(
+            new LastRouter(leaving)
+                .whyWait(
+                    cluster.swarm.service(router),
+                    cluster.swarm.tasks(),
+                    cluster.swarm.nodes(),
+                    now))
+        .hasValue("its node is leaving");
   }
 
   @Test
