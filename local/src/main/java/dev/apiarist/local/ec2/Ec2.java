@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -154,6 +155,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
       case "RebootInstances" -> reboot(request);
       case "TerminateInstances" -> changeEach(request, this::terminate);
       case "StopInstances" -> changeEach(request, this::stop);
+      case "StartInstances" -> changeEach(request, this::startIfStopped);
       default -> volumes.handle(request);
     };
   }
@@ -174,6 +176,21 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
       machines.powerOn(instanceId);
     } finally {
       rebooting.remove(instanceId);
+    }
+  }
+
+  /** Errors as in https://docs.aws.amazon.com/AWSEC2/latest/APIReference/errors-overview.html */
+  private void startIfStopped(String id) {
+    Ec2Instance instance = Objects.requireNonNull(instances.get(requireInstance(id)));
+    updateState(instance);
+    switch (instance.state()) {
+      case STOPPED -> start(id);
+      case PENDING, RUNNING -> {}
+      case STOPPING, SHUTTING_DOWN, TERMINATED ->
+          throw new AwsException(
+              400,
+              "IncorrectInstanceState",
+              "The instance '" + id + "' is not in a state from which it can be started.");
     }
   }
 

@@ -2,6 +2,7 @@ package dev.apiarist.local.ec2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.local.autoscaling.GroupDefinition.Placement;
@@ -126,12 +127,21 @@ class Ec2Test {
       await(() -> service.health(id) == Health.STOPPED);
       assertThat(machines.isRunning(id)).isFalse();
       clock.advance(Duration.ofHours(1));
-      service.start(id);
+      ec2.startInstances(it -> it.instanceIds(id));
       await(() -> service.health(id) == Health.RUNNING);
 
       assertThat(machines.isRunning(id)).isTrue();
       assertThat(describe(id).getFirst().launchTime())
           .isEqualTo(MutableClock.START.plus(Duration.ofHours(1)));
+    }
+
+    @Test
+    void cannotStartAfterItsTermination() throws Exception {
+      String id = launchRunning("lt-1");
+      service.terminate(id);
+
+      assertThatThrownBy(() -> ec2.startInstances(it -> it.instanceIds(id)))
+          .hasMessageContaining("not in a state from which it can be started");
     }
 
     @Test
