@@ -23,8 +23,9 @@ import java.util.stream.Stream;
  *
  * @param existing those that are not terminated, the last leader first
  * @param unreadable those that EC2 does not describe, unless the operator has declared them lost
+ * @param hasLost whether the operator has declared one lost that EC2 does not describe
  */
-public record FormerManagers(List<Instance> existing, Set<InstanceId> unreadable) {
+public record FormerManagers(List<Instance> existing, Set<InstanceId> unreadable, boolean hasLost) {
   /** Among the lost managers, stands for those that Apiarist did not launch. */
   public static final String FOREIGN = "existing";
 
@@ -62,7 +63,8 @@ public record FormerManagers(List<Instance> existing, Set<InstanceId> unreadable
             .flatMap(it -> Stream.ofNullable(described.found().get(it)))
             .filter(it -> !it.isTerminating())
             .toList(),
-        described.unreadable());
+        described.unreadable(),
+        asked.size() < candidates.size());
   }
 
   private static boolean isDescribed(Instances ec2, InstanceId instance) {

@@ -102,6 +102,11 @@ public record ManagerDirectory(ClusterClients clients) {
         .toList();
   }
 
+  /** Returns the addresses of the {@link #lastKnown} managers. */
+  public static Set<String> lastKnownAddresses(ParameterStore parameters) {
+    return addresses(storedText(parameters));
+  }
+
   /** The private addresses to try, best first. Some may belong to terminated instances. */
   public List<String> candidates() {
     Set<String> addresses = addresses(storedText());

@@ -68,7 +68,7 @@ class SavedFactsTest {
             "LEADERLESS": {"since": "2027-01-02T04:00:00Z"},
             "LED": {"since": "2027-01-02T04:00:00Z"},
             "LEFT_OUT": {},
-            "MANAGER_TERMINATED": {},
+            "MANAGER_TERMINATED": {"since": "2027-01-02T04:00:00Z"},
             "PLACEMENT": {"i-0123456789abcdef0": "shop_db, shop_web"},
             "REPAIR_PURCHASE": {},
             "SNAPSHOTS_CHECKED": {},

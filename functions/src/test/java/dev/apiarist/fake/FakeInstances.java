@@ -52,10 +52,17 @@ public final class FakeInstances implements Instances {
     return found;
   }
 
+  /**
+   * A request without instance IDs fails while any zone is disrupted:
+   * https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeInstances.html
+   */
   @Override
   public List<Instance> at(Collection<String> addresses) {
+    if (!disruptedZones.isEmpty()) {
+      throw new DependencyException(ErrorCode.CLOUD_UNAVAILABLE, "DescribeInstances failed");
+    }
     return instances.values().stream()
-        .filter(instance -> addresses.contains(instance.privateAddress()))
+        .filter(instance -> instance.isRunning() && addresses.contains(instance.privateAddress()))
         .toList();
   }
 

@@ -64,7 +64,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--from-survivor",
       description =
-          "Recover from the last manager that runs, instead of a backup. All others must be stopped, terminated or `--lost`.")
+          "Recover from the last manager that runs, instead of a backup. All others must be stopped or terminated, or `--lost` if EC2 cannot describe them.")
   private boolean fromSurvivor;
 
   @Option(names = "--dry-run", description = "Only show what would happen.")

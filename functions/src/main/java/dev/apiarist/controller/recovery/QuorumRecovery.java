@@ -8,6 +8,7 @@ import dev.apiarist.controller.recovery.SurvivorOrder.Answer;
 import dev.apiarist.node.lifecycle.TerminationHandler;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.LeftOutManagers;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
@@ -153,7 +154,7 @@ public record QuorumRecovery(
               + warning(survivor));
     }
     return stopped
-        .terminate(terminations)
+        .terminate(terminations, clients.now())
         .or(restart(survivor)::run)
         .map(Answer::waiting)
         .orElse(
@@ -164,6 +165,10 @@ public record QuorumRecovery(
   }
 
   private String warning(Survivor survivor) {
+    if (new LeftOutManagers(state.memory()).contains(survivor.instance())) {
+      return "\nwarning: an earlier recovery has left it out. It lacks all later changes, and workers may not find it, so their tasks may run twice."
+          + " If you can, start a later manager or restore the newest backup instead";
+    }
     return ManagerDirectory.lastKnown(clients.parameters()).contains(survivor.instance())
         ? ""
         : "\nwarning: it was cut off while the others still worked, so the newest backup may be more recent";

@@ -2,6 +2,7 @@ package dev.apiarist.controller.recovery;
 
 import static java.util.Comparator.comparing;
 
+import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
@@ -9,34 +10,49 @@ import dev.apiarist.node.lifecycle.TerminationHandler;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps stopped managers from forming a second swarm if someone starts them again. One alone is no
- * majority, so all others are terminated before a recovery. That one keeps a second copy of the
- * state until the survivor leads.
+ * Keeps stopped managers from forming a second swarm if someone starts them again. They are
+ * terminated before a recovery, except for one that is sure to be a minority. That one keeps a
+ * second copy of the state, in case the survivor fails to start.
  */
 record StoppedManagers(ClusterState state, List<Instance> toTerminate) {
-  /** By address: the survivor knows its peers only by that, and EC2 soon forgets it. */
-  static final Kind<Boolean> TERMINATED = Kind.present("MANAGER_TERMINATED", Duration.ofDays(1));
+  /** Since when, by address: the survivor knows its peers only by that, and EC2 soon forgets it. */
+  static final Kind<Instant> TERMINATED = Kind.since("MANAGER_TERMINATED", Duration.ofDays(1));
+
+  /** In a disrupted zone, a termination may never end. */
+  private static final Duration TIME_TO_TERMINATE = Duration.ofMinutes(2);
 
   /**
-   * Keeps the first of these, unless another is less easy to terminate.
+   * Prefers to keep the first of these, unless another is less easy to terminate.
    *
-   * @param lost those of them that may stay too, if their group keeps them
+   * @param lost those of them that may stay too, if they cannot be terminated
+   * @param keepsOne whether one of them alone is sure to be a minority
    */
-  static StoppedManagers of(ClusterState state, List<Instance> stopped, List<String> lost) {
+  static StoppedManagers of(
+      ClusterState state,
+      List<Instance> stopped,
+      List<String> lost,
+      boolean keepsOne,
+      Instant now) {
     return new StoppedManagers(
         state,
         stopped.stream()
-            .filter(it -> !lost.contains(it.id().value()) || wouldBeReplaced(state, it))
+            .filter(it -> !lost.contains(it.id().value()) || canTerminate(state, it, now))
             .sorted(
                 comparing((Instance it) -> state.memory().has(TERMINATED, it.privateAddress()))
                     .thenComparing(it -> wouldBeReplaced(state, it)))
-            .skip(1)
+            .skip(keepsOne ? 1 : 0)
             .toList());
+  }
+
+  private static boolean canTerminate(ClusterState state, Instance stopped, Instant now) {
+    Instant since = state.memory().get(TERMINATED, stopped.privateAddress()).orElse(now);
+    return wouldBeReplaced(state, stopped) && now.isBefore(since.plus(TIME_TO_TERMINATE));
   }
 
   /** Returns why the operator must terminate some of them. */
@@ -64,18 +80,27 @@ record StoppedManagers(ClusterState state, List<Instance> toTerminate) {
   }
 
   /** Returns what the recovery must wait for. */
-  Optional<String> terminate(TerminationHandler terminations) {
+  Optional<String> terminate(TerminationHandler terminations, Instant now) {
     if (toTerminate.isEmpty()) {
       return Optional.empty();
     }
+    StringBuilder errors = new StringBuilder();
     for (Instance manager : toTerminate) {
-      manager.network().addresses().forEach(it -> state.memory().put(TERMINATED, it, true));
-      terminations.terminateWithoutDrain(
-          state, manager.id(), "it is stopped, and could form a second swarm");
+      manager.network().addresses().forEach(it -> state.memory().since(TERMINATED, it, now));
+      try {
+        terminations.terminateWithoutDrain(
+            state, manager.id(), "it is stopped, and could form a second swarm");
+      } catch (DependencyException failed) {
+        errors.append(": ").append(failed.reason());
+      }
     }
     return Optional.of(
-        "waiting for %1$s to terminate. If that hangs: aws ec2 terminate-instances --instance-ids %1$s"
-            .formatted(ids(toTerminate, " ")));
+        """
+        waiting for %1$s to terminate%3$s
+        If that hangs: aws ec2 terminate-instances --instance-ids %1$s
+        If that hangs too, because of a disrupted zone, run this command with --lost %2$s\
+        """
+            .formatted(ids(toTerminate, " "), ids(toTerminate, ","), errors));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.apiarist.controller.recovery;
 import static java.util.Comparator.comparing;
 
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
@@ -12,6 +13,7 @@ import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.FormerManagers;
 import dev.apiarist.pass.LeftOutManagers;
+import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.pass.SwarmKeySettings;
 import dev.apiarist.store.ControllerMemory;
 import java.util.ArrayList;
@@ -47,6 +49,13 @@ record SurvivorSearch(
     if (doubt.isPresent()) {
       return new Refused(doubt.get());
     }
+    List<Instance> notLost =
+        possibleSurvivors(former).stream().filter(it -> lost.contains(it.id().value())).toList();
+    if (!notLost.isEmpty()) {
+      return new Refused(
+          "--lost does not apply to managers that EC2 shows as running: %s. Leave them out, and run this command again"
+              .formatted(ids(notLost)));
+    }
     Result refusal = new Refused(noSurvivor(former.existing()));
     for (Instance instance : possibleSurvivors(former)) {
       Optional<Membership> membership;
@@ -59,7 +68,7 @@ record SurvivorSearch(
         throw failed;
       }
       if (membership.isPresent()) {
-        return check(instance, membership.get(), former.existing());
+        return check(instance, membership.get(), former);
       }
       refusal =
           new Refused(
@@ -97,8 +106,8 @@ record SurvivorSearch(
         .filter(it -> it.instance().equals(instance.id()));
   }
 
-  private Result check(Instance survivor, Membership membership, List<Instance> former) {
-    if (isLeftOut(survivor) && former.stream().filter(Instance::isRunning).count() > 1) {
+  private Result check(Instance survivor, Membership membership, FormerManagers former) {
+    if (isLeftOut(survivor) && former.existing().stream().filter(Instance::isRunning).count() > 1) {
       return new Refused(
           """
           an earlier recovery has left %1$s out, so it lacks all later changes, and may be part of a second swarm
@@ -119,7 +128,7 @@ record SurvivorSearch(
               + " out. Bring another manager back instead");
     }
     List<Instance> others =
-        Stream.concat(former.stream(), instancesAt(membership.peers()))
+        Stream.concat(former.existing().stream(), instancesAt(membership.peers()))
             .filter(it -> !it.id().equals(survivor.id()))
             .distinct()
             .toList();
@@ -127,23 +136,28 @@ record SurvivorSearch(
     if (!running.isEmpty()) {
       return stillRunning(survivor, running);
     }
-    List<String> unknown = new ArrayList<>(membership.peers());
-    others.forEach(it -> unknown.removeAll(it.network().addresses()));
-    unknown.removeIf(it -> state.memory().has(StoppedManagers.TERMINATED, it));
-    if (mayRun(unknown) && !lost.contains(FormerManagers.FOREIGN)) {
-      return new Refused(
-          """
-          the managers at %s may be machines that Apiarist did not launch, so it cannot tell whether they run
-          Switch them off for good, and then run:
-            %s --lost %s\
-          """
-              .formatted(String.join(", ", unknown), COMMAND, FormerManagers.FOREIGN));
+    List<String> unknown = unknownPeers(membership, others);
+    if (!lost.contains(FormerManagers.FOREIGN) && mayRun(unknown)) {
+      return mayStillRun(unknown);
     }
-    StoppedManagers stopped = StoppedManagers.of(state, others, lost);
+    boolean keepsOne = isOneAMinority(survivor, former);
+    StoppedManagers stopped = StoppedManagers.of(state, others, lost, keepsOne, clients.now());
     return stopped
         .refusal()
         .<Result>map(Refused::new)
         .orElseGet(() -> new Found(describe(survivor, membership), stopped));
+  }
+
+  /**
+   * The survivor of an earlier recovery may be the only member of its Raft group. And a manager in
+   * a disrupted zone may return, and vote with a stopped one.
+   */
+  private boolean isOneAMinority(Instance survivor, FormerManagers former) {
+    boolean hadAnotherSurvivor =
+        isLeftOut(survivor)
+            || (state.memory().has(Survivor.SAVED, ControllerMemory.CLUSTER)
+                && saved(survivor).isEmpty());
+    return !hadAnotherSurvivor && !former.hasLost();
   }
 
   private Survivor describe(Instance survivor, Membership membership) {
@@ -153,9 +167,39 @@ record SurvivorSearch(
                 survivor.id(), survivor.privateAddress(), membership.address(), Optional.empty()));
   }
 
+  /** Returns the addresses of the managers that are not known to be stopped, terminated or lost. */
+  private List<String> unknownPeers(Membership membership, List<Instance> stopped) {
+    List<String> unknown = new ArrayList<>(membership.peers());
+    unknown.removeAll(ManagerDirectory.lastKnownAddresses(clients.parameters()));
+    stopped.forEach(it -> unknown.removeAll(it.network().addresses()));
+    unknown.removeIf(it -> state.memory().has(StoppedManagers.TERMINATED, it));
+    return unknown;
+  }
+
   /** A terminated instance has no address. One that has it may be in another VPC, or detached. */
   private boolean mayRun(List<String> addresses) {
-    return !addresses.isEmpty() && (mayHaveForeign || !clients.instances().at(addresses).isEmpty());
+    try {
+      return !addresses.isEmpty()
+          && (mayHaveForeign || !clients.instances().at(addresses).isEmpty());
+    } catch (DependencyException failed) {
+      // EC2 searches no address while any zone is disrupted:
+      // https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeInstances.html
+      if (failed.code() == ErrorCode.CLOUD_UNAVAILABLE) {
+        return true;
+      }
+      throw failed;
+    }
+  }
+
+  private Result mayStillRun(List<String> addresses) {
+    List<String> all = Stream.concat(lost.stream(), Stream.of(FormerManagers.FOREIGN)).toList();
+    return new Refused(
+        """
+        Apiarist cannot tell whether the managers at %s run: it may not have launched them, or a zone is disrupted
+        Make sure that they never run again, and then run:
+          %s --lost %s\
+        """
+            .formatted(String.join(", ", addresses), COMMAND, String.join(",", all)));
   }
 
   /** Finds a manager that is still launching, or a worker that someone has promoted. */

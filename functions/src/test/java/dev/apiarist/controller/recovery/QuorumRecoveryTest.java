@@ -197,6 +197,53 @@ class QuorumRecoveryTest {
   }
 
   @Test
+  void refusesALostManagerThatRuns() {
+    lose(2, "terminated");
+
+    assertThat(await(order(managers.getLast().value()), 150).text())
+        .startsWith("--lost does not apply to managers that EC2 shows as running");
+    assertThat(cluster.swarm.forcedStarts).isEmpty();
+  }
+
+  @Test
+  void goesOnWithoutALostManagerWhoseTerminationHangs() {
+    stopTwoInService();
+    cluster.asg.failTerminations(ErrorCode.CLOUD_UNAVAILABLE);
+    assertThat(await(order(), 200).text()).contains("--lost " + managers.get(1));
+
+    assertRecovers(order(managers.get(1).value()));
+  }
+
+  @Test
+  void keepsNoStoppedManagerThatALostOneCouldVoteWith() {
+    stopTwoInService();
+    cluster.instances.disrupt(cluster.instances.get(managers.getFirst()).zone());
+
+    assertRecovers(order(managers.getFirst().value()));
+
+    assertThat(cluster.state(managers.get(1))).isEqualTo("gone");
+  }
+
+  @Test
+  void keepsNoStoppedManagerIfAnInterruptedRecoveryHadAnotherSurvivor() {
+    stopTwoInService();
+    Survivor earlier = new Survivor(managers.getFirst(), "10.0.0.1", "10.0.0.1", Optional.empty());
+    cluster.clients().memory().put(Survivor.SAVED, ControllerMemory.CLUSTER, earlier);
+
+    assertThat(await(new SurvivorOrder("dry", List.of(), true), 10).text())
+        .contains("terminates " + managers.get(0) + " " + managers.get(1));
+  }
+
+  @Test
+  void warnsAndKeepsNoStoppedManagerIfTheSurvivorWasLeftOut() {
+    leftOut().add(managers.getLast());
+    stopTwoInService();
+
+    assertThat(await(new SurvivorOrder("dry", List.of(), true), 10).text())
+        .contains("terminates " + managers.get(0) + " " + managers.get(1), "may run twice");
+  }
+
+  @Test
   void terminatesAManagerThatItsGroupHasRetained() {
     lose(2, "stopped");
     cluster.controllerIsDown = true;
@@ -353,6 +400,19 @@ class QuorumRecoveryTest {
 
     assertRefused("--lost " + managers.getFirst());
     assertRecovers(order(managers.getFirst().value()));
+  }
+
+  @Test
+  void needsTheOperatorsWordForAnAddressThatEc2CannotLookUp() {
+    InstanceId early = managers.getFirst();
+    lose(1, "running");
+    cluster.step();
+    cluster.instances.disrupt(cluster.instances.get(early).zone());
+    cluster.swarm.kill(cluster.node(managers.get(1)).id());
+    cluster.asg.kill(managers.get(1));
+
+    assertThat(await(order(early.value()), 150).text()).endsWith("--lost " + early + ",existing");
+    assertRecovers(order(early.value(), "existing"));
   }
 
   @Test
