@@ -29,7 +29,7 @@ public record LastRouterCleanup(JournalWriter journal, InstantSource clock) {
         .filter(it -> it.name().equals(ServiceRoutes.ROUTER))
         .noneMatch(
             it ->
-                (last.serves(state.tasksOf(it)) && last.mayPrecedeUpdate(now))
+                (last.serves(state.tasksOf(it)) && last.mayPrecedeUpdate(it, now))
                     || last.whyWait(it, state.tasksOf(it), state.nodes(), now).isPresent());
   }
 

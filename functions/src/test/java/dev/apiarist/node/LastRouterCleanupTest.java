@@ -6,6 +6,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.UpdateConfig;
@@ -41,7 +42,19 @@ class LastRouterCleanupTest {
   void pauseANode() {
     cluster.swarm.change(router, it -> it.hostPort(new TaskTemplate.HostPort("tcp", 80)));
     cluster.swarm.settle();
+    pause();
+  }
+
+  private void pause() {
+    cluster.clock.advance(Duration.ofSeconds(1));
     cluster.swarm.changeNode(last, LastRouter.begin(cluster.clock.instant()));
+  }
+
+  /** A second command has paused the node again, so the pause lasts for ten minutes. */
+  private void updateTheOtherAndPauseAgain() {
+    cluster.swarm.edit(router, it -> it.newRevision());
+    cluster.swarm.settle();
+    pause();
   }
 
   private void assertActiveAfter(int minutes) {
@@ -63,6 +76,13 @@ class LastRouterCleanupTest {
   }
 
   @Test
+  void doesNotWaitForACommandThatHasWritten() {
+    cluster.swarm.edit(router, it -> it.newRevision());
+    assertPausedAfter(1);
+    assertActiveAfter(1);
+  }
+
+  @Test
   void waitsForAnotherRouter() {
     cluster.swarm.edit(router, it -> it.newRevision());
     cluster.swarm.changeNode(other, NodeChange.availability(Node.Availability.DRAIN));
@@ -75,12 +95,22 @@ class LastRouterCleanupTest {
 
   @Test
   void doesNotRelyOnARouterWhoseNodeIsCordoned() {
-    cluster.swarm.edit(router, it -> it.newRevision());
+    updateTheOtherAndPauseAgain();
     assertPausedAfter(9);
     cluster.swarm.changeNode(other, GroupScaleDown.cordon(cluster.clock.instant()));
 
     assertPausedAfter(2);
     assertThat(cluster.swarm.servingOn(other)).isNotEmpty();
+  }
+
+  @Test
+  void doesNotRelyOnAnOutdatedRouter() {
+    cluster.swarm.edit(router, it -> it.newRevision());
+    cluster.swarm.setUpdateStatus(router, Service.UpdateStatus.PAUSED);
+
+    assertPausedAfter(12);
+
+    assertThat(cluster.swarm.node(last).isHeld()).isFalse();
   }
 
   @Test
@@ -194,7 +224,7 @@ class LastRouterCleanupTest {
     cluster.run(Duration.ofSeconds(10));
     cluster.asg.setDesiredCapacity(cluster.web, 1);
 
-    assertPausedAfter(9);
+    assertPausedAfter(1);
     assertThat(cluster.swarm.nodes()).hasSize(5).noneMatch(Removal::isLeaving);
 
     cluster.run(Duration.ofMinutes(15));

@@ -66,7 +66,7 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
         live.isReverted()
             ? "Swarm is rolling it back, which takes a few minutes. See docker service ps "
                 + live.name()
-            : "Swarm has not finished its update. To undo that: docker service rollback "
+            : "waits, because Swarm has not finished its update. If that hangs: docker service rollback "
                 + live.name());
   }
 

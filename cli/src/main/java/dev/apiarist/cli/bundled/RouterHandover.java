@@ -2,6 +2,7 @@ package dev.apiarist.cli.bundled;
 
 import static java.util.Comparator.comparing;
 
+import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.engine.LiveService;
@@ -10,6 +11,7 @@ import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.SwarmException;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.routing.ServiceRoutes;
@@ -48,16 +50,23 @@ record RouterHandover(Swarm swarm, Terminal out) {
     if (paused.isPresent() || active.size() < 2) {
       return paused;
     }
-    return Optional.of(firstWithoutRisk(active, routers.service().id()));
+    return Optional.of(safest(active, routers.service().id()));
   }
 
-  private Node firstWithoutRisk(List<Node> nodes, ServiceId routers) {
-    NodeRecheck recheck =
-        new NodeRecheck(swarm.stateOfAllStacks().only(it -> !it.service().equals(routers)));
+  /** Prefers a node that no service needs, because no task can start on a paused node. */
+  private Node safest(List<Node> nodes, ServiceId routers) {
+    SwarmState all = swarm.stateOfAllStacks();
+    NodeRecheck recheck = new NodeRecheck(all.only(it -> !it.service().equals(routers)));
+    RemovalCheck needs = new RemovalCheck(all, swarm.now());
     List<String> risks = new ArrayList<>();
-    for (Node node : nodes) {
+    for (Node node :
+        nodes.stream().sorted(comparing(it -> needs.whyStayActive(it).isPresent())).toList()) {
       Optional<String> risk = recheck.risk(node);
       if (risk.isEmpty()) {
+        needs
+            .whyStayActive(node)
+            .ifPresent(
+                it -> out.line("warning: " + node.name() + " must be paused, although " + it));
         return node;
       }
       risks.add("on " + node.name() + ": " + risk.get());
@@ -77,7 +86,8 @@ record RouterHandover(Swarm swarm, Terminal out) {
     }
     out.line(
         node.name()
-            + " is paused until the other routers are updated, so that its router keeps serving. Its tasks keep running");
+            + " is paused until the other routers are updated, so that its router keeps serving. Its tasks keep running, but none can start there meanwhile");
+    out.line("If this command ends early, the controller activates the node when that is safe");
   }
 
   /** Ends the pause when that is safe. Returns what a paused router still waits for. */

@@ -10,6 +10,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.LastRouter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,6 +150,7 @@ record NodeView(
             Stream.of(
                 new Note(
                     state.word, state == NodeState.BACK ? reports.plain(cameBack) : state.meaning),
+                new Note("Why", node.map(NodeView::whyPaused).orElse("")),
                 new Note("Step " + step, progress),
                 goes.isPresent() ? goes.get().note() : stays(reports, id, status, group, state))),
         Note.of(
@@ -181,6 +183,16 @@ record NodeView(
                 .orElse(""),
             "disk",
             disk(use)));
+  }
+
+  /** Empty unless the controller will end the pause. */
+  private static String whyPaused(Node node) {
+    if (node.isHeld()) {
+      return "Swarm could stop tasks on an active node. It becomes active when that is safe";
+    }
+    return when(
+        LastRouter.awaitsActivation(node),
+        "its router serves while the others are updated. It becomes active afterwards");
   }
 
   private static String disk(JsonValue use) {

@@ -11,7 +11,6 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.json.Json;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +25,11 @@ class RouterHandoverTest {
 
   @BeforeEach
   void runEarlierRouters() {
+    int launched = 0;
+    for (Node node : swarm.nodes()) {
+      String instance = "i-%017x".formatted(++launched);
+      swarm.changeNode(node.id(), NodeChange.labels(Map.of(LabelKeys.INSTANCE, instance)));
+    }
     stack.deploy();
     String spec = Json.write(stack.live("router").spec().json());
     stack.engine.services.put(Json.parseObject(spec.replace("ROUTERS=", "UNUSED=")));
@@ -134,8 +138,27 @@ class RouterHandoverTest {
     assertThat(stack.deploy()).contains("edge" + (3 - endangered) + " is paused until");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void prefersANodeThatNoServiceNeeds(int needed) {
+    run("db", "node.hostname==edge" + needed);
+
+    assertThat(stack.deploy())
+        .contains("edge" + (3 - needed) + " is paused until")
+        .doesNotContain("although");
+  }
+
   @Test
-  void refusesIfThatHoldsForAllNodes() {
+  void warnsIfEachNodeIsNeeded() {
+    run("db1", "node.hostname==edge1");
+    run("db2", "node.hostname==edge2");
+
+    assertThat(stack.deploy())
+        .containsPattern("edge(.) must be paused, although db\\1 can run only on it");
+  }
+
+  @Test
+  void refusesIfEachActivationCouldStopAnotherTask() {
     stallARelease("node.labels.apiarist.group==edge");
 
     assertThatThrownBy(stack::deploy)
@@ -146,15 +169,18 @@ class RouterHandoverTest {
 
   /** The new version can run nowhere, so Swarm would stop the tasks at a write to their nodes. */
   private void stallARelease(String constraint) {
+    run("agent", constraint);
+    run("agent", "node.hostname==none");
+  }
+
+  private void run(String service, String constraint) {
     String spec =
         """
-        {"Name": "agent", "Mode": {"Replicated": {"Replicas": 4}},
+        {"Name": "%s", "Mode": {"Replicated": {"Replicas": 4}},
          "UpdateConfig": {"Parallelism": 1},
-         "TaskTemplate": {"ContainerSpec": {"Image": "agent"}, "Placement": {"Constraints": ["%s"]}}}
+         "TaskTemplate": {"ContainerSpec": {"Image": "app"}, "Placement": {"Constraints": ["%s"]}}}
         """;
-    for (String each : List.of(constraint, "node.hostname==none")) {
-      stack.engine.services.put(Json.parseObject(spec.formatted(each)));
-      stack.engine.time.pause(Duration.ofMinutes(1));
-    }
+    stack.engine.services.put(Json.parseObject(spec.formatted(service, constraint)));
+    stack.engine.time.pause(Duration.ofMinutes(1));
   }
 }

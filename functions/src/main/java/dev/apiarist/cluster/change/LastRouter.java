@@ -58,8 +58,9 @@ public record LastRouter(Node node) {
   }
 
   /** Whether the command that has paused the node may not have written the service yet. */
-  public boolean mayPrecedeUpdate(Instant now) {
-    return beganAfter(now.minus(TIME_TO_BEGIN));
+  public boolean mayPrecedeUpdate(Service service, Instant now) {
+    boolean hasBegun = service.updateStartedAt().filter(it -> !beganAfter(it)).isPresent();
+    return !hasBegun && beganAfter(now.minus(TIME_TO_BEGIN));
   }
 
   public boolean isOverdue(Instant now) {
@@ -82,22 +83,17 @@ public record LastRouter(Node node) {
     if (RouterUpdate.isRolling(service)) {
       return Optional.of("the other routers are being updated");
     }
-    return isCurrent(service, routers)
-            || nodes.stream().anyMatch(it -> canTakeOver(it, routers, now))
+    List<Task> current =
+        routers.stream().filter(it -> it.revision().equals(service.currentRevision())).toList();
+    // After a rollback, or without a write, the end of the pause stops no router.
+    return serves(current) || nodes.stream().anyMatch(it -> canTakeOver(it, current, now))
         ? Optional.empty()
-        : Optional.of("no other router has run for a minute");
+        : Optional.of("no updated router has run for a minute");
   }
 
   /** Swarm restarts no router on a paused node. */
   public boolean serves(List<Task> routers) {
     return isPaused() && RouterUpdate.runningOn(node, routers).isPresent();
-  }
-
-  /** After a rollback, or without a write, the end of the pause stops no router. */
-  private boolean isCurrent(Service service, List<Task> routers) {
-    return RouterUpdate.runningOn(node, routers)
-        .filter(it -> it.revision().equals(service.currentRevision()))
-        .isPresent();
   }
 
   /** A node that leaves is paused first, and its router runs on after its deregistration. */

@@ -625,7 +625,7 @@ class GroupAutoscalerTest {
 
   @Test
   void keepsAnUnneededRouterWhileTheLastOneIsOutdated() {
-    cluster.policy("{\"scaleDown\": \"on\", \"consolidateAfter\": \"1m\"}");
+    cluster.policy("{\"scaleDown\": \"on\", \"consolidateAfter\": \"30s\"}");
     cluster.launchGroup("web", 1, 10);
     cluster.asg.setDesiredCapacity(CapacityTestCluster.name("web"), 2);
     cluster.launchInstances();
@@ -638,7 +638,7 @@ class GroupAutoscalerTest {
     cluster.swarm.edit(router, it -> it.newRevision());
     cluster.swarm.settle();
 
-    cluster.runWithSwarm(Duration.ofMinutes(9));
+    cluster.runWithSwarm(Duration.ofMinutes(1));
     assertThat(cluster.nodesOf("web")).hasSize(2).noneMatch(Removal::isLeaving);
     assertThat(cluster.reasons())
         .contains("web: its unneeded nodes stay for now: ingress_router is being updated");
