@@ -2,6 +2,7 @@ package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.BackupStore;
 import dev.apiarist.local.autoscaling.InstanceFleet;
 import dev.apiarist.local.ec2.Ec2;
@@ -180,8 +181,42 @@ class RecoveryIT {
     return started.getFirst();
   }
 
+  /** The manager of that zone runs on, and can reach the others again after the recovery. */
   @Test
   @Order(4)
+  void aZoneIsDisruptedAndAnotherManagerIsTerminated() {
+    List<String> before = containers();
+    Group.Member unseen = managerInAZoneWithoutWorkers();
+    String lost = unseen.instance().value();
+    String rule = " INPUT ! -i lo -j DROP";
+    cloud.engine().exec(lost, "iptables -I" + rule);
+    ec2().disrupt(unseen.zone());
+    managers().stream().filter(it -> !it.equals(lost)).limit(1).forEach(ec2()::terminate);
+
+    try {
+      assertThat(shell.run(RESTORE + "--from-survivor --yes 2>&1").output())
+          .contains("--lost " + lost);
+      assertThat(shell.succeed(RESTORE + "--from-survivor --yes --lost " + lost))
+          .contains("leads the swarm", "2 of 2 workers");
+    } finally {
+      ec2().endDisruption(unseen.zone());
+      cloud.engine().exec(lost, "iptables -D" + rule);
+    }
+
+    assertUndisturbed(before);
+  }
+
+  private Group.Member managerInAZoneWithoutWorkers() {
+    List<String> zones =
+        Stream.of("web", "data").map(it -> cloud.members(it).getFirst().zone()).toList();
+    return cloud.members("managers").stream()
+        .filter(it -> !zones.contains(it.zone()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  @Order(5)
   void allManagersAreLostAfterARelease() {
     query("create role second superuser login password 'new'");
     deploy("TAG=new-column LOGIN=second:new");
@@ -197,7 +232,7 @@ class RecoveryIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void anOlderBackupIsChosen() throws IOException {
     cloud.deploy("migration", 1, "--label apiarist.migration=true");
     String backup = awaitBackup();

@@ -1,9 +1,9 @@
 package dev.apiarist.cli.access;
 
 import dev.apiarist.aws.AwsClients;
-import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.port.InstanceDescriptions;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
@@ -106,13 +106,11 @@ public record Endpoints(
   }
 
   private List<EndpointsFile.Manager> inService(Checkout checkout) {
-    List<InstanceId> ids =
-        managers().members().stream()
-            .filter(Group.Member::isInService)
-            .map(Group.Member::instance)
-            .toList();
+    List<Group.Member> members =
+        managers().members().stream().filter(Group.Member::isInService).toList();
     List<EndpointsFile.Manager> managers = new ArrayList<>();
-    for (Instance instance : aws().instances().describe(ids).values()) {
+    for (Instance instance :
+        InstanceDescriptions.read(aws().instances(), members).found().values()) {
       managers.add(
           new EndpointsFile.Manager(
               instance.id().value(),

@@ -121,6 +121,10 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
     disruptedZones.add(zone);
   }
 
+  public void endDisruption(String zone) {
+    disruptedZones.remove(zone);
+  }
+
   /** Gives new instances a launch time in the past, for tests of what waits for their age. */
   public void backdateLaunches(Duration age) {
     ageAtLaunch = age;
