@@ -52,7 +52,7 @@ record SpecEdit(
         },
         false,
         object -> path + "/update?version=",
-        object -> change.applyTo(Json.objectAt(object, "Spec")));
+        object -> NodeEdit.apply(change, Json.objectAt(object, "Spec")));
   }
 
   static SpecEdit service(String nameOrId, Edit edit) {

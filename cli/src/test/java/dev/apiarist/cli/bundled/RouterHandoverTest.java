@@ -179,8 +179,9 @@ class RouterHandoverTest {
         {"Name": "%s", "Mode": {"Replicated": {"Replicas": 4}},
          "UpdateConfig": {"Parallelism": 1},
          "TaskTemplate": {"ContainerSpec": {"Image": "app"}, "Placement": {"Constraints": ["%s"]}}}
-        """;
-    stack.engine.services.put(Json.parseObject(spec.formatted(service, constraint)));
+        """
+            .formatted(service, constraint);
+    stack.engine.services.put(Json.parseObject(spec));
     stack.engine.time.pause(Duration.ofMinutes(1));
   }
 }

@@ -1,12 +1,9 @@
 package dev.apiarist.cluster.change;
 
 import dev.apiarist.cluster.Node;
-import dev.apiarist.json.Json;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The settings of a node to change. Everything else remains as it is. */
 public record NodeChange(
@@ -33,19 +30,5 @@ public record NodeChange(
 
   public static NodeChange labels(Map<String, String> set) {
     return new NodeChange(Optional.empty(), Optional.empty(), set, Set.of());
-  }
-
-  /** Edits the raw specification of a node, and returns whether it has changed. */
-  public boolean applyTo(Map<String, @Nullable Object> spec) {
-    Map<String, @Nullable Object> before = new LinkedHashMap<>(spec);
-    availability.ifPresent(it -> spec.put("Availability", it.word()));
-    role.ifPresent(it -> spec.put("Role", it.word()));
-    Map<String, @Nullable Object> labels = new LinkedHashMap<>(Json.objectAt(spec, "Labels"));
-    labels.putAll(setLabels);
-    labels.keySet().removeAll(removeLabels);
-    if (!labels.isEmpty() || spec.get("Labels") != null) {
-      spec.put("Labels", labels);
-    }
-    return !spec.equals(before);
   }
 }

@@ -10,6 +10,7 @@ import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.docker.NodeEdit;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.net.URLEncoder;
@@ -92,7 +93,7 @@ public final class Swarm {
     String path = "/nodes/" + id.value();
     Object node = get(path);
     Map<String, @Nullable Object> spec = Json.objectAt(node, "Spec");
-    if (change.applyTo(spec)) {
+    if (NodeEdit.apply(change, spec)) {
       var _ = post(path + "/update?version=" + Json.longAt(node, 0, "Version", "Index"), "", spec);
     }
   }
