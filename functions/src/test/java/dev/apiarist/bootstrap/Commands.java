@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Runs programs. A missing or hanging program fails the test. */
 public final class Commands {
@@ -39,8 +40,7 @@ public final class Commands {
       Process process = builder.start();
       process.getOutputStream().close();
       if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw new AssertionError(command.getFirst() + " hangs: " + Files.readString(output));
+        throw endHanging(process, output);
       }
       return new Result(
           process.exitValue(), new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
@@ -50,5 +50,16 @@ public final class Commands {
       Thread.currentThread().interrupt();
       throw new AssertionError("interrupted", interrupted);
     }
+  }
+
+  /** Says first where the program waits, because reports cut long messages. */
+  private static AssertionError endHanging(Process process, Path output) throws IOException {
+    List<ProcessHandle> running =
+        Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+    List<String> programs = running.stream().map(it -> it.info().commandLine().orElse("")).toList();
+    running.forEach(ProcessHandle::destroyForcibly);
+    return new AssertionError(
+        "These programs hang: %s%nThe output, last line first:%n%s"
+            .formatted(programs, String.join("\n", Files.readAllLines(output).reversed())));
   }
 }
