@@ -7,6 +7,7 @@ import dev.apiarist.cluster.port.BackupStore;
 import dev.apiarist.local.autoscaling.InstanceFleet;
 import dev.apiarist.local.ec2.Ec2;
 import dev.apiarist.local.engine.DjangoImage;
+import dev.apiarist.program.Command;
 import dev.apiarist.program.ShellWord;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
@@ -196,14 +197,26 @@ class RecoveryIT {
     try {
       assertThat(shell.run(RESTORE + "--from-survivor --yes 2>&1").output())
           .contains("--lost " + lost);
-      assertThat(shell.succeed(RESTORE + "--from-survivor --yes --lost " + lost))
-          .contains("leads the swarm", "2 of 2 workers");
+      Command.Result result = recoverWithout(lost);
+      assertThat(result.output()).contains("leads the swarm", "2 of 2 workers");
+      assertThat(result.succeeded()).as(result.output()).isTrue();
     } finally {
       ec2().endDisruption(unseen.zone());
       cloud.engine().exec(lost, "iptables -D" + rule);
     }
 
     assertUndisturbed(before);
+  }
+
+  /**
+   * If the survivor was the leader, it may have reported the others as unreachable. The controller
+   * then forgets their addresses, which EC2 cannot look up now, so the command asks about them.
+   */
+  private Command.Result recoverWithout(String lost) {
+    String command = RESTORE + "--from-survivor --yes --lost %s 2>&1";
+    String all = lost + ",existing";
+    Command.Result first = shell.run(command.formatted(lost));
+    return first.output().contains("--lost " + all) ? shell.run(command.formatted(all)) : first;
   }
 
   private Group.Member managerInAZoneWithoutWorkers() {
