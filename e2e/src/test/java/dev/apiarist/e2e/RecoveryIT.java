@@ -205,6 +205,9 @@ class RecoveryIT {
       cloud.engine().exec(lost, "iptables -D" + rule);
     }
 
+    cloud.await("its return or replacement", () -> managers().stream().allMatch(this::hasLeader));
+    awaitNodes();
+    assertThat(managers().stream().map(this::nodesAsSeenBy).distinct()).as("swarms").hasSize(1);
     assertUndisturbed(before);
   }
 
@@ -217,6 +220,10 @@ class RecoveryIT {
     String all = lost + ",existing";
     Command.Result first = shell.run(command.formatted(lost));
     return first.output().contains("--lost " + all) ? shell.run(command.formatted(all)) : first;
+  }
+
+  private String nodesAsSeenBy(String manager) {
+    return cloud.engine().exec(manager, "docker node ls --format '{{.ID}} {{.ManagerStatus}}'");
   }
 
   private Group.Member managerInAZoneWithoutWorkers() {
