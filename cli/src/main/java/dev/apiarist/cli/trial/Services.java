@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -90,31 +92,50 @@ final class Services implements AutoCloseable {
 
   /** Whether the last line of a service's running task is as expected. */
   Observation prints(String service, Predicate<String> expected) {
-    List<Task> running = tasks(service).stream().filter(Task::isRunning).toList();
+    return prints(
+        service,
+        () -> tasks(service),
+        task -> docker("service logs --raw --tail 1 " + task.id()),
+        expected);
+  }
+
+  static Observation prints(
+      String service,
+      Supplier<List<Task>> readTasks,
+      Function<Task, String> readLastLine,
+      Predicate<String> expected) {
+    List<Task> tasks = readTasks.get();
+    List<Task> running = running(tasks);
     if (running.size() != 1) {
-      return runs(service, 1);
+      return Observation.of(false, describe(service, tasks));
     }
-    String line = docker("service logs --raw --tail 1 " + running.getFirst().id());
+    String line = readLastLine.apply(running.getFirst());
     return Observation.of(expected.test(line), "%s prints '%s'".formatted(service, line));
   }
 
   Observation runs(String service, int replicas) {
     List<Task> tasks = tasks(service);
-    long running = tasks.stream().filter(Task::isRunning).count();
+    return Observation.of(running(tasks).size() == replicas, describe(service, tasks));
+  }
+
+  private static String describe(String service, List<Task> tasks) {
     List<String> errors =
         tasks.stream().map(Task::error).filter(it -> !it.isEmpty()).distinct().toList();
-    return Observation.of(
-        running == replicas,
-        "%d tasks of %s run%s".formatted(running, service, errors.isEmpty() ? "" : " " + errors));
+    return "%d tasks of %s run%s"
+        .formatted(running(tasks).size(), service, errors.isEmpty() ? "" : " " + errors);
+  }
+
+  private static List<Task> running(List<Task> tasks) {
+    return tasks.stream().filter(Task::isRunning).toList();
   }
 
   Set<String> runningTasks(String service) {
-    return tasks(service).stream().filter(Task::isRunning).map(Task::id).collect(toSet());
+    return running(tasks(service)).stream().map(Task::id).collect(toSet());
   }
 
   /** The node of a service's only running task. */
   Node nodeOf(String service) {
-    List<Task> running = tasks(service).stream().filter(Task::isRunning).toList();
+    List<Task> running = running(tasks(service));
     return swarm().nodes().stream()
         .filter(
             node -> running.size() == 1 && running.getFirst().node().equals(Optional.of(node.id())))
