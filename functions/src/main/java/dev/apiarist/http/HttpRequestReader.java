@@ -3,6 +3,7 @@ package dev.apiarist.http;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
+import dev.apiarist.request.AlertNotification;
 import dev.apiarist.request.DatasourceAlerts;
 import dev.apiarist.request.IntegerParser;
 import dev.apiarist.request.InvalidRequestException;
@@ -172,7 +173,8 @@ public final class HttpRequestReader {
     } else if (!groupKey.isEmpty()) {
       identity = Optional.of(RequestFingerprint.ofAlerts(groupKey, body));
     }
-    return new Origin(source, kind.word(), identity, "", Optional.empty());
+    Origin read = new Origin(source, kind.word(), identity, "", Optional.empty());
+    return isNotification() ? read.sentBy(new AlertNotification(body).sender()) : read;
   }
 
   private Direction direction(String suffix) {

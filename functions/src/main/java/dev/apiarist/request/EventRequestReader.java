@@ -124,7 +124,8 @@ public final class EventRequestReader {
             Json.textAt(message, String.valueOf(labels), "commonLabels", "alertname"),
             Optional.of(RequestFingerprint.ofAlerts(group, message)),
             delivery,
-            Optional.of(at));
+            Optional.of(at),
+            new AlertNotification(message).sender());
     return switch (Json.textAt(message, "", "status")) {
       case "firing" -> {
         if (DatasourceAlerts.areAllOf(message)) {

@@ -1,5 +1,6 @@
 package dev.apiarist.request;
 
+import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Node;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,13 +131,47 @@ public sealed interface ScaleRequest {
    * @param delivery identifies the delivery, also when AWS repeats it; empty text for a synchronous
    *     request
    * @param at when it happened or was sent; empty for a synchronous request
+   * @param sender a phrase for people, such as {@code alarm high-cpu}, {@code alert web_memory} or
+   *     {@code a request}
    */
   record Origin(
       Source source,
       String name,
       Optional<String> identity,
       String delivery,
-      Optional<Instant> at) {
+      Optional<Instant> at,
+      String sender) {
+    private static final int MAX_SENDER = 270;
+
+    public Origin {
+      sender = Excerpt.of(Excerpt.printable(sender), MAX_SENDER);
+    }
+
+    /** Derives the sender from the source, and for an alarm from its name. */
+    public Origin(
+        Source source,
+        String name,
+        Optional<String> identity,
+        String delivery,
+        Optional<Instant> at) {
+      this(
+          source,
+          name,
+          identity,
+          delivery,
+          at,
+          switch (source) {
+            case ALARM -> "alarm " + name;
+            case ALERTMANAGER -> "an alert";
+            case LABELS -> "the service's labels";
+            case REQUEST -> "a request";
+          });
+    }
+
+    public Origin sentBy(String phrase) {
+      return new Origin(source, name, identity, delivery, at, phrase);
+    }
+
     public boolean isSynchronous() {
       return delivery.isEmpty();
     }

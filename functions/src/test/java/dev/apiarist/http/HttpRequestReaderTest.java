@@ -99,6 +99,21 @@ class HttpRequestReaderTest {
             });
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {} | a request
+          {"alerts": []} | an alert
+          {"alerts": [], "groupLabels": {"alertname": "busy"}} | alert busy
+          {"alerts": [{"labels": {"alertname": "b"}}, {"labels": {"alertname": "a"}}]} | alerts a, b
+          {"alerts": [{"labels": {"alertname": "a\\nb"}}]} | alert a b
+          """)
+  void namesTheSender(String body, String sender) {
+    assertThat(service("", body).origin().sender()).isEqualTo(sender);
+  }
+
   @Test
   void saysHowToGroupAlertsOfDifferentServices() {
     String body = "{\"groupKey\":\"g\",\"groupLabels\":{\"alertname\":\"busy\",\"scale\":\"up\"}}";

@@ -47,6 +47,7 @@ class EventRequestReaderTest {
                   "",
                   ""));
       assertThat(action.origin().delivery()).isNotEmpty();
+      assertThat(action.origin().sender()).isEqualTo("alarm web-memory-high");
     }
 
     @ParameterizedTest
@@ -172,6 +173,7 @@ class EventRequestReaderTest {
 
       assertThat(request.origin().source()).isEqualTo(ScaleRequest.Source.ALERTMANAGER);
       assertThat(request.origin().name()).isEqualTo("node_memory_high");
+      assertThat(request.origin().sender()).isEqualTo("alert node_memory_high");
       assertThat(request.origin().at()).contains(Instant.parse("2026-11-21T07:58:40.112Z"));
       assertThat(only(changed("\"718627c34b71a754\"", "\"0000\"")).origin().identity())
           .isNotEqualTo(request.origin().identity());
