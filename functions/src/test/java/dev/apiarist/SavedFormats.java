@@ -25,7 +25,8 @@ public enum SavedFormats {
   V2("0.2"),
   V3("0.3"),
   V4("0.4"),
-  V5("0.5");
+  V5("0.5"),
+  V6("0.6");
 
   private final String version;
 

@@ -60,24 +60,6 @@ class SavedFactsTest {
       Json.parseObject(
           """
           {
-            "GOSSIP_UNREACHED": {"addresses": "10.0.0.4 10.0.0.5"},
-            "INVENTORY": {"service shop_web": "0a1b2c3d4e5f"},
-            "KEY_SETTINGS": {"rotations": 1, "autolocked": false},
-            "LAST_BACKUP": {"hash": "0a1b2c3d4e5f", "at": "2027-01-02T04:00:00Z", "number": 1},
-            "LAST_VOLUMES": {"us-east-1a/shop_data": "shop_db"},
-            "LEADERLESS": {"since": "2027-01-02T04:00:00Z"},
-            "LED": {"since": "2027-01-02T04:00:00Z"},
-            "LEFT_OUT": {},
-            "MANAGER_TERMINATED": {"since": "2027-01-02T04:00:00Z"},
-            "PLACEMENT": {"i-0123456789abcdef0": "shop_db, shop_web"},
-            "REPAIR_PURCHASE": {},
-            "SNAPSHOTS_CHECKED": {},
-            "SURVIVOR": {"instance": "i-0123456789abcdef0", "address": "10.0.0.1", "advertised": "10.0.0.2", "heartbeat": "PT5S"},
-            "SURVIVOR_ANSWER": {"outcome": "REFUSED", "text": "no manager is left"},
-            "SURVIVOR_ORDER": {"id": "1", "lost": ["existing"], "dryRun": false},
-            "UNSAVED": {"since": "2027-01-02T04:00:00Z"},
-            "VOLUME_ASKED": {},
-            "VOLUME_PERCENT": {"percent": "85"}
           }
           """);
 
