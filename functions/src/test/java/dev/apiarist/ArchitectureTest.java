@@ -18,9 +18,17 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.change.LastRouter;
+import dev.apiarist.cluster.change.RouterUpdate;
+import dev.apiarist.cluster.change.UnfinishedWork;
 import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.cluster.port.AutoScalingGroups;
+import dev.apiarist.node.MissingNodes;
+import dev.apiarist.node.RemovalOrder;
+import dev.apiarist.node.removal.NodeRemover;
 import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.Purchases;
 import java.net.InetAddress;
@@ -253,6 +261,44 @@ class ArchitectureTest {
         .onlyBeCalled()
         .byClassesThat(belongToAnyOf(Purchases.class, GroupCapacity.LockedGroup.class))
         .check(CLASSES);
+  }
+
+  /** A removal that has begun checks its node again, but chooses none. */
+  @Test
+  void oneClassSaysWhetherANodeMayLeave() {
+    assertThat(callersOf(RouterUpdate.class, "whyKeep")).containsExactly("RemovalRules");
+    assertThat(callersOf(LastRouter.class, "whyKeep")).containsExactly("RemovalRules");
+    assertThat(callersOf(UnfinishedWork.class, "distantRuns")).containsExactly("RemovalRules");
+    assertThat(callersOf(MissingNodes.class, "whyStay")).containsExactly("NodeFaults");
+    assertThat(callersOf(RemovalRules.Faults.class, "whyMissing", "outageOf"))
+        .containsExactly("RemovalRules");
+    assertThat(callersOf(RemovalCheck.class, "blocker", "blockerAfterRuns"))
+        .containsExactly("RemovalFacts");
+  }
+
+  /** A new caller must ask the {@link RemovalRules} first, with a purpose of its own if need be. */
+  @Test
+  void everyClassThatChoosesANodeAsksIt() {
+    Set<String> choosers = callersOf(NodeRemover.class, "begin");
+    choosers.addAll(callersOf(GroupCapacity.LockedPool.class, "remove"));
+    choosers.addAll(callersOf(GroupCapacity.LockedGroup.class, "remove", "removeSurplusFirst"));
+    choosers.addAll(callersOf(AutoScalingGroups.class, "terminate"));
+    // These only carry out a choice, or follow one that AWS or the user has made.
+    choosers.removeAll(
+        Set.of("GroupCapacity", "NodeRemover", "TerminationHandler", "ClusterClients"));
+    Set<String> asking = callersOf(RemovalRules.class, "whyStay", "whyWait");
+    asking.addAll(callersOf(RemovalOrder.class, "choose"));
+
+    assertThat(choosers).contains("WorkerChooser", "GroupScaleDown").isSubsetOf(asking);
+  }
+
+  /** Returns the files that call these methods, or refer to them. */
+  private static Set<String> callersOf(Class<?> owner, String... methods) {
+    return CLASSES.get(owner).getMethods().stream()
+        .filter(it -> List.of(methods).contains(it.getName()))
+        .flatMap(it -> it.getAccessesToSelf().stream())
+        .map(it -> it.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   @ParameterizedTest(name = "only {0} uses {1}")

@@ -1,12 +1,13 @@
 package dev.apiarist.node;
 
-import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalRules;
+import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.SwarmState;
-import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.group.Fleet;
 import dev.apiarist.cluster.group.Group;
@@ -80,33 +81,33 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
     int allowed = Math.min(count, aboveMinimum(pool, swarm.nodes()));
     RemovalOrder.Choice choice =
         order.choose(
-            swarm,
+            new RemovalRules(
+                swarm, new NodeFaults(memory, pool.sizes(), swarm.nodes()), clients.now()),
+            Purpose.REQUEST,
             allowed,
-            clients.now(),
-            (it, check) ->
-                it.node()
-                    .flatMap(check::blocker)
-                    .filter(Blocker::holdsAgainstRequests)
-                    .or(() -> it.node().flatMap(check::longJob))
-                    .map(Blocker::why)
-                    .or(() -> it.node().flatMap(LastRouter::whyKeep))
-                    .or(() -> new MissingNodes(memory).whyStay(it))
-                    .or(() -> minimumOfSize.apply(it.instance())),
-            (it, _) -> {
-              boolean leaves = it.fitting() || !mustFit;
-              Optional.ofNullable(sizes.get(it.instance()))
-                  .filter(_ -> leaves)
-                  .ifPresent(size -> size.spare.decrementAndGet());
-              return leaves;
+            new RemovalOrder.Chooser() {
+              @Override
+              public Optional<String> whyStay(Candidate it) {
+                return minimumOfSize.apply(it.instance());
+              }
+
+              @Override
+              public boolean takes(Candidate it, RemovalCheck check) {
+                boolean leaves = it.fitting() || !mustFit;
+                Optional.ofNullable(sizes.get(it.instance()))
+                    .filter(_ -> leaves)
+                    .ifPresent(size -> size.spare.decrementAndGet());
+                return leaves;
+              }
             });
     List<Candidate> chosen = choice.chosen();
-    List<String> blocked = choice.blocked();
     String limit =
         chosen.size() >= allowed
             ? "the group's minimum is " + pool.min()
-            : blocked.isEmpty()
-                ? order.obstacle().filter(it -> mustFit).orElse("it has no other worker")
-                : ScaleDownJournal.join(blocked);
+            : choice
+                .whyFewer()
+                .or(() -> order.obstacle().filter(it -> mustFit))
+                .orElse("it has no other worker");
     if (chosen.isEmpty()) {
       return refuse(pool, count, limit, choice.concerns());
     }

@@ -38,9 +38,8 @@ public record MissingNodes(ControllerMemory memory) {
     find(groups, nodes).forEach(it -> memory.restart(SINCE, it.value()));
   }
 
-  public Optional<String> whyStay(RemovalOrder.Candidate candidate) {
-    return candidate.node().isEmpty() && memory.has(SINCE, candidate.instance().value())
-        ? Optional.of(WHY_STAY)
-        : Optional.empty();
+  /** Returns why an instance without a node must stay. One that is still joining need not. */
+  Optional<String> whyStay(InstanceId instance) {
+    return memory.has(SINCE, instance.value()) ? Optional.of(WHY_STAY) : Optional.empty();
   }
 }

@@ -7,6 +7,8 @@ import static java.util.Objects.requireNonNull;
 import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalRules;
+import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -36,10 +38,9 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The order in which the instances of a group are removed by a scale-down. Among equal ones it
@@ -85,46 +86,78 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
   }
 
   /**
-   * The instances that leave, and a sentence for each that must stay.
+   * The instances that leave, and a sentence for each that must stay or wait.
    *
    * @param concerns the first three that must stay, and the services that keep them
    */
-  public record Choice(List<Candidate> chosen, List<String> blocked, List<Subject> concerns) {}
+  public record Choice(
+      List<Candidate> chosen, List<String> blocked, List<String> waiting, List<Subject> concerns) {
+    /** Returns why instances were left out, if the rules have kept any. */
+    public Optional<String> whyFewer() {
+      List<String> reasons = blocked.isEmpty() ? waiting : blocked;
+      return reasons.isEmpty() ? Optional.empty() : Optional.of(ScaleDownJournal.join(reasons));
+    }
+
+    private void keep(Candidate candidate, String why, Stream<Subject> services) {
+      blocked.add(candidate.instance() + " must stay: " + why);
+      if (blocked.size() <= 3) {
+        concerns.add(Subject.of(candidate.instance()));
+        services.forEach(concerns::add);
+      }
+    }
+  }
+
+  /** What a chooser asks of a candidate, beyond the {@link RemovalRules}. */
+  public interface Chooser {
+    /** Is asked while more instances are needed. One that it accepts is chosen. */
+    boolean takes(Candidate candidate, RemovalCheck check);
+
+    default Optional<String> whyStay(Candidate candidate) {
+      return Optional.empty();
+    }
+  }
 
   /**
    * Chooses up to so many instances. Each is checked without those before it: two nodes that can
    * take each other's tasks cannot both leave.
-   *
-   * @param takes is asked while more are needed, and an instance that it accepts is chosen
    */
-  public Choice choose(
-      SwarmState swarm,
-      int count,
-      Instant now,
-      BiFunction<Candidate, RemovalCheck, Optional<String>> whyStay,
-      BiPredicate<Candidate, RemovalCheck> takes) {
-    Choice choice = new Choice(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    SwarmState rest = swarm;
-    RemovalCheck check = new RemovalCheck(rest, now);
+  public Choice choose(RemovalRules first, Purpose purpose, int count, Chooser chooser) {
+    Choice choice =
+        new Choice(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    RemovalRules rules = first;
     for (Candidate candidate : instances) {
-      Optional<String> why = whyStay.apply(candidate, check);
-      why.ifPresent(it -> choice.blocked.add(candidate.instance() + " must stay: " + it));
-      if (why.isPresent() && choice.blocked.size() <= 3) {
-        choice.concerns.add(Subject.of(candidate.instance()));
-        Optional<ServiceId> service =
-            candidate.node().flatMap(check::blocker).flatMap(RemovalCheck.Blocker::service);
-        Subject.of(swarm.services(), service.stream()).forEach(choice.concerns::add);
-      }
-      if (why.isEmpty() && choice.chosen.size() < count && takes.test(candidate, check)) {
+      if (mayLeave(candidate, rules, purpose, chooser, choice)
+          && choice.chosen.size() < count
+          && chooser.takes(candidate, rules.check())) {
         choice.chosen.add(candidate);
-        if (choice.chosen.size() < count) {
-          Optional<NodeId> gone = candidate.node().map(Node::id);
-          rest = rest.with(Node.Availability.PAUSE, it -> gone.equals(Optional.of(it.id())));
-          check = new RemovalCheck(rest, now);
+        if (choice.chosen.size() < count && candidate.node().isPresent()) {
+          rules = rules.after(candidate.node().get().id());
         }
       }
     }
     return choice;
+  }
+
+  /** Notes in the choice why a candidate must stay or wait. */
+  private static boolean mayLeave(
+      Candidate candidate, RemovalRules rules, Purpose purpose, Chooser chooser, Choice choice) {
+    Optional<String> stay =
+        rules
+            .whyStay(candidate.instance(), candidate.node(), purpose)
+            .or(() -> chooser.whyStay(candidate));
+    if (stay.isPresent()) {
+      Optional<ServiceId> service =
+          candidate
+              .node()
+              .flatMap(it -> rules.whyStay(it, purpose))
+              .flatMap(RemovalCheck.Blocker::service);
+      choice.keep(candidate, stay.get(), Subject.of(rules.swarm().services(), service.stream()));
+      return false;
+    }
+    Optional<String> wait =
+        candidate.node().flatMap(node -> rules.whyWait(node, purpose).map(it -> it.describe(node)));
+    wait.ifPresent(choice.waiting::add);
+    return wait.isEmpty();
   }
 
   public static RemovalOrder of(

@@ -37,7 +37,6 @@ import dev.apiarist.store.Upgrade;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -323,15 +322,6 @@ public final class ClusterState {
       work = UnfinishedWork.byNode(swarmState(), clients.now());
     }
     return work.getOrDefault(node.id(), List.of());
-  }
-
-  /** Says which run of a sleeping job the removal of these instances waits for first. */
-  public Optional<String> awaitedRun(List<Group.Member> leaving) {
-    Map<NodeId, UnfinishedWork> runs = UnfinishedWork.distantRuns(swarmState(), clients.now());
-    return leaving.stream()
-        .flatMap(it -> nodeOf(it.instance()).map(node -> runs.get(node.id())).stream())
-        .min(Comparator.comparing(UnfinishedWork::until))
-        .map(it -> it.describeWaitOf(it.task().node().flatMap(this::node).orElseThrow()));
   }
 
   public void readNodesAgain() {

@@ -3,7 +3,7 @@ package dev.apiarist.status;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.group.Group;
-import dev.apiarist.node.lifecycle.DownTimes;
+import dev.apiarist.node.DownTimes;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.store.ControllerMemory;
 import java.time.Duration;

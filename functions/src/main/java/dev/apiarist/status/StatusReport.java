@@ -2,7 +2,7 @@ package dev.apiarist.status;
 
 import static java.util.Comparator.comparingInt;
 
-import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
@@ -71,12 +71,12 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
               .formatted(LocalDate.ofInstant(now, ZoneOffset.UTC)));
     }
     report.put("openHooks", hooks);
-    RemovalCheck check = new RemovalCheck(cluster.swarm(), now);
+    RemovalRules rules = new RemovalRules(cluster.swarm(), RemovalRules.Faults.NONE, now);
     Map<NodeId, List<UnfinishedWork>> work = UnfinishedWork.byNode(cluster.swarm(), now);
     report.put(
         "nodes",
         cluster.swarm().nodes().stream()
-            .map(node -> node(node, cluster, check, work.getOrDefault(node.id(), List.of()), now))
+            .map(node -> node(node, cluster, rules, work.getOrDefault(node.id(), List.of()), now))
             .toList());
     report.put(
         "services",
@@ -231,7 +231,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
   private static Map<String, @Nullable Object> node(
       Node node,
       ClusterStatus cluster,
-      RemovalCheck check,
+      RemovalRules rules,
       List<UnfinishedWork> work,
       Instant now) {
     Map<String, @Nullable Object> shown =
@@ -252,8 +252,8 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
       shown.put("instanceType", node.instanceType());
     }
     if (node.instance().isPresent()) {
-      check
-          .blockerWithoutNewNodes(node)
+      rules
+          .whyStay(node, RemovalRules.Purpose.SURPLUS)
           .ifPresent(it -> shown.put("stays", Json.object("why", it.why(), "action", it.remedy())));
     }
     Removal.of(node).ifPresent(it -> shown.put("removal", removal(it, work)));

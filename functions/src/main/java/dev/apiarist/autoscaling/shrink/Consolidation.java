@@ -16,6 +16,7 @@ import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.autoscaling.relief.NodeLoads;
 import dev.apiarist.autoscaling.stay.EvictionBlockers;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -70,6 +71,7 @@ public final class Consolidation {
 
   private final PlanningContext context;
   private final EvictionBlockers evictionBlockers;
+  private final RemovalRules rules;
   private final RemovalWaits waits;
   private final Predicate<GroupForecast> hasPendingTasksFor;
   private final Map<NodeId, TaskSpecRevision> nodesForPendingTasks;
@@ -129,8 +131,9 @@ public final class Consolidation {
     this.context = context;
     this.hasPendingTasksFor = hasPendingTasksFor;
     this.nodesForPendingTasks = context.nodesForPendingTasks(baseline);
-    this.evictionBlockers = new EvictionBlockers(context);
-    this.waits = new RemovalWaits(context, isOwnChoice);
+    this.rules = new RemovalRules(context, RemovalRules.Faults.NONE);
+    this.evictionBlockers = rules.check().evictionBlockers();
+    this.waits = new RemovalWaits(context, rules, isOwnChoice);
     this.refused = refused;
     Predicate<Node> isOwn =
         node -> context.groups.stream().anyMatch(it -> it.facts().hasInService(node));
@@ -281,7 +284,7 @@ public final class Consolidation {
       if (doubt.isPresent()) {
         refuse(pool.name(), group.facts().title(), doubt.get());
       } else if (node.isSchedulable()) {
-        Optional<RemovalCheck.Blocker> blocker = evictionBlockers.find(node);
+        Optional<RemovalCheck.Blocker> blocker = rules.whyStay(node, RemovalRules.Purpose.UNNEEDED);
         Optional<String> why =
             blocker
                 .map(RemovalCheck.Blocker::why)

@@ -2,6 +2,7 @@ package dev.apiarist.autoscaling.shrink;
 
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.shrink.Consolidation.Candidate;
+import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -17,7 +18,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,19 +29,19 @@ final class RemovalWaits {
   private final PlanningContext context;
   private final boolean isOwnChoice;
   private final List<Service> updating;
-  private final Map<NodeId, UnfinishedWork> runs;
+  private final RemovalRules rules;
 
   /**
    * @param isOwnChoice false if the user has asked for fewer nodes
    */
-  RemovalWaits(PlanningContext context, boolean isOwnChoice) {
+  RemovalWaits(PlanningContext context, RemovalRules rules, boolean isOwnChoice) {
     this.context = context;
     this.isOwnChoice = isOwnChoice;
     this.updating =
         context.swarm.services().stream()
             .filter(it -> it.updateStatus() == Service.UpdateStatus.IN_PROGRESS)
             .toList();
-    this.runs = UnfinishedWork.distantRuns(context.observed, context.now);
+    this.rules = rules;
   }
 
   /** Returns why other nodes are chosen instead. */
@@ -152,12 +152,9 @@ final class RemovalWaits {
   }
 
   private Optional<Gate.Wait> run(Candidate candidate) {
-    return Optional.ofNullable(runs.get(candidate.node().id()))
-        .map(
-            it ->
-                new Gate.Wait(
-                    "waits, because " + it.describe(),
-                    Optional.of(it.until().minus(UnfinishedWork.LEAD))));
+    return rules
+        .waitFor(RemovalRules.Limit.SLEEPING_JOB, candidate.node())
+        .map(it -> new Gate.Wait("waits, because " + it.why(), it.until()));
   }
 
   /** An update moves tasks that no plan foresees. */

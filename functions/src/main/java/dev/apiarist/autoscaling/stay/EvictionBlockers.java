@@ -73,19 +73,6 @@ public final class EvictionBlockers {
     }
   }
 
-  /** Returns the first reason why a plan keeps the node. */
-  public Optional<Blocker> find(Node node) {
-    return afterRuns(node).stream()
-        .findFirst()
-        .or(() -> longJob(node))
-        .or(() -> rejected(node))
-        .or(() -> lackedRoom(node));
-  }
-
-  List<Blocker> afterRuns(Node node) {
-    return all(node).stream().filter(it -> it.kind() != Kind.RUN).toList();
-  }
-
   /** Returns the scheduled jobs for whose runs the node's removal waits. */
   public List<Service> awaitedJobs(NodeId node) {
     return tasksOn(node).stream()
@@ -236,7 +223,7 @@ public final class EvictionBlockers {
   }
 
   /** Upgrades and takeovers bring new nodes, which may accept the tasks. */
-  private Optional<Blocker> rejected(Node node) {
+  Optional<Blocker> rejected(Node node) {
     Rejections rejections = context.rejections();
     for (Service service : servicesOn(node).filter(it -> rejections.has(it.id())).toList()) {
       List<NodeId> others =

@@ -24,7 +24,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What every kind of removal asks before it changes a node. Plans use the same rules. */
+/**
+ * Finds what would be lost with a node. The {@link RemovalRules} say which of it keeps the node.
+ */
 public final class RemovalCheck {
   private final PlanningContext context;
   private final EvictionBlockers blockers;
@@ -63,7 +65,7 @@ public final class RemovalCheck {
 
     /** Whether it also holds against requests and alerts, not only against Apiarist's choice. */
     public boolean holdsAgainstRequests() {
-      return kind != Kind.ROLLBACK && kind != Kind.REJECTED;
+      return RemovalRules.Purpose.REQUEST.heeds(RemovalRules.Limit.of(kind));
     }
 
     /** Whether an upgrade or a takeover that skips the node has failed. */
@@ -90,7 +92,7 @@ public final class RemovalCheck {
     this(new PlanningContext(snapshot, SimulationRuns.DEFAULT));
   }
 
-  private RemovalCheck(PlanningContext context) {
+  RemovalCheck(PlanningContext context) {
     this.context = context;
     this.blockers = new EvictionBlockers(context);
   }
@@ -103,13 +105,13 @@ public final class RemovalCheck {
     return blockers.all(node);
   }
 
-  /** Returns the reasons that hold against a removal which waits for the node's runs. */
-  public List<Blocker> blockersAfterRuns(Node node) {
-    return blockers.afterRuns(node);
+  public EvictionBlockers evictionBlockers() {
+    return blockers;
   }
 
+  /** Returns the first reason that holds against a removal which waits for the node's runs. */
   public Optional<Blocker> blockerAfterRuns(Node node) {
-    return blockersAfterRuns(node).stream().findFirst();
+    return blockers(node).stream().filter(it -> it.kind() != Blocker.Kind.RUN).findFirst();
   }
 
   /** Returns the scheduled jobs for whose runs the node's removal waits. */
@@ -146,16 +148,6 @@ public final class RemovalCheck {
         .filter(service -> Constraint.areMet(node, service.constraints()))
         .map(Service::id)
         .collect(Collectors.toSet());
-  }
-
-  /** Returns why a node must stay unless nodes are added for its tasks. */
-  public Optional<Blocker> blockerWithoutNewNodes(Node node) {
-    return blockerAfterRuns(node).or(() -> longJob(node)).or(() -> blockers.lackedRoom(node));
-  }
-
-  /** Returns a reason to choose another node: a task on this one is finishing a long job. */
-  public Optional<Blocker> longJob(Node node) {
-    return blockers.longJob(node);
   }
 
   /**

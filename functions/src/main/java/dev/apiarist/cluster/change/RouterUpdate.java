@@ -52,10 +52,6 @@ public final class RouterUpdate {
 
   /** Returns why the removal of a node must not begin yet. */
   public static Optional<String> whyKeep(Node node, SwarmState swarm, Instant now) {
-    return LastRouter.whyKeep(node).or(() -> awaitedUpdate(node, swarm, now));
-  }
-
-  private static Optional<String> awaitedUpdate(Node node, SwarmState swarm, Instant now) {
     return unfinished(swarm, now)
         .filter(it -> node.isReady() && affects(node, tasksOf(it, swarm)))
         .findFirst()

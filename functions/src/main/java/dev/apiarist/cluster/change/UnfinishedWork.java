@@ -1,6 +1,5 @@
 package dev.apiarist.cluster.change;
 
-import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -80,11 +79,6 @@ public record UnfinishedWork(Task task, String service, Instant until) {
   /** Whether the task is stopping, and may need more than a moment for that. */
   public boolean isLongJob() {
     return !task.isAsleep() && task.revision().stopsSlowly();
-  }
-
-  public String describeWaitOf(Node node) {
-    return "%s waits, because %s: see docs/rules.md#sleeping-jobs"
-        .formatted(node.name(), describe());
   }
 
   public String describeLoss() {

@@ -2,6 +2,7 @@ package dev.apiarist.controller.repair;
 
 import dev.apiarist.autoscaling.forecast.LeavingNodes;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.SwarmState;
@@ -11,6 +12,7 @@ import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.node.NodeFaults;
 import dev.apiarist.node.removal.WorkerChooser;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -52,7 +54,8 @@ record PausedNode(
       return problem(
           Removal.isLeaving(node) ? "It is being replaced" : "Its removal is being rolled back");
     }
-    RemovalCheck check = new RemovalCheck(state.swarmState(), clients.now());
+    RemovalRules rules = NodeFaults.rules(state, clients.now());
+    RemovalCheck check = rules.check();
     fault.observe();
     Optional<String> whyCleared = whyCleared();
     Optional<String> whyActivate = whyCleared.or(() -> whyActivateAnyway(check));
@@ -67,7 +70,7 @@ record PausedNode(
       return Optional.empty();
     }
     return problem(
-        whyStay(check)
+        whyStay(rules)
             .map("It is paused, and stays: "::concat)
             .orElseGet(() -> "It is paused, and " + replace()));
   }
@@ -117,9 +120,9 @@ record PausedNode(
         active, node.id(), hasWaited.and(Task::isPending), clients.now());
   }
 
-  private Optional<String> whyStay(RemovalCheck check) {
-    return check
-        .blockerWithoutNewNodes(node)
+  private Optional<String> whyStay(RemovalRules rules) {
+    return rules
+        .whyStay(node, RemovalRules.Purpose.FAILING_NODE)
         .map(RemovalCheck.Blocker::describe)
         .or(() -> Optional.of("capacity.scaleDown is not on").filter(_ -> !scalesDown()))
         .or(fault::whyStay);

@@ -3,16 +3,16 @@ package dev.apiarist.controller.takeover;
 import dev.apiarist.autoscaling.stay.GlobalServices;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
-import dev.apiarist.cluster.change.RouterUpdate;
-import dev.apiarist.cluster.change.UnfinishedWork;
 import dev.apiarist.cluster.port.EngineCompatibility;
 import dev.apiarist.controller.takeover.TakeoverPlan.Action;
 import dev.apiarist.node.GroupScaleDown;
+import dev.apiarist.node.NodeFaults;
 import dev.apiarist.node.lifecycle.NodeDrainer;
 import dev.apiarist.node.removal.NodeRemover;
 import dev.apiarist.pass.ClusterState;
@@ -260,14 +260,9 @@ public record NodeTakeover(
           .or(() -> Quorum.awaitedRepair(state.nodes(), node).map(it -> "waiting: " + it))
           .or(
               () ->
-                  Optional.ofNullable(
-                          UnfinishedWork.distantRuns(state.swarmState(), clock.instant())
-                              .get(node.id()))
-                      .map(it -> it.describeWaitOf(node)))
-          .or(
-              () ->
-                  RouterUpdate.whyKeep(node, state.swarmState(), clock.instant())
-                      .map("waiting: "::concat))
+                  NodeFaults.rules(state, clock.instant())
+                      .whyWait(node, Purpose.TAKEOVER)
+                      .map(it -> it.describe(node)))
           .or(() -> begin(state, node));
     }
     if (removal.filter(it -> it.step() != Removal.Step.TERMINATE).isPresent()) {

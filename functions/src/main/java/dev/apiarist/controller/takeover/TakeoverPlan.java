@@ -4,6 +4,8 @@ import static java.util.Comparator.comparing;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import dev.apiarist.autoscaling.stay.RemovalRules;
+import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.change.Removal;
@@ -116,14 +118,15 @@ public record TakeoverPlan(List<Entry> entries) {
     }
 
     TakeoverPlan plan() {
-      RemovalCheck check = new RemovalCheck(snapshot);
+      RemovalRules rules = new RemovalRules(snapshot);
+      RemovalCheck check = rules.check();
       snapshot.swarm().nodes().stream()
           .filter(it -> isRemoved(it) || demoted.contains(it.id().value()))
           .sorted(
               comparing((Node it) -> Removal.of(it).isEmpty())
                   .thenComparing(it -> it.manager().isEmpty() || it.isReachableManager())
                   .thenComparing(Node::isLeader))
-          .forEach(node -> entries.put(node.id(), alone(node, check)));
+          .forEach(node -> entries.put(node.id(), alone(node, rules)));
       keepLastManager();
       // Two nodes that can take each other's tasks cannot both leave.
       for (Entry entry : List.copyOf(entries.values()).reversed()) {
@@ -142,10 +145,12 @@ public record TakeoverPlan(List<Entry> entries) {
       return removed.contains(node.id().value());
     }
 
-    private Entry alone(Node node, RemovalCheck check) {
+    private Entry alone(Node node, RemovalRules rules) {
       List<Blocker> reasons = new ArrayList<>();
       if (isRemoved(node)) {
-        check.blockers(node).stream().filter(this::holds).forEach(reasons::add);
+        rules.reasonsToStay(node, Purpose.TAKEOVER).stream()
+            .filter(this::holds)
+            .forEach(reasons::add);
       }
       Optional<Blocker> version = olderEngine(node);
       version.ifPresent(reasons::add);
@@ -161,7 +166,7 @@ public record TakeoverPlan(List<Entry> entries) {
       Optional<Blocker> needed =
           Optional.of(node)
               .filter(it -> it.role() == Node.Role.MANAGER)
-              .flatMap(check::demotionBlocker)
+              .flatMap(rules.check()::demotionBlocker)
               .filter(this::holds);
       // Its remedy is a removal, which the other reasons forbid.
       needed.filter(_ -> reasons.isEmpty()).ifPresent(reasons::add);

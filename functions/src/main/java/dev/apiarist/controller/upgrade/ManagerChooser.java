@@ -2,12 +2,13 @@ package dev.apiarist.controller.upgrade;
 
 import static java.util.Comparator.comparing;
 
-import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalRules;
+import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.Removal.Cause;
-import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.node.ManagerProbe;
+import dev.apiarist.node.NodeFaults;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.node.removal.NodeRemover;
 import dev.apiarist.pass.ClusterClients;
@@ -30,7 +31,7 @@ record ManagerChooser(ClusterClients clients, ClusterState state, OutOfDateNodes
    * one if possible. Returns the progress.
    */
   String remove(Group group, boolean upgrading) {
-    RemovalCheck check = new RemovalCheck(state.swarmState(), clients.now());
+    RemovalRules rules = NodeFaults.rules(state, clients.now());
     ManagerProbe probe = new ManagerProbe(clients.managers(), state);
     Group.Member leaving =
         group.members().stream()
@@ -40,7 +41,7 @@ record ManagerChooser(ClusterClients clients, ClusterState state, OutOfDateNodes
                         (Group.Member it) ->
                             state
                                 .nodeOf(it.instance())
-                                .flatMap(check::blockerAfterRuns)
+                                .flatMap(node -> rules.whyStay(node, Purpose.MANAGER))
                                 .isPresent())
                     .thenComparing(it -> !(upgrading && outOfDate.contains(it)))
                     // A manager that does not answer keeps all others from leaving.
@@ -50,25 +51,27 @@ record ManagerChooser(ClusterClients clients, ClusterState state, OutOfDateNodes
                     // Auto Scaling would launch the only manager of a zone again.
                     .thenComparingLong(it -> -countInZone(group, it.zone()))
                     .thenComparing(
-                        it -> state.nodeOf(it.instance()).flatMap(check::blocker).isPresent())
+                        it ->
+                            state
+                                .nodeOf(it.instance())
+                                .filter(node -> !rules.check().blockers(node).isEmpty())
+                                .isPresent())
                     .thenComparing(outOfDate::contains)
                     .thenComparing(this::isLeader))
             .orElseThrow();
     Optional<Node> node = state.nodeOf(leaving.instance());
     String name = node.map(Node::name).orElse(leaving.instance().value());
     Optional<String> obstacle =
-        node.flatMap(check::blockerAfterRuns)
-            .map(it -> name + " must stay: " + it.why())
+        rules
+            .whyStay(leaving.instance(), node, Purpose.MANAGER)
+            .map(it -> name + " must stay: " + it)
             .or(
                 () ->
                     node.flatMap(it -> Quorum.whyNotRemove(state.nodes(), it, false, group.min())))
             .or(
                 () ->
-                    node.filter(it -> it.state() == Node.State.UNKNOWN)
-                        .map(_ -> "the state of its node is unknown"))
-            .or(
-                () ->
-                    node.flatMap(it -> RouterUpdate.whyKeep(it, state.swarmState(), clients.now())))
+                    node.flatMap(it -> rules.whyWait(it, Purpose.MANAGER))
+                        .map(RemovalRules.Wait::why))
             .or(() -> GroupCapacity.suspension(clients.groups(), group, "Terminate"))
             .or(() -> node.flatMap(probe::whyKeep));
     if (obstacle.isPresent()) {

@@ -1,14 +1,16 @@
 package dev.apiarist.controller.upgrade;
 
-import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import dev.apiarist.autoscaling.stay.RemovalRules;
+import dev.apiarist.autoscaling.stay.RemovalRules.Limit;
+import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.change.UnfinishedWork;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.node.NodeFaults;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterState;
 import java.time.Duration;
@@ -33,8 +35,7 @@ final class StayingNodes {
   private final ClusterState state;
   private final OutOfDateNodes outOfDate;
   private final Instant now;
-  private @Nullable RemovalCheck check;
-  private @Nullable Map<NodeId, UnfinishedWork> runs;
+  private @Nullable RemovalRules rules;
 
   StayingNodes(ClusterState state, OutOfDateNodes outOfDate, Instant now) {
     this.state = state;
@@ -104,24 +105,21 @@ final class StayingNodes {
     return state
         .nodeOf(member.instance())
         .filter(node -> node.role() == Node.Role.WORKER)
-        .flatMap(
-            node -> Optional.ofNullable(runs().get(node.id())).map(it -> it.describeWaitOf(node)));
+        .flatMap(node -> rules().waitFor(Limit.SLEEPING_JOB, node).map(it -> it.describe(node)));
   }
 
-  private Map<NodeId, UnfinishedWork> runs() {
-    if (runs == null) {
-      runs = UnfinishedWork.distantRuns(state.swarmState(), now);
+  private RemovalRules rules() {
+    if (rules == null) {
+      rules = NodeFaults.rules(state, now);
     }
-    return runs;
+    return rules;
   }
 
   private List<Blocker> blockers(Group.Member member) {
-    if (check == null) {
-      check = new RemovalCheck(state.swarmState(), now);
-    }
+    Purpose purpose = lacksNewManager(member) ? Purpose.MANAGER_WITHOUT_SUCCESSOR : Purpose.UPGRADE;
     return state
         .nodeOf(member.instance())
-        .map(lacksNewManager(member) ? check::blockers : check::blockersAfterRuns)
+        .map(node -> rules().reasonsToStay(node, purpose))
         .orElse(List.of());
   }
 

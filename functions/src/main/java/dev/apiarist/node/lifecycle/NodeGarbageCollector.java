@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.cluster.port.InstanceDescriptions;
+import dev.apiarist.node.DownTimes;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -46,9 +47,6 @@ public record NodeGarbageCollector(
   private static final Duration REMIND_AFTER = Duration.ofDays(7);
   private static final String NOT_REMOVED = "a dead manager is not removed yet: ";
 
-  /** When a node became Down. Removed when the node is Ready or no longer exists. */
-  static final Kind<Instant> DOWN = Kind.since("DOWN", Duration.ofDays(365));
-
   /** When a Ready node was first seen that belongs to no instance of the cluster. */
   public static final Kind<Instant> FOREIGN = Kind.since("FOREIGN", Duration.ofDays(2));
 
@@ -85,7 +83,9 @@ public record NodeGarbageCollector(
     List<Node> nodes = state.nodes();
     state
         .memory()
-        .retain(DOWN, id -> state.node(new NodeId(id)).filter(node -> !node.isReady()).isPresent());
+        .retain(
+            DownTimes.DOWN,
+            id -> state.node(new NodeId(id)).filter(node -> !node.isReady()).isPresent());
     for (Node node : nodes) {
       if (policy.existingSwarm().isEmpty() && node.isReady() && !isMember(state, node)) {
         guard.run(Subject.node(node.id().value()), () -> reportForeign(state, node));
@@ -165,7 +165,8 @@ public record NodeGarbageCollector(
     return isUndescribed(node)
         && node.manager()
             .map(manager -> !manager.reachable())
-            .orElseGet(() -> state.memory().has(DOWN, node.id().value()) || isOverdue(node));
+            .orElseGet(
+                () -> state.memory().has(DownTimes.DOWN, node.id().value()) || isOverdue(node));
   }
 
   private boolean isOverdue(Node node) {
@@ -176,7 +177,7 @@ public record NodeGarbageCollector(
 
   /** Does not wait for other manager changes: removing a dead member only improves the quorum. */
   private void removeFailedJoin(ClusterState state, Node node) {
-    Duration since = state.memory().age(DOWN, node.id().value());
+    Duration since = state.memory().age(DownTimes.DOWN, node.id().value());
     if (since.compareTo(policy.downGrace()) < 0) {
       return;
     }
@@ -209,7 +210,7 @@ public record NodeGarbageCollector(
     if (instance == null || instance.isTerminating()) {
       remove(state, node, id, inputs);
     } else if (node.state() == Node.State.DOWN
-        && state.memory().hasLasted(policy.downGrace(), DOWN, node.id().value())) {
+        && state.memory().hasLasted(policy.downGrace(), DownTimes.DOWN, node.id().value())) {
       report(
           node,
           Outcome.WAITING,

@@ -1,7 +1,7 @@
 package dev.apiarist.node.lifecycle;
 
-import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
@@ -10,8 +10,10 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.node.DownTimes;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.MissingNodes;
+import dev.apiarist.node.NodeFaults;
 import dev.apiarist.node.NodeLabels;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterClients;
@@ -114,8 +116,8 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
             .noneMatch(state::isMember)
         && Quorum.whyNotRemove(nodes, node, false, group.desired()).isEmpty()) {
       Optional<String> blocker =
-          new RemovalCheck(state.swarmState(), clients.now())
-              .blocker(node)
+          NodeFaults.rules(state, clients.now())
+              .whyStay(node, Purpose.MANAGER_WITHOUT_SUCCESSOR)
               .map(Blocker::describe)
               .or(() -> lastActiveManager(state, node))
               .or(() -> replicasOn(state, node));
@@ -180,7 +182,7 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
             .filter(node -> node.state() == Node.State.DOWN)
             .findFirst();
     Duration since =
-        down.map(node -> state.memory().age(NodeGarbageCollector.DOWN, node.id().value()))
+        down.map(node -> DownTimes.observe(node, state.memory()))
             .orElseGet(() -> state.memory().age(MissingNodes.SINCE, instance.id().value()));
     if (since.compareTo(policy.downGrace()) >= 0) {
       report(

@@ -1,10 +1,14 @@
 package dev.apiarist.node.lifecycle;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalRules;
+import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.GroupName;
+import dev.apiarist.node.DownTimes;
+import dev.apiarist.node.NodeFaults;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -43,24 +47,26 @@ final class NodeRepair {
   /** The groups of this pass do not show the terminations that it has requested. */
   private final Set<GroupName> repaired = new HashSet<>();
 
-  private @Nullable RemovalCheck check;
+  private @Nullable RemovalRules rules;
 
   NodeRepair(ClusterClients clients, NodeLifecyclePolicy policy, ClusterState state) {
     this.clients = clients;
     this.policy = policy;
     this.state = state;
-    this.outages = observeOutages();
+    this.outages = DownTimes.observe(state.groups(), state.nodes(), state.memory());
   }
 
   void replaceIfDue(Group group, InstanceId instance, Node node) {
-    Duration down = downTime(node);
+    Duration down = DownTimes.observe(node, state.memory());
     // Such a manager may be part of a second swarm, and the user has given it up.
     boolean isLeftOut = new LeftOutManagers(state.memory()).contains(instance);
     if (down.compareTo(policy.downGrace().plus(isLeftOut ? Duration.ZERO : REBOOT_TIME)) < 0) {
       return;
     }
     Optional<String> obstacle =
-        outage(group, down).filter(_ -> !isLeftOut).or(() -> obstacle(group, node, down));
+        isLeftOut
+            ? obstacle(group, node, down)
+            : whyWait(group, node, down).or(() -> obstacle(group, node, down));
     clients
         .journalWriter(DecisionKind.CONTROLLER)
         .recordOnce(
@@ -78,33 +84,13 @@ final class NodeRepair {
     }
   }
 
-  private Duration downTime(Node node) {
-    return state.memory().age(NodeGarbageCollector.DOWN, node.id().value());
-  }
-
-  /**
-   * Starts the time of every Down node, also of those in a lost zone, which EC2 cannot describe.
-   */
-  private DownTimes observeOutages() {
-    List<Node> members =
-        state.nodes().stream()
-            .filter(it -> it.instance().filter(state::isMember).isPresent())
-            .toList();
-    return DownTimes.of(members, this::downTime);
-  }
-
-  private Optional<String> outage(Group group, Duration down) {
-    Optional<String> outage = outages.outage(down);
-    if (outage.isEmpty()) {
-      return outage;
+  /** When the wait for the end of an outage is over, a group replaces one node at a time. */
+  private Optional<String> whyWait(Group group, Node node, Duration down) {
+    Optional<String> wait = rules().whyWait(node, Purpose.DEAD_NODE).map(RemovalRules.Wait::why);
+    if (wait.isPresent() || !isReplacing(group)) {
+      return wait;
     }
-    String what = outage.get();
-    if (down.compareTo(DownTimes.OUTAGE_TIMEOUT) < 0) {
-      return Optional.of(what + ", so the network or the managers may be at fault");
-    }
-    return isReplacing(group)
-        ? Optional.of(what + ", so its group replaces one at a time")
-        : Optional.empty();
+    return outages.outage(down).map(it -> it + ", so its group replaces one at a time");
   }
 
   /**
@@ -144,13 +130,13 @@ final class NodeRepair {
             : Optional.empty();
     return unsafe
         .or(() -> GroupCapacity.suspension(clients.groups(), group, "Terminate"))
-        .or(() -> check().blocker(node).map(RemovalCheck.Blocker::why));
+        .or(() -> rules().whyStay(node, Purpose.DEAD_NODE).map(RemovalCheck.Blocker::why));
   }
 
-  private RemovalCheck check() {
-    if (check == null) {
-      check = new RemovalCheck(state.swarmState(), clients.now());
+  private RemovalRules rules() {
+    if (rules == null) {
+      rules = NodeFaults.rules(state, clients.now());
     }
-    return check;
+    return rules;
   }
 }

@@ -4,6 +4,7 @@ import dev.apiarist.autoscaling.forecast.LeavingNodes;
 import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.plan.CapacityPlan.NodeRemoval;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.SwarmState;
@@ -11,12 +12,10 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.Removal.Cause;
-import dev.apiarist.cluster.change.RouterUpdate;
-import dev.apiarist.cluster.change.UnfinishedWork;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.node.GroupScaleDown;
-import dev.apiarist.node.MissingNodes;
+import dev.apiarist.node.NodeFaults;
 import dev.apiarist.node.RemovalOrder;
 import dev.apiarist.node.RemovalOrder.Candidate;
 import dev.apiarist.node.ScaleDownJournal;
@@ -41,9 +40,6 @@ import java.util.stream.Collectors;
 public record WorkerChooser(ClusterClients clients) {
   /** Limits the time of one change, so that its locks do not expire. */
   private static final int MAX_REMOVALS = 20;
-
-  /** An upgrade leaves a Down node alone for so long: it may only be cut off, or reboot. */
-  private static final Duration TIME_TO_RETURN = Duration.ofMinutes(15);
 
   /**
    * Starts to remove workers that a plan does not need, but not below the group's minimum. Does
@@ -110,7 +106,7 @@ public record WorkerChooser(ClusterClients clients) {
         locked -> {
           Group group = locked.group();
           int count = group.surplus() - group.leaving(state.nodes()).size();
-          return choose(state, locked, mayLeave, count, Cause.SURPLUS);
+          return choose(state, locked, mayLeave, count, Purpose.SURPLUS);
         });
   }
 
@@ -139,7 +135,7 @@ public record WorkerChooser(ClusterClients clients) {
       return false;
     }
     return exclusively(
-            state, size, count, locked -> choose(state, locked, which, count, Cause.SURPLUS))
+            state, size, count, locked -> choose(state, locked, which, count, Purpose.SURPLUS))
         .isEmpty();
   }
 
@@ -172,7 +168,7 @@ public record WorkerChooser(ClusterClients clients) {
   public Optional<Refusal> removeOutOfDate(
       ClusterState state, Group seen, Predicate<Group.Member> which, int count) {
     return exclusively(
-        state, seen, count, locked -> choose(state, locked, which, count, Cause.UPGRADE));
+        state, seen, count, locked -> choose(state, locked, which, count, Purpose.UPGRADE));
   }
 
   /** Starts to remove a worker that fails its tasks, if those that still run fit elsewhere. */
@@ -181,7 +177,8 @@ public record WorkerChooser(ClusterClients clients) {
         state,
         seen,
         1,
-        locked -> choose(state, locked, it -> node.isBoundTo(it.instance()), 1, Cause.UNNEEDED));
+        locked ->
+            choose(state, locked, it -> node.isBoundTo(it.instance()), 1, Purpose.FAILING_NODE));
   }
 
   /** Makes a choice under the locks, with the nodes as they are then. Returns a refusal. */
@@ -215,7 +212,8 @@ public record WorkerChooser(ClusterClients clients) {
       GroupCapacity.LockedGroup locked,
       Predicate<Group.Member> which,
       int count,
-      Cause cause) {
+      Purpose purpose) {
+    Cause cause = causeOf(purpose);
     SwarmState swarm = state.complete(state.swarm().state());
     List<Group.Member> members = locked.group().members().stream().filter(which).toList();
     RemovalOrder order =
@@ -227,40 +225,24 @@ public record WorkerChooser(ClusterClients clients) {
             state.usePolicy(),
             count,
             clients.now());
-    Map<NodeId, UnfinishedWork> runs = UnfinishedWork.distantRuns(swarm, clients.now());
-    Predicate<Node> mustWait =
+    Predicate<Node> wouldComeBack =
         it ->
-            it.state() == Node.State.UNKNOWN
-                || (cause.addsNodes() && mayReturn(it))
-                || runs.containsKey(it.id())
-                || LeavingNodes.wouldComeBack(
-                    it.isHeld() ? swarm.with(Node.Availability.ACTIVE, Node::isHeld) : swarm,
-                    it.id(),
-                    task -> !cause.addsNodes() || mayGet(it, task, swarm),
-                    clients.now());
+            LeavingNodes.wouldComeBack(
+                it.isHeld() ? swarm.with(Node.Availability.ACTIVE, Node::isHeld) : swarm,
+                it.id(),
+                task -> !cause.addsNodes() || mayGet(it, task, swarm),
+                clients.now());
     RemovalOrder.Choice choice =
         order.choose(
-            swarm,
+            NodeFaults.rules(state, swarm, clients.now()),
+            purpose,
             Math.min(count, MAX_REMOVALS),
-            clients.now(),
             (it, check) ->
-                it.node()
-                    .flatMap(
-                        cause.addsNodes() ? check::blockerAfterRuns : check::blockerWithoutNewNodes)
-                    .map(RemovalCheck.Blocker::why)
-                    .or(
-                        () ->
-                            it.node()
-                                .flatMap(node -> RouterUpdate.whyKeep(node, swarm, clients.now())))
-                    .or(() -> new MissingNodes(state.memory()).whyStay(it)),
-            (it, check) ->
-                (cause.addsNodes() || fits(it, check)) && it.node().filter(mustWait).isEmpty());
+                (cause.addsNodes() || fits(it, check))
+                    && it.node().filter(wouldComeBack).isEmpty());
     List<Candidate> chosen = choice.chosen();
     List<String> blocked = choice.blocked();
-    String why =
-        blocked.isEmpty()
-            ? state.awaitedRun(members).or(order::obstacle).orElse("it has no other worker")
-            : ScaleDownJournal.join(blocked);
+    String why = choice.whyFewer().or(order::obstacle).orElse("it has no other worker");
     if (chosen.isEmpty() && count > 0) {
       new ScaleDownJournal(clients.journals())
           .refuse(locked.group(), count, why, choice.concerns());
@@ -282,9 +264,13 @@ public record WorkerChooser(ClusterClients clients) {
             _ -> cause.addsNodes() ? blocked.size() == order.instances().size() : chosen.isEmpty());
   }
 
-  private boolean mayReturn(Node node) {
-    return node.state() == Node.State.DOWN
-        && node.updatedAt().filter(clients.now().minus(TIME_TO_RETURN)::isBefore).isPresent();
+  /** Returns the cause that the node's label will have. */
+  private static Cause causeOf(Purpose purpose) {
+    return switch (purpose) {
+      case SURPLUS -> Cause.SURPLUS;
+      case UPGRADE -> Cause.UPGRADE;
+      default -> Cause.UNNEEDED;
+    };
   }
 
   /** Tasks that are stuck hold up no upgrade. */

@@ -1,0 +1,296 @@
+package dev.apiarist.autoscaling.stay;
+
+import dev.apiarist.autoscaling.forecast.PlanningContext;
+import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.change.LastRouter;
+import dev.apiarist.cluster.change.RouterUpdate;
+import dev.apiarist.cluster.change.UnfinishedWork;
+import dev.apiarist.scheduler.SimulationRuns;
+import dev.apiarist.snapshot.ClusterSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a node may leave now. Every class that chooses a node asks here, and {@link
+ * Purpose} says what it may ignore. A node must <em>stay</em> until something changes, or it
+ * <em>waits</em> for something that ends by itself.
+ *
+ * <p>Whether the node's tasks fit elsewhere is a matter of plans. Pauses and windows are the matter
+ * of the {@code Gate}, and managers also need the consent of the {@code Quorum}.
+ */
+public final class RemovalRules {
+  /** A Down node may only be cut off, or reboot, for so long. */
+  private static final Duration TIME_TO_RETURN = Duration.ofMinutes(15);
+
+  private final PlanningContext context;
+  private final RemovalCheck check;
+  private final Faults faults;
+  private @Nullable Map<NodeId, UnfinishedWork> sleepingJobs;
+
+  /** What can keep a node. */
+  public enum Limit {
+    /** It is protected, or data or tasks would be lost with it. */
+    LOSS,
+    /** A scheduled job runs on it. */
+    RUN,
+    /** An earlier removal was rolled back, because tasks failed elsewhere. */
+    ROLLBACK,
+    /** A stopping task is finishing its work. */
+    LONG_JOB,
+    /** The other nodes have rejected its tasks. */
+    REJECTED,
+    /** An earlier removal was rolled back, because tasks lacked room. */
+    LACKED_ROOM,
+    /** Its instance is in service, but the swarm lacks the node. */
+    MISSING_NODE,
+    UNKNOWN_STATE,
+    RECENTLY_DOWN,
+    /** It is Down together with many others, so the fault is probably not its own. */
+    OUTAGE,
+    /** A drain would cancel the next run of a job that sleeps on it. */
+    SLEEPING_JOB,
+    LAST_ROUTER,
+    ROUTER_UPDATE;
+
+    static Limit of(Blocker.Kind kind) {
+      return switch (kind) {
+        case PROTECTED, DATA, NOT_RESTARTED, PINNED, FAILED_RELEASE -> LOSS;
+        case RUN -> RUN;
+        case ROLLBACK -> ROLLBACK;
+        case REJECTED -> REJECTED;
+      };
+    }
+  }
+
+  /** Why the node would leave. */
+  public enum Purpose {
+    /** A plan does not need it. */
+    UNNEEDED,
+    /** Its group is above its desired capacity or its maximum. */
+    SURPLUS,
+    /** It fails its tasks. */
+    FAILING_NODE,
+    /** It stays Down, and gets a replacement. */
+    DEAD_NODE,
+    /** It is an out-of-date worker. */
+    UPGRADE,
+    /** It is a manager, and another one has joined in its place. */
+    MANAGER,
+    /** It is a manager whose successor has yet to be launched. */
+    MANAGER_WITHOUT_SUCCESSOR,
+    TAKEOVER,
+    /** A person or a program has asked for fewer nodes, and expects the answer now. */
+    REQUEST;
+
+    /**
+     * A removal that pauses the node first waits for its runs then. One that adds nodes gives the
+     * tasks new room, and its drain waits for long jobs. A group that shrinks best loses a Down
+     * node. A manager never waits for long, because an even number of managers must not last.
+     */
+    private Set<Limit> ignoredLimits() {
+      return switch (this) {
+        case UNNEEDED -> Set.of(Limit.RUN);
+        case SURPLUS, FAILING_NODE ->
+            Set.of(Limit.RUN, Limit.REJECTED, Limit.RECENTLY_DOWN, Limit.OUTAGE);
+        case DEAD_NODE ->
+            Set.of(Limit.REJECTED, Limit.LACKED_ROOM, Limit.RECENTLY_DOWN, Limit.SLEEPING_JOB);
+        case UPGRADE ->
+            Set.of(Limit.RUN, Limit.LONG_JOB, Limit.REJECTED, Limit.LACKED_ROOM, Limit.OUTAGE);
+        case MANAGER ->
+            Set.of(
+                Limit.RUN,
+                Limit.LONG_JOB,
+                Limit.REJECTED,
+                Limit.LACKED_ROOM,
+                Limit.MISSING_NODE,
+                Limit.RECENTLY_DOWN,
+                Limit.OUTAGE,
+                Limit.SLEEPING_JOB);
+        case MANAGER_WITHOUT_SUCCESSOR ->
+            Set.of(Limit.LONG_JOB, Limit.REJECTED, Limit.LACKED_ROOM, Limit.SLEEPING_JOB);
+        case TAKEOVER -> Set.of(Limit.LONG_JOB, Limit.REJECTED, Limit.LACKED_ROOM);
+        case REQUEST ->
+            Set.of(
+                Limit.ROLLBACK,
+                Limit.REJECTED,
+                Limit.LACKED_ROOM,
+                Limit.UNKNOWN_STATE,
+                Limit.RECENTLY_DOWN,
+                Limit.OUTAGE,
+                Limit.SLEEPING_JOB,
+                Limit.ROUTER_UPDATE);
+      };
+    }
+
+    boolean heeds(Limit limit) {
+      return !ignoredLimits().contains(limit);
+    }
+
+    private <T> Optional<T> check(Limit limit, Supplier<Optional<T>> reason) {
+      return heeds(limit) ? reason.get() : Optional.empty();
+    }
+  }
+
+  /** What the controller remembers about nodes that do not work. */
+  public interface Faults {
+    /** For those who choose only working nodes, such as plans. */
+    Faults NONE =
+        new Faults() {
+          @Override
+          public Optional<String> whyMissing(InstanceId instance) {
+            return Optional.empty();
+          }
+
+          @Override
+          public Optional<String> outageOf(Node down) {
+            return Optional.empty();
+          }
+        };
+
+    /** Describes the {@link Limit#MISSING_NODE} of an instance that has no node. */
+    Optional<String> whyMissing(InstanceId instance);
+
+    /** Describes the {@link Limit#OUTAGE} of a Down node. */
+    Optional<String> outageOf(Node down);
+  }
+
+  /**
+   * What a node waits for.
+   *
+   * @param why a clause that calls the node "it"
+   * @param until when the wait ends, if that is known
+   */
+  public record Wait(Limit limit, String why, Optional<Instant> until) {
+    /** Returns a sentence about the node. */
+    public String describe(Node node) {
+      String help = limit == Limit.SLEEPING_JOB ? ": see docs/rules.md#sleeping-jobs" : "";
+      return node.name() + " waits, because " + why + help;
+    }
+  }
+
+  public RemovalRules(SwarmState swarm, Faults faults, Instant now) {
+    this(PlanningContext.of(swarm, now), faults);
+  }
+
+  /**
+   * For nodes that Apiarist did not launch: see {@link RemovalCheck#RemovalCheck(ClusterSnapshot)}.
+   */
+  public RemovalRules(ClusterSnapshot snapshot) {
+    this(new PlanningContext(snapshot, SimulationRuns.DEFAULT), Faults.NONE);
+  }
+
+  public RemovalRules(PlanningContext context, Faults faults) {
+    this.context = context;
+    this.check = new RemovalCheck(context);
+    this.faults = faults;
+  }
+
+  /** Returns the rules for the next node, after this one has been chosen. */
+  public RemovalRules after(NodeId chosen) {
+    SwarmState rest = context.observed.with(Node.Availability.PAUSE, it -> it.id().equals(chosen));
+    return new RemovalRules(rest, faults, context.now);
+  }
+
+  public SwarmState swarm() {
+    return context.observed;
+  }
+
+  /** Returns the facts on which the answers rest. */
+  public RemovalCheck check() {
+    return check;
+  }
+
+  /** Returns all reasons why a node must stay, the gravest first. */
+  public List<Blocker> reasonsToStay(Node node, Purpose purpose) {
+    EvictionBlockers blockers = check.evictionBlockers();
+    List<Blocker> reasons = new ArrayList<>(blockers.all(node));
+    reasons.removeIf(it -> !purpose.heeds(Limit.of(it.kind())));
+    purpose.check(Limit.LONG_JOB, () -> blockers.longJob(node)).ifPresent(reasons::add);
+    purpose.check(Limit.REJECTED, () -> blockers.rejected(node)).ifPresent(reasons::add);
+    purpose.check(Limit.LACKED_ROOM, () -> blockers.lackedRoom(node)).ifPresent(reasons::add);
+    return reasons;
+  }
+
+  /** Returns the gravest reason why a node must stay. */
+  public Optional<Blocker> whyStay(Node node, Purpose purpose) {
+    return reasonsToStay(node, purpose).stream().findFirst();
+  }
+
+  /** Returns why an instance must stay, which may have no node. */
+  public Optional<String> whyStay(InstanceId instance, Optional<Node> node, Purpose purpose) {
+    return node.isPresent()
+        ? whyStay(node.get(), purpose).map(Blocker::why)
+        : purpose.check(Limit.MISSING_NODE, () -> faults.whyMissing(instance));
+  }
+
+  /** Returns all that a node waits for, apart from its reasons to stay. */
+  public List<Wait> waits(Node node, Purpose purpose) {
+    List<Wait> waits = new ArrayList<>();
+    for (Limit limit : Limit.values()) {
+      purpose.check(limit, () -> waitFor(limit, node)).ifPresent(waits::add);
+    }
+    return waits;
+  }
+
+  /** Returns the first of the {@link #waits}. */
+  public Optional<Wait> whyWait(Node node, Purpose purpose) {
+    return waits(node, purpose).stream().findFirst();
+  }
+
+  /** Returns what one limit would let a node wait for, whatever the purpose is. */
+  public Optional<Wait> waitFor(Limit limit, Node node) {
+    return switch (limit) {
+      case LOSS, RUN, ROLLBACK, LONG_JOB, REJECTED, LACKED_ROOM, MISSING_NODE -> Optional.empty();
+      case UNKNOWN_STATE -> withoutEnd(limit, unknownState(node));
+      case RECENTLY_DOWN -> withoutEnd(limit, recentFailure(node));
+      case OUTAGE ->
+          withoutEnd(
+              limit, EvictionBlockers.isDown(node) ? faults.outageOf(node) : Optional.empty());
+      case SLEEPING_JOB -> sleepingJob(node);
+      case LAST_ROUTER -> withoutEnd(limit, LastRouter.whyKeep(node));
+      case ROUTER_UPDATE ->
+          withoutEnd(limit, RouterUpdate.whyKeep(node, context.observed, context.now));
+    };
+  }
+
+  private static Optional<Wait> withoutEnd(Limit limit, Optional<String> why) {
+    return why.map(it -> new Wait(limit, it, Optional.empty()));
+  }
+
+  private static Optional<String> unknownState(Node node) {
+    return node.state() == Node.State.UNKNOWN
+        ? Optional.of("the state of its node is unknown")
+        : Optional.empty();
+  }
+
+  private Optional<String> recentFailure(Node node) {
+    Instant recently = context.now.minus(TIME_TO_RETURN);
+    return EvictionBlockers.isDown(node) && node.updatedAt().filter(recently::isBefore).isPresent()
+        ? Optional.of("it has only just gone Down, and may return")
+        : Optional.empty();
+  }
+
+  private Optional<Wait> sleepingJob(Node node) {
+    if (sleepingJobs == null) {
+      sleepingJobs = UnfinishedWork.distantRuns(context.observed, context.now);
+    }
+    return Optional.ofNullable(sleepingJobs.get(node.id()))
+        .map(
+            it ->
+                new Wait(
+                    Limit.SLEEPING_JOB,
+                    it.describe(),
+                    Optional.of(it.until().minus(UnfinishedWork.LEAD))));
+  }
+}
