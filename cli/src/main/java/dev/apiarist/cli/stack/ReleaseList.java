@@ -12,25 +12,27 @@ import java.util.stream.Stream;
 
 /** The output of {@code stack releases}. */
 record ReleaseList(History history) {
-  String text() {
-    String table =
-        Table.of(
+  /** Returns the header and a row for each release. Scripts parse them. */
+  String table() {
+    return Table.of(
             List.of("RELEASE", "TIME", "AUTHOR", "STATE", "IMAGES"),
-            history.releases().stream().map(this::row).toList());
-    String causes =
-        history.releases().stream()
-            .flatMap(it -> it.describeFailure().stream())
-            .collect(Collectors.joining("\n"));
-    return (table + causes).stripTrailing()
-        + history
+            history.releases().stream().map(this::row).toList())
+        .stripTrailing();
+  }
+
+  /** Returns why releases have failed, and whether the last command is incomplete. */
+  List<String> notes() {
+    Stream<String> causes =
+        history.releases().stream().flatMap(it -> it.describeFailure().stream());
+    Optional<String> unfinished =
+        history
             .unfinished()
             .flatMap(history::find)
             .map(
                 it ->
-                    "\n\nThe last deployment or rollback is incomplete. A rollback leads to release "
-                        + it.number()
-                        + ".")
-            .orElse("");
+                    "The last deployment or rollback is incomplete. A rollback leads to release %d."
+                        .formatted(it.number()));
+    return Stream.concat(causes, unfinished.stream()).toList();
   }
 
   private List<String> row(Release release) {

@@ -245,7 +245,9 @@ public final class StackCommands {
           throw new CommandException(
               "no release of " + target.stack + " is saved. ./apiarist stack deploy saves them");
         }
-        System.out.println(new ReleaseList(history).text());
+        ReleaseList list = new ReleaseList(history);
+        System.out.println(list.table());
+        list.notes().forEach(System.err::println);
         return 0;
       }
     }

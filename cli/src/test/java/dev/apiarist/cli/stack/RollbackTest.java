@@ -21,7 +21,7 @@ class RollbackTest extends StackScenario {
     assertThat(stack.running()).containsExactly("web:1");
     rollBack("--to=2");
     assertThat(stack.running()).containsExactly("web:2");
-    assertThat(new ReleaseList(new Releases(swarm()).read()).text())
+    assertThat(new ReleaseList(new Releases(swarm()).read()).table())
         .containsSubsequence(
             "withdrawn", "web:4", "failed", "web:3", "current", "web:2", "succeeded", "web:1");
   }
@@ -179,7 +179,7 @@ class RollbackTest extends StackScenario {
     assertThat(failToDeploy("web:2 crashes")).contains("the log of");
     failToDeploy("web:3", "--check=hunter2");
 
-    assertThat(new ReleaseList(new Releases(swarm()).read()).text())
+    assertThat(notesOfTheList())
         .contains(
             "Release 2 has failed: shop_web: a task has failed: non-zero exit (1)",
             "Release 3 has failed: the check: it has exited with status 1")
@@ -245,7 +245,7 @@ class RollbackTest extends StackScenario {
 
     failToDeploy("cache:2", "proxy:2 needs=web delay=1", "web:2 starts=9 crashes=3");
 
-    assertThat(new ReleaseList(new Releases(swarm()).read()).text())
+    assertThat(notesOfTheList())
         .contains("shop_proxy: a task has failed", "shop_web: a task has failed")
         .doesNotContain("shop_cache");
   }
@@ -267,5 +267,9 @@ class RollbackTest extends StackScenario {
     stack.pass(60);
 
     assertThat(failToDeploy("db:2 crashes")).contains("it only runs sleep");
+  }
+
+  private String notesOfTheList() {
+    return String.join("\n", new ReleaseList(new Releases(swarm()).read()).notes());
   }
 }

@@ -95,30 +95,43 @@ class SavedReleasesTest {
 
   @Test
   void theReleasesAreListed() throws IOException {
-    assertThat(run(saved("releases.json"), "releases"))
+    Command.Result list = run(saved("releases.json"), "releases");
+
+    assertThat(list.required("stack"))
         .containsPattern("1 +2026-12-31T13:36:43Z +unknown .*shop:1")
-        .containsPattern("2 +2026-12-31T13:37:00Z +unknown .*shop:2")
-        .contains("A rollback leads to release 2.");
+        .containsPattern("2 +2026-12-31T13:37:00Z +unknown .*shop:2");
+    assertThat(list.error()).contains("A rollback leads to release 2.");
+  }
+
+  /** Scripts parse the rows. */
+  @Test
+  void onlyTheTableIsOnStandardOutput() throws IOException {
+    Command.Result list = run(Json.objectAt(SavedFormats.V6.json("releases.json")), "releases");
+
+    assertThat(list.required("stack").lines())
+        .map(it -> it.split(" ", 2)[0])
+        .containsExactly("RELEASE", "4", "3", "2", "1");
+    assertThat(list.error())
+        .contains("Release 4 has failed: shop_web: a task", "A rollback leads to release 3.");
   }
 
   private String planRollback(Object swarm) throws IOException {
-    return run(swarm, "rollback", "--dry-run");
+    return run(swarm, "rollback", "--dry-run").required("stack");
   }
 
   /** Runs a command against an engine that has the saved answers. */
-  private String run(Object swarm, String... arguments) throws IOException {
+  private Command.Result run(Object swarm, String... arguments) throws IOException {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     HttpServer engine = HttpServer.create(address, 0, "/", it -> answer(it, swarm));
     engine.start();
     try {
       String host = "tcp://127.0.0.1:" + engine.getAddress().getPort();
       return Command.run(
-              Duration.ofMinutes(2),
-              Map.of("DOCKER_HOST", host, "DOCKER_CONFIG", folder.toString()),
-              Stream.of(CliProcess.command("stack"), List.of(arguments), List.of("shop"))
-                  .flatMap(List::stream)
-                  .toList())
-          .required("stack");
+          Duration.ofMinutes(2),
+          Map.of("DOCKER_HOST", host, "DOCKER_CONFIG", folder.toString()),
+          Stream.of(CliProcess.command("stack"), List.of(arguments), List.of("shop"))
+              .flatMap(List::stream)
+              .toList());
     } finally {
       engine.stop(0);
     }
