@@ -23,6 +23,35 @@ class DeploymentTest extends StackScenario {
   private static final String SLOW = " volume=data on=a health starts=60";
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          replicas=2                                | 2 | To keep them, set the label apiarist.scaleMax to 3 or more
+          replicas=2 label=com.df.scaleMax=2        | 2 | To keep them, set the label apiarist.scaleMax to 3 or more
+          replicas=2 label=apiarist.autoscale=false | 2 | The label apiarist.autoscale makes each deployment apply the number in the stack file
+          replicas=0 label=apiarist.scaleMin=1      | 0 | The stack file switches the service off
+          """)
+  void thePlanSaysWhenItLowersReplicas(String words, int replicas, String advice) {
+    deploy("web:1 replicas=2");
+    stack.scaleByHand("web", 3);
+
+    assertThat(deploy("web:1 " + words))
+        .contains("warning: shop_web: its replicas will go from 3 to " + replicas + ". " + advice);
+    assertThat(stack.running()).hasSize(replicas);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"replicas=2 label=apiarist.scaleMax=3, 3", "replicas=3, 3", "replicas=4, 4"})
+  void thePlanDoesNotWarnOfReplicasThatStay(String words, int replicas) {
+    deploy("web:1 replicas=2");
+    stack.scaleByHand("web", 3);
+
+    assertThat(deploy("web:2 " + words)).doesNotContain("warning");
+    assertThat(stack.running()).hasSize(replicas);
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {"depends_on=db", "", "failure_action=rollback", "attempts=2", "start-first"})
   void aSlowDatabaseFailsNoRelease(String words) {

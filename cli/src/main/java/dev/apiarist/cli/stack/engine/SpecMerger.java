@@ -39,8 +39,19 @@ public record SpecMerger(ServiceDefaults scaling) {
     return changes(one, LiveService.imagined(other)).isEmpty();
   }
 
+  /** Says that a write would lower the replicas, and which label keeps them. Otherwise empty. */
+  public Optional<String> describeLostReplicas(Spec wanted, LiveService live) {
+    int now = live.service().replicas().orElse(0);
+    Replicas next = replicas(wanted.service(), Optional.of(live.service()));
+    if (wanted.service().mode() != Service.Mode.REPLICATED || next.count() >= now) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "its replicas will go from %d to %d. %s".formatted(now, next.count(), next.advice()));
+  }
+
   private Spec scaled(Spec wanted, Optional<Service> present) {
-    int replicas = replicas(wanted.service(), present);
+    int replicas = replicas(wanted.service(), present).count();
     Optional<Surge> surge =
         present
             .flatMap(Service::surge)
@@ -61,22 +72,41 @@ public record SpecMerger(ServiceDefaults scaling) {
             });
   }
 
-  private int replicas(Service target, Optional<Service> present) {
+  /**
+   * The replicas that a write gives a service.
+   *
+   * @param advice a sentence for the user if the service has more now
+   */
+  private record Replicas(int count, String advice) {}
+
+  private Replicas replicas(Service target, Optional<Service> present) {
     if (target.isScheduled()) {
-      return present.filter(Service::isScheduled).map(it -> it.replicas().orElse(0)).orElse(0);
+      int running =
+          present.filter(Service::isScheduled).map(it -> it.replicas().orElse(0)).orElse(0);
+      return new Replicas(running, "A scheduled job has a replica only during its runs");
+    }
+    int written = target.replicas().orElse(1);
+    if (!target.isOn("autoscale", true)) {
+      return new Replicas(
+          written,
+          "The label %s makes each deployment apply the number in the stack file"
+              .formatted(target.labelKey("autoscale")));
     }
     ScalingLabels labels = scaling.labelsOf(target);
-    int written = target.replicas().orElse(1);
     int min = labels.min().orElse(0);
     // Without replicas, a service that cannot scale to zero is switched off.
-    boolean hasBounds = labels.min().isPresent() || labels.max().isPresent();
-    if (!hasBounds || !target.isOn("autoscale", true) || (written == 0 && min > 0)) {
-      return written;
+    if (written == 0 && min > 0) {
+      return new Replicas(0, "The stack file switches the service off");
     }
     int now = present.map(it -> it.replicas().orElse(written)).orElse(written);
+    String advice = "To keep them, set the label apiarist.scaleMax to %d or more".formatted(now);
+    if (labels.min().isEmpty() && labels.max().isEmpty()) {
+      return new Replicas(written, advice);
+    }
     // Nothing would start it again.
     int kept = now == 0 && labels.min().isEmpty() ? written : now;
-    return Math.min(Math.max(kept, min), labels.max().orElse(Integer.MAX_VALUE));
+    return new Replicas(
+        Math.min(Math.max(kept, min), labels.max().orElse(Integer.MAX_VALUE)), advice);
   }
 
   private static void addJobDefaults(Map<String, @Nullable Object> spec) {

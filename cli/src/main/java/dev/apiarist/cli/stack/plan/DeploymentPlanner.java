@@ -89,6 +89,10 @@ public final class DeploymentPlanner {
     refuse(wanted, SpecChecks.refusalOfLabels(wanted.spec()));
     refuse(wanted, Routes.loss(wanted.spec(), situation));
     new SpecChecks(situation).warnings(wanted.spec()).forEach(warnings::add);
+    situation
+        .live(wanted.spec())
+        .flatMap(live -> situation.merger().describeLostReplicas(wanted.spec(), live))
+        .ifPresent(it -> warnings.add(wanted.name() + ": " + it));
     unplanned.put(wanted.name(), new InheritedJobs(situation, warnings::add).keepSecrets(wanted));
   }
 
