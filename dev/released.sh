@@ -2,7 +2,7 @@
 # released.sh [COMMIT]: builds the last release, or this commit, from git. Prints its folder.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-readonly LAST_RELEASE=0cefc2b01e67a9165dfdd7c2f99580fbe8b7b53e # 0.5
+readonly LAST_RELEASE=165a96e6ded359d6e3256925f846266c7c3e46f9 # 0.6
 
 if ! commit="$(git rev-parse --quiet --verify --short=8 "${1:-$LAST_RELEASE}^{commit}")"; then
   echo "This clone lacks the commit ${1:-$LAST_RELEASE}. If it is shallow, run: git fetch --unshallow" >&2
