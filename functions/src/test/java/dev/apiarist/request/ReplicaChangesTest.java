@@ -1,0 +1,192 @@
+package dev.apiarist.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.StackDeployment;
+import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.fake.TestWebhook;
+import dev.apiarist.fake.TestWebhook.Answer;
+import dev.apiarist.json.Json;
+import dev.apiarist.store.PauseParameter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What calls, alerts and alarms get from each guard of scaling by labels. */
+class ReplicaChangesTest {
+  enum Sender {
+    CALL,
+    ALERT,
+    ALARM
+  }
+
+  private final TestWebhook bench = TestWebhook.standard();
+  private final ServiceId app;
+
+  ReplicaChangesTest() {
+    bench.joinWorkers("web");
+    bench.rememberManagers();
+    app = bench.swarm.createService("app", 0, Map.of(), List.of());
+  }
+
+  @Nested
+  class AnyService {
+    AnyService() {
+      scale(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void startsFromZero(Sender sender) {
+      scale(0);
+
+      assertThat(up(sender, 2)).isEqualTo("OK: Scaling app from 0 to 2 replicas (min: 1, max: 5)");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void isHeldByItsLabel(Sender sender) {
+      label("apiarist.autoscale", "false");
+
+      assertThat(List.of(up(sender, 1), down(sender)))
+          .allMatch(it -> it.contains("its label apiarist.autoscale holds its replicas"));
+      assertThat(replicas()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void waitsForItsUpdate(Sender sender) {
+      bench.swarm.setUpdateStatus(app, Service.UpdateStatus.IN_PROGRESS);
+
+      assertThat(List.of(up(sender, 1), down(sender))).allMatch(it -> it.contains("in progress"));
+      assertThat(replicas()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyGrowsDuringAPause(Sender sender) {
+      PauseParameter.write(bench.parameters, new Pause("alice", Optional.empty()));
+
+      assertThat(down(sender)).endsWith("paused by alice until ./apiarist resume");
+      assertThat(up(sender, 1)).contains("Scaling app from 3 to 4");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void coolsDown(Sender sender) {
+      bench.services = TestWebhook.services(Duration.ofHours(1), Duration.ZERO, Duration.ZERO);
+      up(sender, 1);
+
+      assertThat(up(sender, 1)).contains("it cools down until");
+      assertThat(replicas()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void isScaledWhileItsStackIsDeployed(Sender sender) {
+      label(StackDeployment.NAMESPACE, "shop");
+      bench.swarm.lockStack("shop", bench.clock.instant().plus(Duration.ofHours(1)));
+
+      assertThat(down(sender)).contains("Scaling app from 3 to 2");
+      assertThat(up(sender, 1)).contains("Scaling app from 2 to 3");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void keepsTheAdditionalTasksOfItsSurge(Sender sender) {
+      bench.swarm.beginSurge(service(), 2, bench.clock.instant().plus(Surge.TIMEOUT));
+
+      down(sender);
+
+      assertThat(replicas()).isEqualTo(2);
+      assertThat(service().tasks()).hasValue(4);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void isScaledRightAfterAChangeOfLeader(Sender sender) {
+      bench.swarm.changeLeader(bench.swarm.nodes().get(1).id());
+
+      assertThat(down(sender)).contains("Scaling app from 3 to 2");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void isNotRepeatedIfItIsAOneOffCommand(Sender sender) {
+      scale(1);
+      bench.swarm.change(app, it -> it.restarts(Service.RestartPolicy.NEVER));
+      label("apiarist.runUntil", "2100-01-01T00:00:00Z");
+
+      assertThat(up(sender, 1)).contains("is a one-off command");
+      assertThat(replicas()).isOne();
+    }
+  }
+
+  private String up(Sender sender, int by) {
+    return send(sender, "up", by);
+  }
+
+  private String down(Sender sender) {
+    return send(sender, "down", 1);
+  }
+
+  /** Each request comes a minute later, and is a new one. */
+  private String send(Sender sender, String direction, int by) {
+    bench.clock.advance(Duration.ofMinutes(1));
+    String now = bench.clock.instant().toString();
+    String fields = "service=app&scale=%s&by=%d".formatted(direction, by);
+    Answer answer =
+        switch (sender) {
+          case CALL -> bench.post("/v1/scale-service?" + fields);
+          case ALERT -> bench.post("/v1/scale-service?" + fields, alert(now));
+          case ALARM -> bench.sendRaw(alarm(fields.replace('&', ' '), now));
+        };
+    return answer.summary();
+  }
+
+  private static String alert(String now) {
+    return """
+        {"version": "4", "groupKey": "g", "status": "firing",
+         "alerts": [{"status": "firing", "startsAt": "%s", "fingerprint": "a"}]}"""
+        .formatted(now);
+  }
+
+  private static String alarm(String fields, String now) {
+    return Json.write(
+        Json.object(
+            "source",
+            "aws.cloudwatch",
+            "alarmArn",
+            "arn:aws:cloudwatch:eu-west-1:123456789012:alarm:load",
+            "alarmData",
+            Json.object(
+                "alarmName", "load",
+                "state", Map.of("value", "ALARM", "timestamp", now),
+                "configuration", Map.of("description", "apiarist: type=service " + fields))));
+  }
+
+  private void label(String key, String value) {
+    bench.swarm.change(app, it -> it.labels(Map.of(key, value)));
+  }
+
+  /** As its user does with Docker's command. */
+  private void scale(int replicas) {
+    bench.swarm.scale(app, replicas);
+    bench.swarm.settle();
+  }
+
+  private Service service() {
+    return bench.swarm.service(app);
+  }
+
+  private int replicas() {
+    return service().replicas().orElseThrow();
+  }
+}
