@@ -86,7 +86,7 @@ public record ControllerFunction(
       Supplier<RegistryLogin> registryLogin) {
     NodeLifecyclePolicy policy = NodeLifecyclePolicy.read(settings);
     CapacitySettings capacitySettings = EnvironmentVariables.capacity(settings);
-    MinimumReplicas minimum = new MinimumReplicas(clients.journals(), services(settings));
+    MinimumReplicas minimum = new MinimumReplicas(clients, services(settings));
     GroupAutoscaler autoscaler =
         new GroupAutoscaler(
             clients, new ClusterObserver(clients, capacitySettings, policy.tagLabels()));

@@ -1,10 +1,12 @@
 package dev.apiarist.request;
 
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.load.ScalingLabels;
-import dev.apiarist.cluster.port.EngineCompatibility;
+import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
+import dev.apiarist.request.ReplicaChanges.Limit;
+import dev.apiarist.request.ReplicaChanges.Purpose;
+import dev.apiarist.request.ReplicaChanges.Refusal;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.JournalWriter;
@@ -21,7 +23,7 @@ import java.util.OptionalInt;
  *
  * @param rules the defaults for services; their minimum does not count here
  */
-public record MinimumReplicas(JournalWriter.Factory journals, ScalingPolicy.ServiceDefaults rules) {
+public record MinimumReplicas(ClusterClients clients, ScalingPolicy.ServiceDefaults rules) {
   public MinimumReplicas {
     rules =
         new ScalingPolicy.ServiceDefaults(
@@ -37,31 +39,37 @@ public record MinimumReplicas(JournalWriter.Factory journals, ScalingPolicy.Serv
   }
 
   private void raise(ClusterState state, Service service) {
-    JournalWriter journal = journals.writer(DecisionKind.SCALE_SERVICE);
-    Optional<String> refusal = EngineCompatibility.whyNoEdits(state.nodes());
-    if (refusal.isPresent()) {
-      String why = "it stays below the minimum in its labels: " + refusal.get();
-      journal.recordOnce(Subject.of(service), Outcome.WAITING, why, Map.of(), Duration.ofHours(1));
-      return;
-    }
+    JournalWriter journal = clients.journalWriter(DecisionKind.SCALE_SERVICE);
+    ReplicaChanges changes = ReplicaChanges.inPass(clients, state, rules);
     int from = service.replicas().orElseThrow();
     int to = missing(service).orElseThrow();
-    String what =
-        "it is scaled from %d to %d replicas, the minimum in its labels".formatted(from, to);
-    journal.record(Subject.of(service), Outcome.DONE, what, Map.of("from", from, "to", to));
-    state.swarm().changeReplicas(service.id().value(), this::missing);
+    Optional<Refusal> refusal = changes.whyNot(service, to, Purpose.MINIMUM);
+    if (refusal.isEmpty()) {
+      String what =
+          "it is scaled from %d to %d replicas, the minimum in its labels".formatted(from, to);
+      journal.record(Subject.of(service), Outcome.DONE, what, Map.of("from", from, "to", to));
+      state.swarm().changeReplicas(service.id().value(), now -> allowed(changes, now));
+    } else if (refusal.get().limit() == Limit.OLDER_MANAGERS) {
+      String why = "it stays below the minimum in its labels: " + refusal.get().why();
+      journal.recordOnce(Subject.of(service), Outcome.WAITING, why, Map.of(), Duration.ofHours(1));
+    }
+  }
+
+  /** Decides again, because the service may have changed since the pass read it. */
+  private OptionalInt allowed(ReplicaChanges changes, Service now) {
+    return missing(now).stream()
+        .filter(to -> changes.whyNot(now, to, Purpose.MINIMUM).isEmpty())
+        .findFirst();
   }
 
   /** Returns the minimum of a service that has fewer replicas; empty when nothing is to be done. */
   private OptionalInt missing(Service service) {
     ScalingPolicy policy = ScalingPolicy.ofService(service, rules);
     int replicas = service.replicas().orElse(0);
-    return service.mode() == Service.Mode.REPLICATED
-            && !service.isUpdating()
+    return ReplicaChanges.whyNever(service, service.name()).isEmpty()
             && replicas > 0
             && replicas < policy.min()
             && policy.min() <= policy.max()
-            && ScalingLabels.whyHeld(service).isEmpty()
         ? OptionalInt.of(policy.min())
         : OptionalInt.empty();
   }

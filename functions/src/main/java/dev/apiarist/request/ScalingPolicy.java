@@ -112,27 +112,8 @@ public record ScalingPolicy(int min, int max, int upBy, int downBy, List<String>
         : atBound("worker nodes are", "nodes", direction, desired, lowest, highest);
   }
 
-  /** A service with an unfinished update is not scaled: a new update would restart it. */
-  public ScaleResult decide(Service service, ScaleRequest.Replicas request) {
-    if (service.isOneOff()) {
-      return ScaleResult.of(
-          Kind.REFUSED, service.name() + " is a one-off command, and cannot be scaled");
-    }
-    return switch (service.mode()) {
-      case GLOBAL ->
-          ScaleResult.of(
-              Kind.REFUSED, request.service() + " is a global service (can not be scaled)");
-      case REPLICATED_JOB, GLOBAL_JOB ->
-          ScaleResult.of(
-              Kind.UNSUPPORTED, "Unable to recognize service model for: " + service.name());
-      case REPLICATED ->
-          service.replicas().isEmpty()
-              ? ScaleResult.of(Kind.UNSUPPORTED, service.name() + " does not have a replicas value")
-              : decide(service, service.replicas().getAsInt(), request);
-    };
-  }
-
-  private ScaleResult decide(Service service, int replicas, ScaleRequest.Replicas request) {
+  /** Applies only the bounds and the step. {@link ReplicaChanges} has all other limits. */
+  ScaleResult decide(int replicas, ScaleRequest.Replicas request) {
     String name = request.service();
     if (min > max) {
       return ScaleResult.of(
@@ -157,21 +138,9 @@ public record ScalingPolicy(int min, int max, int upBy, int downBy, List<String>
               .formatted(name, replicas, direction.word()));
     }
     OptionalInt to = target(replicas, step, min, max, direction);
-    if (to.isEmpty()) {
-      return atBound(name + " is", "replicas", direction, replicas, min, max);
-    }
-    Optional<String> held = ScalingLabels.whyHeld(service);
-    if (held.isPresent()) {
-      return refused(name, new Size(replicas, to.getAsInt()), held.get());
-    }
-    Optional<String> unfinishedUpdate = service.updateStatus().unfinishedReason();
-    // The controller has checked the tasks: it asks only if the update has none left to replace.
-    boolean isChecked =
-        request.origin().source() == ScaleRequest.Source.LABELS
-            && service.updateStatus() == Service.UpdateStatus.PAUSED;
-    return unfinishedUpdate.isPresent() && !isChecked
-        ? refused(name, new Size(replicas, to.getAsInt()), unfinishedUpdate.get())
-        : replicasChanged(name, replicas, to.getAsInt());
+    return to.isPresent()
+        ? replicasChanged(name, replicas, to.getAsInt())
+        : atBound(name + " is", "replicas", direction, replicas, min, max);
   }
 
   private int step(Direction direction) {

@@ -4,10 +4,11 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.MutualExclusion;
+import dev.apiarist.request.ReplicaChanges.Purpose;
+import dev.apiarist.request.ReplicaChanges.Refusal;
 import dev.apiarist.request.ScaleRequest.Direction;
 import dev.apiarist.service.PendingRollout;
 import dev.apiarist.store.DecisionKind;
@@ -50,12 +51,11 @@ public record ServiceScaler(
    * change is written to the journal, because the controller asks again every minute. The message
    * of a refusal is only its reason.
    *
-   * @param earlier the replicas before a deployment took some away. No cool-down delays them
    * @param loadInputs further inputs of the journal entry
    * @throws DependencyException if the service cannot be locked or changed
    */
-  public ScaleResult scaleByLabels(
-      Service seen, int to, int earlier, String reason, Map<String, String> loadInputs) {
+  public ScaleResult scaleByLabels(ByLabels decision, int to, Map<String, String> loadInputs) {
+    Service seen = decision.seen();
     ScaleRequest.Replicas request =
         new ScaleRequest.Replicas(
             new ScaleRequest.Origin(
@@ -68,7 +68,7 @@ public record ServiceScaler(
             to > seen.replicas().orElse(0) ? Direction.UP : Direction.DOWN,
             OptionalLong.empty(),
             OptionalLong.of(to));
-    Optional<ByLabels> labels = Optional.of(new ByLabels(seen.version(), earlier, reason));
+    Optional<ByLabels> labels = Optional.of(decision);
     Map<String, String> inputs = request.inputs();
     inputs.putAll(loadInputs);
     return new MutualExclusion(clients.leases(), clients.locks(), clients.clock(), journal::warn)
@@ -78,8 +78,13 @@ public record ServiceScaler(
             lock -> new Attempt(request, labels, lock).scale(DecisionKind.SCALE_SERVICE, inputs));
   }
 
-  /** A decision of the controller, for this version of the service. */
-  private record ByLabels(long version, int earlier, String reason) {}
+  /**
+   * A decision of the controller, for this version of a service.
+   *
+   * @param changes answers with the tasks that were read together with the service
+   * @param earlier the replicas before a deployment took some away. No cool-down delays them
+   */
+  public record ByLabels(Service seen, ReplicaChanges changes, int earlier, String reason) {}
 
   /** Describes why a service cannot be read. Docker Scaler returns Docker's own message. */
   public static String describeFailure(DependencyException failed, String service) {
@@ -108,7 +113,7 @@ public record ServiceScaler(
     private @Nullable ScaleResult result;
     private ScalingHistory.@Nullable Change change;
     private @Nullable ServiceId service;
-    private Optional<Pause> pause = Optional.empty();
+    private @Nullable ReplicaChanges changes;
 
     Attempt(
         ScaleRequest.Replicas request,
@@ -128,7 +133,11 @@ public record ServiceScaler(
                 .directory()
                 .callWithPause(
                     (swarm, stored) -> {
-                      pause = stored;
+                      changes =
+                          byLabels
+                              .map(ByLabels::changes)
+                              .orElseGet(() -> ReplicaChanges.forRequest(clients, swarm, rules))
+                              .with(stored);
                       return swarm.changeReplicas(request.service(), this);
                     },
                     () -> service == null);
@@ -240,65 +249,58 @@ public record ServiceScaler(
     }
 
     private ScaleResult decide(Service now) {
-      if (byLabels.filter(it -> it.version() != now.version()).isPresent()) {
+      if (byLabels.filter(it -> it.seen().version() != now.version()).isPresent()) {
         return ScaleResult.of(ScaleResult.Kind.UNCHANGED, "it has just been changed");
       }
       ScalingPolicy policy = ScalingPolicy.ofService(now, rules);
-      ScaleResult decided = policy.decide(now, request);
-      if (decided.changed() && byLabels.isEmpty()) {
-        decided = notBelowTheLabels(now, policy, decided);
+      ScaleResult wanted =
+          ReplicaChanges.whyNever(now, request.service())
+              .orElseGet(() -> policy.decide(now.replicas().orElseThrow(), request));
+      if (wanted.size().isEmpty()) {
+        return wanted;
       }
-      if (decided.size().isEmpty()) {
-        return decided;
-      }
-      ScaleResult.Size size = decided.size().get();
+      ScaleResult.Size size = wanted.size().get();
       if (history.isHandled()) {
         return ScaleResult.of(
             ScaleResult.Kind.UNCHANGED,
             "Notification already handled: %s stays at %d replicas"
                 .formatted(now.name(), size.from()));
       }
-      boolean isDown = size.to() < size.from();
-      Optional<String> obstacle =
-          Pause.refusal(pause, clients.now())
-              .filter(_ -> isDown)
-              .or(() -> history.findObstacle(rules.windows(), Optional.empty()));
-      if (obstacle.isPresent()) {
-        int restored = Math.min(size.to(), byLabels.map(ByLabels::earlier).orElse(0));
-        if (restored <= size.from()) {
-          return byLabels.isPresent()
-              ? ScaleResult.of(ScaleResult.Kind.REFUSED, obstacle.get())
-              : ScalingPolicy.refused(request.service(), size, obstacle.get());
-        }
-        size = new ScaleResult.Size(size.from(), restored);
-        decided = policy.replicasChanged(request.service(), size.from(), restored);
+      Optional<Refusal> refusal = whyNot(now, size.to());
+      int to = refusal.map(Refusal::allowed).orElse(size.to());
+      if (to == size.from()) {
+        return refused(size, refusal.orElseThrow());
       }
-      change = history.begin(size.from(), size.to());
-      PendingRollout.of(now, size.to(), change.at(), change.at().toString())
-          .store(clients.leases());
+      change = history.begin(size.from(), to);
+      PendingRollout.of(now, to, change.at(), change.at().toString()).store(clients.leases());
+      String message = policy.replicasChanged(request.service(), size.from(), to).message();
       String reason = byLabels.map(it -> ": " + it.reason()).orElse("");
-      return ScaleResult.changed(size.from(), size.to(), decided.message() + reason);
+      return ScaleResult.changed(size.from(), to, message + reason);
     }
 
-    /** The controller would undo a request that takes replicas which the labels ask for. */
-    private ScaleResult notBelowTheLabels(Service now, ScalingPolicy policy, ScaleResult decided) {
-      ScaleResult.Size size = decided.size().orElseThrow();
-      if (size.to() > size.from() || !rules.labelsOf(now).scales()) {
-        return decided;
+    /** Revisions can be compared only within one read, so the controller's own read counts. */
+    private Optional<Refusal> whyNot(Service now, int to) {
+      ReplicaChanges limits = Objects.requireNonNull(changes);
+      Optional<String> coolDown = history.findObstacle(rules.windows(), Optional.empty());
+      if (coolDown.isPresent()) {
+        int restores = byLabels.map(ByLabels::earlier).orElse(0);
+        limits = limits.with(new ReplicaChanges.CoolDown(coolDown.get(), restores));
       }
-      ScalingRecord last =
-          clients
-              .memory()
-              .get(ScalingRecord.SCALING, now.id().value())
-              .filter(it -> it.isCurrent(clients.now()))
-              .orElse(ScalingRecord.NONE);
-      return last.needed() < size.from()
-          ? policy.replicasChanged(
-              request.service(), size.from(), Math.max(size.to(), last.needed()))
-          : ScaleResult.of(
-              ScaleResult.Kind.UNCHANGED,
-              "%s stays at %d replicas, because its labels ask for them: %s"
-                  .formatted(request.service(), size.from(), last.reason()));
+      Service service = byLabels.map(ByLabels::seen).orElse(now);
+      return limits.whyNot(service, to, Purpose.of(request.origin().source()));
+    }
+
+    private ScaleResult refused(ScaleResult.Size size, Refusal refusal) {
+      if (byLabels.isPresent()) {
+        return ScaleResult.of(ScaleResult.Kind.REFUSED, refusal.why());
+      }
+      if (refusal.limit() == ReplicaChanges.Limit.LABELS) {
+        return ScaleResult.of(
+            ScaleResult.Kind.UNCHANGED,
+            "%s stays at %d replicas, because its labels ask for them: %s"
+                .formatted(request.service(), size.from(), refusal.why()));
+      }
+      return ScalingPolicy.refused(request.service(), size, refusal.why());
     }
   }
 

@@ -88,7 +88,7 @@ class MinimumReplicasTest {
   }
 
   private void raise() {
-    new MinimumReplicas(cluster.cluster().journals(), ScalingPolicy.ServiceDefaults.STANDARD)
+    new MinimumReplicas(cluster.cluster(), ScalingPolicy.ServiceDefaults.STANDARD)
         .raise(
             new ClusterState(cluster.cluster(), new HashMap<>(), true),
             (subject, step) -> step.run());

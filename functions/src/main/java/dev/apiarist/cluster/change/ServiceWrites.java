@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * Decides whether Apiarist may write a service now. Every write that can wait asks here first.
- * Requests, scheduled runs and writes that bring stopped tasks back do not ask.
+ * Scheduled runs and writes that bring stopped tasks back do not ask. Changes of the replicas have
+ * their own table, in {@code ReplicaChanges}.
  *
  * @param services the services with the changes of this pass
  * @param stackLocks reads the expiry of each lock, by stack. It is called last, and only for a
@@ -43,8 +44,6 @@ public record ServiceWrites(
   public enum Write {
     RELIEF,
     REBALANCING,
-    SCALE_UP,
-    SCALE_DOWN,
     REPEATED_SCALE_DOWN,
     /** The start of a removal. The plan has its other waits, which have time limits. */
     MOVE_OFF_UNNEEDED_NODE,
@@ -64,12 +63,10 @@ public record ServiceWrites(
             EnumSet.of(Cause.UPDATE, Cause.SURGE, Cause.DEPLOYMENT, Cause.FINISHING_TASK);
         case LONGER_SURGE, END_OF_SURGE ->
             EnumSet.of(Cause.UPDATE, Cause.DEPLOYMENT, Cause.FINISHING_TASK);
-        case SCALE_DOWN, CONSTRAINT_CLEANUP ->
-            EnumSet.of(Cause.UPDATE, Cause.FINISHING_TASK, Cause.STACK_LOCK);
+        case CONSTRAINT_CLEANUP -> EnumSet.of(Cause.UPDATE, Cause.FINISHING_TASK, Cause.STACK_LOCK);
         case MOVE_OFF_UNNEEDED_NODE -> EnumSet.of(Cause.STACK_LOCK);
         case END_OF_OVERDUE_SURGE -> EnumSet.of(Cause.UPDATE, Cause.FINISHING_TASK);
         case SURGE, DATA_PIN -> EnumSet.of(Cause.UPDATE, Cause.DEPLOYMENT);
-        case SCALE_UP -> EnumSet.of(Cause.UPDATE);
       };
     }
   }
@@ -99,7 +96,8 @@ public record ServiceWrites(
         .findFirst();
   }
 
-  private Optional<String> find(Cause cause, Service service) {
+  /** Returns why a service has this cause for a wait. */
+  public Optional<String> find(Cause cause, Service service) {
     String deployed = "its stack is being deployed";
     return switch (cause) {
       case UPDATE -> service.updateStatus().unfinishedReason();
