@@ -94,7 +94,24 @@ public record ReplicaChanges(
    *
    * @param allowed the replicas that it may get instead, which may be its present ones
    */
-  public record Refusal(Limit limit, int allowed, String why) {}
+  public record Refusal(Limit limit, int allowed, String why) {
+    /** Adds what the user can do, unless the cause itself says when it ends. */
+    String withAdvice(Service service) {
+      String advice =
+          switch (limit) {
+            case HOLD -> "Remove that label, or use docker service scale";
+            case SWITCHED_OFF -> "Start it with docker service scale";
+            case UPDATE, RESUMED_UPDATE ->
+                service.updateStatus() == Service.UpdateStatus.PAUSED
+                    ? "Deploy a fix, or roll it back"
+                    : "Ask again when it has ended";
+            case LABELS -> "For fewer replicas, change these labels";
+            case OLDER_MANAGERS -> "Upgrade the managers";
+            case PAUSE, FINISHING_TASK, STACK_LOCK, COOL_DOWN -> "";
+          };
+      return advice.isEmpty() ? why : why + ". " + advice;
+    }
+  }
 
   /**
    * A cool-down or stabilisation window in the direction of a change.

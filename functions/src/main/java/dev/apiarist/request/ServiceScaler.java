@@ -269,7 +269,7 @@ public record ServiceScaler(
       Optional<Refusal> refusal = whyNot(now, size.to());
       int to = refusal.map(Refusal::allowed).orElse(size.to());
       if (to == size.from()) {
-        return refused(size, refusal.orElseThrow());
+        return refused(now, size, refusal.orElseThrow());
       }
       change = history.begin(size.from(), to);
       PendingRollout.of(now, to, change.at(), change.at().toString()).store(clients.leases());
@@ -290,17 +290,18 @@ public record ServiceScaler(
       return limits.whyNot(service, to, Purpose.of(request.origin().source()));
     }
 
-    private ScaleResult refused(ScaleResult.Size size, Refusal refusal) {
+    private ScaleResult refused(Service now, ScaleResult.Size size, Refusal refusal) {
       if (byLabels.isPresent()) {
         return ScaleResult.of(ScaleResult.Kind.REFUSED, refusal.why());
       }
+      String why = refusal.withAdvice(now);
       if (refusal.limit() == ReplicaChanges.Limit.LABELS) {
         return ScaleResult.of(
             ScaleResult.Kind.UNCHANGED,
             "%s stays at %d replicas, because its labels ask for them: %s"
-                .formatted(request.service(), size.from(), refusal.why()));
+                .formatted(request.service(), size.from(), why));
       }
-      return ScalingPolicy.refused(request.service(), size, refusal.why());
+      return ScalingPolicy.refused(request.service(), size, why);
     }
   }
 

@@ -37,8 +37,8 @@ class ServiceScalerGuardsTest {
   class AService {
     @ParameterizedTest
     @CsvSource({
-      "IN_PROGRESS,an update or rollback of it is in progress",
-      "PAUSED,an update or rollback of it is paused half-way"
+      "IN_PROGRESS,an update or rollback of it is in progress. Ask again when it has ended",
+      "PAUSED,'an update or rollback of it is paused half-way. Deploy a fix, or roll it back'"
     })
     void isNotScaledDuringAnUpdate(Service.UpdateStatus update, String why) {
       bench.swarm.setUpdateStatus(web, update);

@@ -892,7 +892,9 @@ class ServiceAutoscalerTest {
 
     assertThat(steps(20)).containsExactly(replicas);
     assertThat(reason()).isEqualTo("its label apiarist.autoscale holds its replicas");
-    assertThat(request(1)).endsWith("its label apiarist.autoscale holds its replicas");
+    assertThat(request(1))
+        .endsWith(
+            "its label apiarist.autoscale holds its replicas. Remove that label, or use docker service scale");
 
     Map<String, String> labels = new HashMap<>(cluster.swarm.service(id).labels());
     labels.remove("apiarist.autoscale");
