@@ -83,8 +83,7 @@ public record ReplicaChanges(
         case LABELS -> EnumSet.of(Limit.UPDATE, Limit.LABELS);
         case MINIMUM -> EnumSet.of(Limit.COOL_DOWN);
         case ALARM, CALL ->
-            EnumSet.of(
-                Limit.SWITCHED_OFF, Limit.FINISHING_TASK, Limit.STACK_LOCK, Limit.OLDER_MANAGERS);
+            EnumSet.of(Limit.FINISHING_TASK, Limit.STACK_LOCK, Limit.OLDER_MANAGERS);
       };
     }
   }
@@ -100,7 +99,7 @@ public record ReplicaChanges(
       String advice =
           switch (limit) {
             case HOLD -> "Remove that label, or use docker service scale";
-            case SWITCHED_OFF -> "Start it with docker service scale";
+            case SWITCHED_OFF -> ServiceStops.howToStart(service);
             case UPDATE, RESUMED_UPDATE ->
                 service.updateStatus() == Service.UpdateStatus.PAUSED
                     ? "Deploy a fix, or roll it back"
@@ -222,10 +221,16 @@ public record ReplicaChanges(
     return service.replicas().orElse(0);
   }
 
+  /** A scheduled job has no replicas between its runs, and nobody has stopped it. */
   private Optional<String> whySwitchedOff(Service service) {
-    return new ServiceStops(clients, memory).isSwitchedOff(service)
-        ? Optional.of("it is switched off")
-        : Optional.empty();
+    if (!ServiceStops.isAtRisk(service) || service.isScheduled()) {
+      return Optional.empty();
+    }
+    ServiceStops stops = new ServiceStops(clients, memory);
+    if (!stops.isKnown(service)) {
+      stops.search(service);
+    }
+    return stops.isSwitchedOff(service) ? Optional.of(ServiceStops.RISK) : Optional.empty();
   }
 
   /**

@@ -271,6 +271,10 @@ public record ServiceScaler(
       if (to == size.from()) {
         return refused(now, size, refusal.orElseThrow());
       }
+      if (to == 0 && now.hasLocalVolumes()) {
+        // The controller watches the service from now on, and so sees if its user starts it again.
+        new ServiceStops(clients, clients.memory()).noteRunning(now);
+      }
       change = history.begin(size.from(), to);
       PendingRollout.of(now, to, change.at(), change.at().toString()).store(clients.leases());
       String message = policy.replicasChanged(request.service(), size.from(), to).message();

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * leader before that, the stop may count as the user's.
  */
 public record ServiceStops(ClusterClients clients, ControllerMemory memory) {
+  /** Why nothing starts a service that its user has stopped. */
+  public static final String RISK =
+      "it is switched off, and could start with an empty local volume";
+
   /** By service ID. It saves further searches, and outlasts the journal. */
   private static final Kind<Seen> STOPPED =
       Kind.of("STOPPED", Duration.ofDays(400), Seen::read, Seen::tree);
@@ -56,6 +60,11 @@ public record ServiceStops(ClusterClients clients, ControllerMemory memory) {
   /** Whether it has no replicas, and could start with an empty volume. */
   public static boolean isAtRisk(Service service) {
     return service.replicas().orElse(0) == 0 && ScalingLabels.losesDataAtZero(service);
+  }
+
+  public static String howToStart(Service service) {
+    return "If its data matters, add the constraint node.hostname==NODE. Otherwise start it with docker service scale %s=1"
+        .formatted(service.name());
   }
 
   /** Whether only its user may start the service. Does not {@link #search}. */

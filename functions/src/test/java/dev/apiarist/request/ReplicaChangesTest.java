@@ -2,6 +2,7 @@ package dev.apiarist.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -126,6 +128,80 @@ class ReplicaChangesTest {
 
       assertThat(up(sender, 1)).contains("is a one-off command");
       assertThat(replicas()).isOne();
+    }
+  }
+
+  @Nested
+  class WithALocalVolume {
+    WithALocalVolume() {
+      bench.swarm.change(app, it -> it.localVolumes());
+      label("apiarist.scaleMin", "0");
+      scale(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void staysOffIfItsUserHasStoppedIt(Sender sender) {
+      up(sender, 1);
+      scale(0);
+
+      assertThat(up(sender, 1))
+          .startsWith("NOK: app is not scaled from 0 to 1 replicas: it is switched off")
+          .contains("empty local volume", "node.hostname==NODE", "docker service scale app=1");
+      assertThat(replicas()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void keepsItsLastReplica(Sender sender) {
+      assertThat(down(sender)).contains("already descaled to the minimum number of 1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void startsIfItIsPinned(Sender sender) {
+      scale(0);
+      pin();
+
+      assertThat(up(sender, 1)).contains("Scaling app from 0 to 1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void startsIfApiaristHasStoppedIt(Sender sender) {
+      stopByRequest();
+      unpin();
+
+      assertThat(up(sender, 1)).contains("Scaling app from 0 to 1");
+      scale(0);
+      assertThat(up(sender, 1)).contains("it is switched off");
+    }
+
+    @Test
+    void staysOffWhileTheJournalCannotTellWhoStoppedIt() {
+      stopByRequest();
+      unpin();
+      bench.failing.before("recent", ErrorCode.CLOUD_UNAVAILABLE);
+
+      assertThat(up(Sender.CALL, 1)).startsWith("NOK");
+      assertThat(replicas()).isZero();
+
+      bench.failing.reset();
+      assertThat(up(Sender.CALL, 1)).contains("Scaling app from 0 to 1");
+    }
+
+    private void stopByRequest() {
+      pin();
+      assertThat(down(Sender.CALL)).contains("Scaling app from 1 to 0");
+    }
+
+    private void pin() {
+      String node = bench.swarm.nodes().getLast().id().value();
+      bench.swarm.change(app, it -> it.constraints(List.of("node.id==" + node)));
+    }
+
+    private void unpin() {
+      bench.swarm.change(app, it -> it.constraints(List.of()));
     }
   }
 

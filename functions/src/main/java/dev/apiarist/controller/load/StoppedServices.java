@@ -37,8 +37,8 @@ public record StoppedServices(ClusterClients clients, ControllerMemory memory) {
   }
 
   private static String advice(Service service) {
-    return "work waits for it, but it is switched off, and could start with an empty local volume. If its data matters, add the constraint node.hostname==NODE. Otherwise start it with docker service scale %s=1, or keep it off with the label apiarist.autoscale=false"
-        .formatted(service.name());
+    return "work waits for it, but %s. %s, or keep it off with the label apiarist.autoscale=false"
+        .formatted(ServiceStops.RISK, ServiceStops.howToStart(service));
   }
 
   private ServiceStops stops() {

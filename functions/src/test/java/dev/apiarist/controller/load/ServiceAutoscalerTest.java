@@ -379,6 +379,29 @@ class ServiceAutoscalerTest {
     }
 
     @Test
+    void aRequestStartsItOnlyUntilItsUserStopsIt() {
+      stoppedByItsLabels();
+      assertThat(request(1)).startsWith("Scaling app from 0 to 1");
+      scale(0);
+
+      assertThat(request(1)).contains("it is switched off");
+    }
+
+    @Test
+    void aStopByRequestDoesNotOutlastAStartByItsUser() {
+      service(1, "scaleMin=0");
+      cluster.swarm.change(id, it -> it.localVolumes());
+      pin();
+      assertThat(request(-1)).startsWith("Scaling app from 1 to 0");
+      scale(1);
+      minutes(1);
+      scale(0);
+      cluster.swarm.edit(id, it -> it.constraints(List.of()).deployedAt(cluster.clock.instant()));
+
+      assertThat(request(1)).contains("it is switched off");
+    }
+
+    @Test
     void theDoctorReportsWaitingWorkUntilTheServiceIsHeld() {
       service(0, "queue=orders", "scaleMin=0");
       cluster.swarm.change(id, it -> it.localVolumes());
