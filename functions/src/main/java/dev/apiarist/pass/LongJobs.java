@@ -47,7 +47,7 @@ public final class LongJobs {
   /**
    * Returns the tasks that Swarm has deleted, until their grace periods end. They reserve nothing.
    */
-  static List<Task> deleted(SwarmState swarm, ControllerMemory memory, Instant now) {
+  public static List<Task> deleted(SwarmState swarm, ControllerMemory memory, Instant now) {
     if (!memory.has(HAS_LONG_JOBS, ControllerMemory.CLUSTER)) {
       return List.of();
     }

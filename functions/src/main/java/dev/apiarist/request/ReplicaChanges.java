@@ -11,6 +11,7 @@ import dev.apiarist.cluster.port.EngineCompatibility;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.LongJobs;
 import dev.apiarist.request.ScaleResult.Kind;
 import dev.apiarist.store.ControllerMemory;
 import java.time.Duration;
@@ -44,6 +45,10 @@ public record ReplicaChanges(
     HOLD,
     /** Its user has stopped it, and it could start with an empty volume. */
     SWITCHED_OFF,
+    /** With more than one replica, a scheduled job would also lose its schedule. */
+    ONE_RUN,
+    /** A task of a scheduled job is still stopping, or is on a node that is Down. */
+    PREVIOUS_RUN,
     /** Any unfinished update. */
     UPDATE,
     /** An unfinished update, unless it is paused and has left nothing that a step up resumes. */
@@ -55,7 +60,12 @@ public record ReplicaChanges(
     STACK_LOCK,
     /** The Docker client refuses such a write too. Asking saves the attempt. */
     OLDER_MANAGERS,
-    COOL_DOWN
+    COOL_DOWN;
+
+    /** Whether it acts as a maximum of one replica. */
+    boolean isMaximum() {
+      return this == ONE_RUN;
+    }
   }
 
   /** Who wants the replicas. */
@@ -104,6 +114,7 @@ public record ReplicaChanges(
                 service.updateStatus() == Service.UpdateStatus.PAUSED
                     ? "Deploy a fix, or roll it back"
                     : "Ask again when it has ended";
+            case ONE_RUN, PREVIOUS_RUN -> "Ask again when docker service ps lists no task";
             case LABELS -> "For fewer replicas, change these labels";
             case OLDER_MANAGERS -> "Upgrade the managers";
             case PAUSE, FINISHING_TASK, STACK_LOCK, COOL_DOWN -> "";
@@ -193,6 +204,8 @@ public record ReplicaChanges(
     return switch (limit) {
       case HOLD -> stays(limit, service, ScalingLabels.whyHeld(service));
       case SWITCHED_OFF -> stays(limit, service, whySwitchedOff(service));
+      case ONE_RUN -> atMostOne(limit, service, to, whyOneRun(service));
+      case PREVIOUS_RUN -> adds ? stays(limit, service, previousRun(service)) : Optional.empty();
       case UPDATE -> stays(limit, service, service.updateStatus().unfinishedReason());
       case RESUMED_UPDATE ->
           adds && hasRecovered(service)
@@ -217,6 +230,12 @@ public record ReplicaChanges(
     return why.map(it -> new Refusal(limit, replicas(service), it));
   }
 
+  private static Optional<Refusal> atMostOne(
+      Limit limit, Service service, int to, Optional<String> why) {
+    int most = Math.max(1, replicas(service));
+    return to > most ? why.map(it -> new Refusal(limit, most, it)) : Optional.empty();
+  }
+
   private static int replicas(Service service) {
     return service.replicas().orElse(0);
   }
@@ -231,6 +250,28 @@ public record ReplicaChanges(
       stops.search(service);
     }
     return stops.isSwitchedOff(service) ? Optional.of(ServiceStops.RISK) : Optional.empty();
+  }
+
+  private static Optional<String> whyOneRun(Service service) {
+    return service.isScheduled()
+        ? Optional.of("a scheduled job has one run at a time")
+        : Optional.empty();
+  }
+
+  /**
+   * Swarm starts no task in a slot that still has one, so the run would fail. It does start one
+   * beside a task that it has deleted, and that may still be working.
+   */
+  private Optional<String> previousRun(Service job) {
+    if (!job.isScheduled()) {
+      return Optional.empty();
+    }
+    SwarmClient swarm = clients.swarm();
+    boolean hasTask =
+        !swarm.tasksOf(job.id()).isEmpty()
+            || LongJobs.deleted(swarm.state(), memory, clients.now()).stream()
+                .anyMatch(it -> it.service().equals(job.id()));
+    return hasTask ? Optional.of("its previous run has not stopped") : Optional.empty();
   }
 
   /**

@@ -162,6 +162,12 @@ public record ScalingPolicy(int min, int max, int upBy, int downBy, List<String>
         Node.Role.MANAGER.word() + " nodes are", "nodes", direction, desired, desired, desired);
   }
 
+  /** For a service that can have only one replica, whatever its bounds are. */
+  static ScaleResult atOneReplica(String service, int now, String why) {
+    ScaleResult bound = atBound(service + " is", "replicas", Direction.UP, now, 1, 1);
+    return ScaleResult.of(bound.kind(), bound.message() + ": " + why);
+  }
+
   private static ScaleResult atBound(
       String subject, String things, Direction direction, int now, int lowest, int highest) {
     int bound = direction == Direction.UP ? highest : lowest;

@@ -278,8 +278,11 @@ public record ServiceScaler(
       change = history.begin(size.from(), to);
       PendingRollout.of(now, to, change.at(), change.at().toString()).store(clients.leases());
       String message = policy.replicasChanged(request.service(), size.from(), to).message();
-      String reason = byLabels.map(it -> ": " + it.reason()).orElse("");
-      return ScaleResult.changed(size.from(), to, message + reason);
+      Optional<String> reason =
+          byLabels
+              .map(ByLabels::reason)
+              .or(() -> refusal.filter(it -> it.limit().isMaximum()).map(Refusal::why));
+      return ScaleResult.changed(size.from(), to, message + reason.map(": "::concat).orElse(""));
     }
 
     /** Revisions can be compared only within one read, so the controller's own read counts. */
@@ -299,6 +302,9 @@ public record ServiceScaler(
         return ScaleResult.of(ScaleResult.Kind.REFUSED, refusal.why());
       }
       String why = refusal.withAdvice(now);
+      if (refusal.limit().isMaximum()) {
+        return ScalingPolicy.atOneReplica(request.service(), size.from(), why);
+      }
       if (refusal.limit() == ReplicaChanges.Limit.LABELS) {
         return ScaleResult.of(
             ScaleResult.Kind.UNCHANGED,

@@ -7,12 +7,17 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.fake.Agent;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.fake.TestWebhook.Answer;
 import dev.apiarist.json.Json;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.LongJobs;
 import dev.apiarist.store.PauseParameter;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -205,6 +210,79 @@ class ReplicaChangesTest {
     }
   }
 
+  @Nested
+  class AScheduledJob {
+    AScheduledJob() {
+      bench.swarm.change(app, it -> it.restarts(Service.RestartPolicy.NEVER));
+      label("apiarist.cron", "0 3 * * *");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void runsOnceAndKeepsItsSchedule(Sender sender) {
+      assertThat(up(sender, 3)).contains("Scaling app from 0 to 1", "one run at a time");
+
+      assertThat(up(sender, 1))
+          .startsWith("OK: app is already scaled to the maximum number of 1 replicas")
+          .contains("one run at a time", "Ask again when");
+      assertThat(replicas()).isOne();
+      assertThat(service().isScheduled()).isTrue();
+    }
+
+    @Test
+    void runsOnceWhateverTheDefaultMinimumIs() {
+      ScalingPolicy.ServiceDefaults standard = bench.services;
+      bench.services =
+          new ScalingPolicy.ServiceDefaults(2, 5, 1, 1, standard.labels(), standard.windows());
+
+      assertThat(up(Sender.CALL, 1)).contains("Scaling app from 0 to 1");
+    }
+
+    @Test
+    void isNotReplicated() {
+      scale(1);
+
+      assertThat(replicate().summary()).contains("one run at a time");
+      assertThat(replicas()).isOne();
+    }
+
+    @Test
+    void isNotSwitchedOffBetweenItsRuns() {
+      bench.swarm.change(app, it -> it.localVolumes());
+
+      assertThat(up(Sender.CALL, 1)).contains("Scaling app from 0 to 1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void waitsUntilThePreviousRunHasStopped(Sender sender) {
+      keepTasksBusy();
+      scale(1);
+      scale(0);
+
+      assertThat(up(sender, 1)).startsWith("NOK").contains("its previous run has not stopped");
+      assertThat(replicas()).isZero();
+
+      finishTasks();
+      assertThat(up(sender, 1)).contains("Scaling app from 0 to 1");
+    }
+
+    @Test
+    void waitsForADeletedTaskFromItsTimeAsAWorker() {
+      bench.swarm.change(app, it -> it.restarts(Service.RestartPolicy.ALWAYS));
+      keepTasksBusy();
+      scale(1);
+      scale(0);
+      LongJobs.record(
+          new ClusterState(bench.clients, new HashMap<>(), true), bench.clock.instant());
+      scale(0);
+      bench.swarm.change(app, it -> it.restarts(Service.RestartPolicy.NEVER));
+      assertThat(bench.swarm.tasksOf(app)).isEmpty();
+
+      assertThat(up(Sender.CALL, 1)).contains("its previous run has not stopped");
+    }
+  }
+
   private String up(Sender sender, int by) {
     return send(sender, "up", by);
   }
@@ -246,6 +324,28 @@ class ReplicaChangesTest {
                 "alarmName", "load",
                 "state", Map.of("value", "ALARM", "timestamp", now),
                 "configuration", Map.of("description", "apiarist: type=service " + fields))));
+  }
+
+  private Answer replicate() {
+    String task = "9mnpnzenvg8p8tdbtq4wvbkcz";
+    bench.swarm.identify(bench.swarm.tasksOf(app).getFirst(), task, "ab".repeat(32));
+    return bench.post("/v1/replicate?task=" + task);
+  }
+
+  /** Tasks get 20 minutes to stop, and need them. */
+  private void keepTasksBusy() {
+    bench.swarm.change(app, it -> it.stopGracePeriod(Duration.ofMinutes(20)));
+    bench.swarm.simulate(
+        (task, ticks) ->
+            task.state() == Task.State.RUNNING
+                ? Optional.empty()
+                : Agent.INSTANT.advance(task, ticks),
+        1);
+  }
+
+  private void finishTasks() {
+    bench.swarm.simulate(Agent.INSTANT, 1);
+    bench.swarm.settle();
   }
 
   private void label(String key, String value) {
