@@ -134,6 +134,11 @@ public interface BlockVolumes {
       return SERVICE.matcher(SLOT.matcher(name).replaceAll(slot)).replaceAll(service);
     }
 
+    /** Whether each replica has a volume of its own. */
+    public boolean isPerSlot() {
+      return SLOT.matcher(name).find();
+    }
+
     /**
      * Returns the folder of its snapshot that has the files; empty if they are at the top. {@link
      * Options#of} checks it.

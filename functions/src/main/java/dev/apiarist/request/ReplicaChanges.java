@@ -49,6 +49,8 @@ public record ReplicaChanges(
     ONE_RUN,
     /** A task of a scheduled job is still stopping, or is on a node that is Down. */
     PREVIOUS_RUN,
+    /** Its replicas would share a block volume, so only one of them could start. */
+    BLOCK_VOLUME,
     /** Any unfinished update. */
     UPDATE,
     /** An unfinished update, unless it is paused and has left nothing that a step up resumes. */
@@ -64,7 +66,7 @@ public record ReplicaChanges(
 
     /** Whether it acts as a maximum of one replica. */
     boolean isMaximum() {
-      return this == ONE_RUN;
+      return this == ONE_RUN || this == BLOCK_VOLUME;
     }
   }
 
@@ -115,6 +117,7 @@ public record ReplicaChanges(
                     ? "Deploy a fix, or roll it back"
                     : "Ask again when it has ended";
             case ONE_RUN, PREVIOUS_RUN -> "Ask again when docker service ps lists no task";
+            case BLOCK_VOLUME -> "For more, " + ScalingLabels.VOLUME_PER_REPLICA;
             case LABELS -> "For fewer replicas, change these labels";
             case OLDER_MANAGERS -> "Upgrade the managers";
             case PAUSE, FINISHING_TASK, STACK_LOCK, COOL_DOWN -> "";
@@ -206,6 +209,7 @@ public record ReplicaChanges(
       case SWITCHED_OFF -> stays(limit, service, whySwitchedOff(service));
       case ONE_RUN -> atMostOne(limit, service, to, whyOneRun(service));
       case PREVIOUS_RUN -> adds ? stays(limit, service, previousRun(service)) : Optional.empty();
+      case BLOCK_VOLUME -> atMostOne(limit, service, to, ScalingLabels.whyOneTask(service));
       case UPDATE -> stays(limit, service, service.updateStatus().unfinishedReason());
       case RESUMED_UPDATE ->
           adds && hasRecovered(service)

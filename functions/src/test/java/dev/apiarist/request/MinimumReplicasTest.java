@@ -2,10 +2,12 @@ package dev.apiarist.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.fake.TaskTemplates;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -71,6 +73,23 @@ class MinimumReplicasTest {
         .singleElement()
         .asString()
         .contains("it stays below the minimum", "would drop settings");
+  }
+
+  @Test
+  void addsNoReplicaThatWouldShareABlockVolume() {
+    ServiceId db =
+        cluster.swarm.createService("db", 1, Map.of("apiarist.scaleMin", "3"), List.of());
+    BlockVolumes.Mount data = new BlockVolumes.Mount("eu-west-1a", "data", Map.of());
+    cluster.swarm.change(db, it -> it.template(TaskTemplates.withVolumes(data)));
+
+    raise();
+
+    assertThat(cluster.swarm.service(db).replicas()).hasValue(1);
+    assertThat(
+            ScalingPolicy.ServiceDefaults.STANDARD.labelsOf(cluster.swarm.service(db)).problems())
+        .singleElement()
+        .asString()
+        .startsWith("its label apiarist.scaleMin counts as 1, because its block volume data");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.apiarist.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -10,6 +11,7 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.fake.Agent;
+import dev.apiarist.fake.TaskTemplates;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.fake.TestWebhook.Answer;
 import dev.apiarist.json.Json;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What calls, alerts and alarms get from each guard of scaling by labels. */
@@ -280,6 +283,52 @@ class ReplicaChangesTest {
       assertThat(bench.swarm.tasksOf(app)).isEmpty();
 
       assertThat(up(Sender.CALL, 1)).contains("its previous run has not stopped");
+    }
+  }
+
+  @Nested
+  class WithABlockVolume {
+    @ParameterizedTest
+    @EnumSource
+    void getsOneReplicaAtMost(Sender sender) {
+      mount("data");
+
+      assertThat(up(sender, 3)).contains("Scaling app from 0 to 1");
+      assertThat(up(sender, 1))
+          .startsWith("OK: app is already scaled to the maximum number of 1 replicas")
+          .contains("its block volume data can have only one task", "{{.Task.Slot}}");
+      assertThat(replicas()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+      "'{{.Service.Name}}-{{ .Task.Slot }}', 'logs-{{.Task.Slot}}', 2",
+      "'data-{{.Task.Slot}}', '{{.Service.Name}}', 1"
+    })
+    void isReplicatedOnlyIfEachVolumeBelongsToASlot(String first, String second, int expected) {
+      mount(first, second);
+      scale(1);
+
+      replicate();
+
+      assertThat(replicas()).isEqualTo(expected);
+    }
+
+    @Test
+    void losesReplicasThatCannotStartButGetsNoMore() {
+      mount("data");
+      scale(3);
+
+      assertThat(up(Sender.CALL, 1)).contains("maximum number of 1 replicas (there are 3)");
+      assertThat(down(Sender.CALL)).contains("Scaling app from 3 to 2");
+    }
+
+    private void mount(String... names) {
+      BlockVolumes.Mount[] mounts = new BlockVolumes.Mount[names.length];
+      for (int i = 0; i < names.length; i++) {
+        mounts[i] = new BlockVolumes.Mount("eu-west-1a", names[i], Map.of());
+      }
+      bench.swarm.change(app, it -> it.template(TaskTemplates.withVolumes(mounts)));
     }
   }
 

@@ -20,6 +20,10 @@ public final class ScalingLabels {
   /** Many programs need more CPU while they start, so a younger task's use adds no replicas. */
   public static final Duration DEFAULT_WARM_UP = Duration.ofMinutes(2);
 
+  /** The remedy for {@link #whyOneTask}. */
+  public static final String VOLUME_PER_REPLICA =
+      "give each replica its own volume, with {{.Task.Slot}} in its name";
+
   private static final String SCHEDULE = "schedule";
   private static final String WARM_UP = "warmUp";
   private static final String DOWN_AFTER = "scaleDownAfter";
@@ -58,6 +62,7 @@ public final class ScalingLabels {
           "scaleMin",
           "counts as 1 once it runs, because the service could start again on another node, with an empty local volume: use a block volume, or add the constraint node.hostname==NODE");
     }
+    whyOneTask(service).ifPresent(labels::reportBoundAboveOne);
     if (!labels.sources.isEmpty()) {
       labels.checkBounds(labels.sources.getFirst());
     }
@@ -76,6 +81,14 @@ public final class ScalingLabels {
   public static boolean losesDataAtZero(Service service) {
     return service.hasLocalVolumes()
         && service.constraints().stream().noneMatch(PIN.asMatchPredicate());
+  }
+
+  /** Names a block volume that all replicas would share. */
+  public static Optional<String> whyOneTask(Service service) {
+    return service.currentRevision().template().blockMounts().stream()
+        .filter(mount -> !mount.isPerSlot())
+        .findFirst()
+        .map(mount -> "its block volume " + mount.name() + " can have only one task");
   }
 
   /** Returns how long a new task's use says nothing about the load; empty without a valid label. */
@@ -228,6 +241,16 @@ public final class ScalingLabels {
       if (scales && min.get() == 0 && !scalesToZero() && !losesDataAtZero(service)) {
         report("scaleMin", "counts as 1: only a queue, metric or schedule starts a service again");
       }
+    }
+  }
+
+  private void reportBoundAboveOne(String why) {
+    String problem = "counts as 1, because " + why + ": lower it, or " + VOLUME_PER_REPLICA;
+    if (min.orElse(0) > 1) {
+      report("scaleMin", problem);
+    }
+    if (max.orElse(0) > 1) {
+      report("scaleMax", problem);
     }
   }
 

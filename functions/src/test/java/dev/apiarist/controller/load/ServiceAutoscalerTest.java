@@ -2,6 +2,7 @@ package dev.apiarist.controller.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -17,6 +18,7 @@ import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.fake.FunctionKilledError;
 import dev.apiarist.fake.Interruptions;
+import dev.apiarist.fake.TaskTemplates;
 import dev.apiarist.fake.TestCluster;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -923,6 +925,20 @@ class ServiceAutoscalerTest {
     labels.remove("apiarist.autoscale");
     cluster.swarm.change(id, it -> it.labels(labels));
     assertThat(minutes(1)).isEqualTo(10);
+  }
+
+  @Test
+  void aBlockVolumeAllowsOneReplica() {
+    service(0, "queue=orders", "scaleMin=0");
+    BlockVolumes.Mount data = new BlockVolumes.Mount("eu-west-1a", "data", Map.of());
+    cluster.swarm.change(id, it -> it.template(TaskTemplates.withVolumes(data)));
+    cluster.loads.set("orders", 15);
+
+    for (int i = 0; i < 2; i++) {
+      assertThat(minutes(1)).isOne();
+      assertThat(reason()).startsWith("it needs 3, but its block volume data can have only one");
+    }
+    assertThat(problems()).contains("apiarist.scaleMax counts as 1, because its block volume");
   }
 
   @Test
