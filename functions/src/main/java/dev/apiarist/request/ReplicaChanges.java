@@ -89,13 +89,16 @@ public record ReplicaChanges(
       };
     }
 
-    /** A request must not wait for a whole deployment, which keeps the replicas that it finds. */
+    /**
+     * No request waits for a whole deployment, which keeps the replicas that it finds. A call does
+     * not wait for a long job either, because nothing would repeat the call.
+     */
     private Set<Limit> ignoredLimits() {
       return switch (this) {
         case LABELS -> EnumSet.of(Limit.UPDATE, Limit.LABELS);
         case MINIMUM -> EnumSet.of(Limit.COOL_DOWN);
-        case ALARM, CALL ->
-            EnumSet.of(Limit.FINISHING_TASK, Limit.STACK_LOCK, Limit.OLDER_MANAGERS);
+        case ALARM -> EnumSet.of(Limit.STACK_LOCK, Limit.OLDER_MANAGERS);
+        case CALL -> EnumSet.of(Limit.STACK_LOCK, Limit.OLDER_MANAGERS, Limit.FINISHING_TASK);
       };
     }
   }

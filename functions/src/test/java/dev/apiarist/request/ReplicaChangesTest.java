@@ -332,6 +332,37 @@ class ReplicaChangesTest {
     }
   }
 
+  @Nested
+  class WhileATaskFinishesALongJob {
+    WhileATaskFinishesALongJob() {
+      keepTasksBusy();
+      scale(4);
+      scale(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ALERT", "ALARM"})
+    void aRepeatedStepDownWaits(Sender sender) {
+      assertThat(down(sender)).startsWith("NOK").contains("a task of app is finishing its work");
+      bench.swarm.settle();
+      assertThat(bench.swarm.stopSignals(app)).containsExactly(1);
+
+      finishTasks();
+      assertThat(down(sender)).contains("Scaling app from 3 to 2");
+    }
+
+    @Test
+    void aCallDoesNotWait() {
+      assertThat(down(Sender.CALL)).contains("Scaling app from 3 to 2");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStepUpDoesNotWait(Sender sender) {
+      assertThat(up(sender, 1)).contains("Scaling app from 3 to 4");
+    }
+  }
+
   private String up(Sender sender, int by) {
     return send(sender, "up", by);
   }
