@@ -84,19 +84,20 @@ record RescheduleEndpoint(
     List<Service> services;
     try {
       view = directory.open();
-      services = view.api().services();
+      services = view.api().services().stream().filter(it -> it.isOn("reschedule", false)).toList();
     } catch (DependencyException failed) {
       return ScaleResult.failed("Unable to get service list to reschedule: ", failed);
+    }
+    services.forEach(service -> optedIn.add(Subject.of(service)));
+    Optional<String> paused = Pause.refusal(view.pause(), clock.instant());
+    if (paused.isPresent() && !services.isEmpty()) {
+      return ScaleResult.of(Kind.REFUSED, "No service is rescheduled: " + paused.get());
     }
     List<String> done = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     List<String> failures = new ArrayList<>();
     boolean unreachable = false;
     for (Service service : services) {
-      if (!service.isOn("reschedule", false)) {
-        continue;
-      }
-      optedIn.add(Subject.of(service));
       String name = service.name();
       if (unreachable) {
         failures.add(name);

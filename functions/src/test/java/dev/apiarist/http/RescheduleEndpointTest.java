@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.fake.FunctionKilledError;
 import dev.apiarist.fake.Interruptions;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.fake.TestWebhook.Answer;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.PauseParameter;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -97,6 +100,20 @@ class RescheduleEndpointTest {
     assertThat(all.summary()).isEqualTo("OK: globalsvc rescheduled; skipped web: " + why);
     assertThat(bench.journal.decisions().getLast().reason()).endsWith("skipped web: " + why);
     assertThat(bench.swarm.forcedUpdates()).containsExactly(bench.swarm.service("globalsvc").id());
+  }
+
+  @Test
+  void refusesAllServicesDuringAPause() {
+    PauseParameter.write(bench.parameters, new Pause("alice", Optional.empty()));
+
+    Answer answer = bench.post(ALL);
+
+    assertThat(answer.status()).isEqualTo(409);
+    assertThat(answer.summary())
+        .isEqualTo(
+            "NOK: No service is rescheduled: Apiarist is paused by alice until ./apiarist resume");
+    assertThat(bench.journal.decisions().getLast().outcome()).isEqualTo(Decision.Outcome.REFUSED);
+    assertThat(bench.swarm.forcedUpdates()).isEmpty();
   }
 
   @Test
