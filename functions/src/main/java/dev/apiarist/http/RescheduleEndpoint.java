@@ -4,6 +4,7 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.pass.ManagerDirectory;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
 import dev.apiarist.request.RequestJournal;
@@ -131,8 +132,7 @@ record RescheduleEndpoint(
 
   /**
    * Updates a service at most once per second, as Docker Scaler does. The time is stored after the
-   * update: if the function is killed in between, a retry repeats the update. A service with an
-   * unfinished update is skipped, because a forced update would restart it.
+   * update: if the function is killed in between, a retry repeats the update.
    *
    * @return why the service is skipped; empty if it is not
    */
@@ -146,11 +146,9 @@ record RescheduleEndpoint(
     if (claimed(key, now)) {
       return Optional.empty();
     }
-    if (service.hasSurge()) {
-      return Optional.of("its tasks are being moved to other nodes");
-    }
-    if (service.isUpdating()) {
-      return service.updateStatus().unfinishedReason();
+    Optional<String> skipped = whySkipped(service);
+    if (skipped.isPresent()) {
+      return skipped;
     }
     view.api().forceUpdate(service.id());
     Instant nextSecond = now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
@@ -160,6 +158,23 @@ record RescheduleEndpoint(
       journal.warn("unable to store that service " + service.name() + " was rescheduled", failed);
     }
     return Optional.empty();
+  }
+
+  /** Returns the harm that a forced update would do. It would also restart an unfinished update. */
+  private static Optional<String> whySkipped(Service service) {
+    if (service.runsToCompletion()) {
+      return Optional.of(
+          "it is a job, and would run again. Remove its label " + service.labelKey("reschedule"));
+    }
+    if (ScalingLabels.losesDataAtZero(service)
+        && !service.isGlobal()
+        && !service.isOn("evacuate", false)) {
+      return Optional.of(
+          "its tasks could start on other nodes, with an empty local volume. If its data matters, add the constraint node.hostname==NODE. Otherwise add the label apiarist.evacuate=true");
+    }
+    return service.hasSurge()
+        ? Optional.of("its tasks are being moved to other nodes")
+        : service.updateStatus().unfinishedReason();
   }
 
   private boolean claimed(String key, Instant now) {

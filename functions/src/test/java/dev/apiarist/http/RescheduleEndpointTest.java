@@ -117,6 +117,42 @@ class RescheduleEndpointTest {
   }
 
   @Test
+  void skipsAServiceThatCouldLeaveItsLocalVolume() {
+    bench.swarm.change(bench.swarm.service("web").id(), it -> it.localVolumes());
+    bench.swarm.change(bench.swarm.service("globalsvc").id(), it -> it.localVolumes());
+
+    Answer one = bench.post(ONE + "web");
+
+    assertThat(one.status()).isEqualTo(409);
+    assertThat(one.summary()).contains("empty local volume", "node.hostname==NODE");
+    assertThat(bench.post(ALL).summary()).startsWith("OK: globalsvc rescheduled; skipped web: ");
+    assertThat(bench.swarm.forcedUpdates()).containsExactly(bench.swarm.service("globalsvc").id());
+  }
+
+  @Test
+  void updatesAServiceWithALocalVolumeThatIsPinnedOrMayMove() {
+    bench.service("cache", Map.of("com.df.reschedule", "true", "apiarist.evacuate", "true"));
+    bench.swarm.change(bench.swarm.service("cache").id(), it -> it.localVolumes());
+    bench.swarm.change(
+        bench.swarm.service("web").id(),
+        it -> it.localVolumes().constraints(List.of("node.hostname==one")));
+
+    assertThat(bench.post(ALL).summary()).isEqualTo("OK: web, globalsvc, cache rescheduled");
+  }
+
+  @Test
+  void doesNotRepeatTheRunOfAJob() {
+    bench.service("report", Map.of("com.df.reschedule", "true", "apiarist.cron", "@daily"));
+    bench.swarm.change(
+        bench.swarm.service("report").id(), it -> it.restarts(Service.RestartPolicy.NEVER));
+    bench.swarm.change(bench.swarm.service("web").id(), it -> it.mode(Service.Mode.REPLICATED_JOB));
+
+    assertThat(bench.post(ONE + "report").summary()).contains("would run again");
+    assertThat(bench.post(ONE + "web").summary()).contains("would run again");
+    assertThat(bench.swarm.forcedUpdates()).isEmpty();
+  }
+
+  @Test
   void reportsAFailedUpdate() {
     bench.failing.before("forceUpdate", ErrorCode.STALE_VERSION);
 
