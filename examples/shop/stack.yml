@@ -87,7 +87,6 @@ services:
       placement: {constraints: [node.labels.apiarist.group == data]}
       resources: {reservations: {cpus: "0.25", memory: 1G}, limits: {memory: 2G}}
       labels:
-        apiarist.scaleMax: "1"       # never two at once
         apiarist.accept: pinned-image   # deploy/release.sh keeps the digest until you change the tag
 
 volumes:
