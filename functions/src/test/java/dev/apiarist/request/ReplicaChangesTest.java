@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.fake.Agent;
 import dev.apiarist.fake.TaskTemplates;
 import dev.apiarist.fake.TestWebhook;
@@ -106,6 +108,16 @@ class ReplicaChangesTest {
 
       assertThat(down(sender)).contains("Scaling app from 3 to 2");
       assertThat(up(sender, 1)).contains("Scaling app from 2 to 3");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void isScaledWhileANodeLeaves(Sender sender) {
+      Node node = bench.swarm.nodes().getLast();
+      Removal removal = Removal.begin(node, Removal.Cause.UNNEEDED, bench.clock.instant());
+      bench.swarm.changeNode(node.id(), removal.change(Map.of()));
+
+      assertThat(down(sender)).contains("Scaling app from 3 to 2");
     }
 
     @ParameterizedTest

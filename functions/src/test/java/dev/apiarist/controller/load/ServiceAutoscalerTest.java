@@ -726,6 +726,16 @@ class ServiceAutoscalerTest {
     }
 
     @Test
+    void aRequestAddsReplicasAlthoughAStepDidNotHelp() {
+      service(2, "memory=70%", "scaleMin=2", "scaleMax=30");
+      memory = _ -> 85;
+      assertThat(steps(60)).containsExactly(2, 3, 2);
+
+      assertThat(request(1)).startsWith("Scaling app from 2 to 3");
+      assertThat(steps(60)).containsExactly(3, 2);
+    }
+
+    @Test
     void waitsForTheHeapsOfNewTasksToFill() {
       service(4, "memory=70%", "scaleMin=4", "scaleMax=30", "warmUp=5m");
       memory = task -> Math.min(100, age(task) / 3.0);
@@ -883,6 +893,14 @@ class ServiceAutoscalerTest {
 
       assertThat(request(-1)).contains("minimum number of 1 replicas");
       assertThat(problems()).contains("empty local volume");
+    }
+
+    @Test
+    void aRequestLeavesTheLastReplicaIfNoLabelCouldStartItAgain() {
+      service(1, "cpu=50%", "scaleMin=0");
+      minutes(1);
+
+      assertThat(request(-1)).startsWith("app stays at 1 replicas");
     }
 
     @Test
@@ -1202,6 +1220,12 @@ class ServiceAutoscalerTest {
       assertThat(minutes(1)).isEqualTo(10);
     }
 
+    private void label(String key, String value) {
+      Map<String, String> labels = new HashMap<>(cluster.swarm.service(id).labels());
+      labels.put(key, value);
+      cluster.swarm.change(id, it -> it.labels(labels));
+    }
+
     @Test
     void aRequestForFewerReplicasLasts() {
       request(-3);
@@ -1215,6 +1239,22 @@ class ServiceAutoscalerTest {
       assertThat(request(-9)).startsWith("Scaling app from 10 to 4 replicas");
       assertThat(request(-1)).startsWith("app stays at 4 replicas, because its labels ask for");
       assertThat(minutes(2)).isEqualTo(4);
+    }
+
+    @Test
+    void onlyARequestRemovesReplicasWhileTheLoadIsUnknown() {
+      label("apiarist.queue", "mistyped");
+      assertThat(minutes(10)).isEqualTo(10);
+
+      assertThat(request(-3)).startsWith("Scaling app from 10 to 7 replicas");
+      assertThat(minutes(2)).isEqualTo(7);
+    }
+
+    @Test
+    void aRequestExceedsTheStepOfTheLabels() {
+      label("apiarist.scaleDownBy", "1");
+
+      assertThat(request(-3)).startsWith("Scaling app from 10 to 7 replicas");
     }
 
     @Test
