@@ -5,6 +5,7 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.json.Json;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -15,10 +16,12 @@ import java.util.stream.Stream;
  * What the deployed template of a cluster, of any version, says about the bundled stacks.
  *
  * @param ingressGroup the group behind the cluster's load balancer
+ * @param defaultGroup the worker group for requests that name none
  * @param groupsWithTargetGroups the groups behind load balancers of the user
  */
 public record ClusterTemplate(
     Optional<String> ingressGroup,
+    Optional<String> defaultGroup,
     Set<String> groupsWithTargetGroups,
     boolean notifiesAlertmanager) {
   static final String PERMISSION = "cloudformation:GetTemplate";
@@ -48,15 +51,20 @@ public record ClusterTemplate(
             .map(it -> Json.objectAt(it, "Properties"))
             .toList();
     return new ClusterTemplate(
-        resources.stream()
-            .map(it -> Json.textAt(it, "", "Environment", "Variables", "APIARIST_INGRESS_GROUP"))
-            .filter(it -> !it.isEmpty())
-            .findFirst(),
+        variable(resources, "APIARIST_INGRESS_GROUP"),
+        variable(resources, "APIARIST_DEFAULT_WORKER_GROUP"),
         resources.stream()
             .filter(it -> !Json.listAt(it, "TargetGroupARNs").isEmpty())
             .flatMap(ClusterTemplate::namesOf)
             .collect(Collectors.toSet()),
         NOTIFIES_ALERTMANAGER.matcher(text).find());
+  }
+
+  private static Optional<String> variable(List<?> resources, String name) {
+    return resources.stream()
+        .map(it -> Json.textAt(it, "", "Environment", "Variables", name))
+        .filter(it -> !it.isEmpty())
+        .findFirst();
   }
 
   private static Stream<String> namesOf(Object group) {

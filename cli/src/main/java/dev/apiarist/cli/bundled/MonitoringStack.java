@@ -2,7 +2,10 @@ package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.local.engine.DemoImages;
+import dev.apiarist.scheduler.Constraint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,11 +52,29 @@ public record MonitoringStack() implements BundledStack {
       settings.warnIfKept(ROLE, OPEN_ALERTMANAGER);
     }
     choosePort(settings, alertmanager.publishedPort(), template);
-    String constraint = settings.keep(CONSTRAINT, constraintOf(prometheus, alertmanager));
+    String constraint =
+        state.services().isEmpty()
+            ? settings.derive(
+                CONSTRAINT, Optional.empty(), firstConstraint(settings, state, template))
+            : settings.keep(CONSTRAINT, constraintOf(prometheus, alertmanager));
     KeptAlerts.keep(state, settings);
     DataNodes data = new DataNodes(state.nodes(), constraint, settings::warn);
     settings.setInternal("PROMETHEUS_PIN", data.pinFor(prometheus).constraint());
     settings.setInternal("GRAFANA_PIN", data.pinFor(grafana).constraint());
+  }
+
+  /**
+   * Chooses the default group if it has an active node. Prometheus keeps its node from upgrades,
+   * which matters more on the node of a router or a database.
+   */
+  private static String firstConstraint(
+      Settings settings, StackState state, Optional<ClusterTemplate> template) {
+    List<Node> active = state.nodes().stream().filter(Node::isSchedulable).toList();
+    return template
+        .flatMap(ClusterTemplate::defaultGroup)
+        .map(group -> "node.labels.%s == %s".formatted(LabelKeys.GROUP, group))
+        .filter(it -> active.stream().anyMatch(node -> Constraint.areMet(node, List.of(it))))
+        .orElse(settings.defaultOf(CONSTRAINT));
   }
 
   /** A constraint that only one service has was added by hand. */

@@ -65,7 +65,10 @@ final class BundledTestStack {
   static Optional<ClusterTemplate> template(String ingress, boolean notifies, String... own) {
     return Optional.of(
         new ClusterTemplate(
-            Optional.of(ingress).filter(it -> !it.isEmpty()), Set.of(own), notifies));
+            Optional.of(ingress).filter(it -> !it.isEmpty()),
+            Optional.of("web"),
+            Set.of(own),
+            notifies));
   }
 
   /** Takes variables as {@code NAME=VALUE}, and returns the output once the stack is ready. */

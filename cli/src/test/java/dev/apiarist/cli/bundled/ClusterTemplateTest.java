@@ -45,6 +45,7 @@ class ClusterTemplateTest {
     ClusterTemplate template = ClusterTemplate.parse(Json.write(Map.of("Resources", functions)));
 
     assertThat(template.ingressGroup()).contains("front");
+    assertThat(template.defaultGroup()).contains("web");
     assertThat(template.notifiesAlertmanager()).isTrue();
   }
 
@@ -58,7 +59,7 @@ class ClusterTemplateTest {
         """;
 
     assertThat(read(200, template))
-        .contains(new ClusterTemplate(Optional.empty(), Set.of("edge"), false));
+        .contains(new ClusterTemplate(Optional.empty(), Optional.empty(), Set.of("edge"), false));
   }
 
   @Test

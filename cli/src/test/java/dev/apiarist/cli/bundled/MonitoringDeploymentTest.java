@@ -62,6 +62,35 @@ class MonitoringDeploymentTest {
   }
 
   @Test
+  void aNewStackStartsInTheDefaultGroup() {
+    String setting = "MONITORING_CONSTRAINT=node.labels.apiarist.group == web";
+
+    assertThat(stack.deploy()).contains("sets " + setting);
+    assertThat(stack.engine.swarm.node(stack.nodeOf("prometheus")).hostname()).startsWith("web");
+    assertThat(stack.deploy()).contains("keeps " + setting);
+  }
+
+  @Test
+  void aNewStackTakesAnyWorkerIfTheDefaultGroupHasNoActiveNode() {
+    stack.engine.swarm.nodes().stream()
+        .filter(it -> it.hostname().startsWith("web"))
+        .forEach(it -> stack.engine.swarm.state(it.id(), Node.State.DOWN));
+
+    stack.deploy();
+
+    assertThat(stack.variables).containsEntry("MONITORING_CONSTRAINT", "node.role == worker");
+  }
+
+  @Test
+  void anExistingStackStaysOutsideTheDefaultGroup() {
+    stack.deploy("MONITORING_CONSTRAINT=node.hostname == edge1");
+    stack.deploy("MONITORING_CONSTRAINT=");
+
+    assertThat(stack.deploy()).doesNotContain("MONITORING_CONSTRAINT", "warning");
+    assertThat(stack.engine.swarm.node(stack.nodeOf("prometheus")).hostname()).isEqualTo("edge1");
+  }
+
+  @Test
   void takesNoConstraintThatWasAddedByHandForItsSetting() {
     stack.deploy("MONITORING_CONSTRAINT=node.role != manager");
     Spec spec = stack.live("prometheus").spec();
