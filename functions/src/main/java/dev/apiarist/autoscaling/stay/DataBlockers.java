@@ -32,6 +32,10 @@ import java.util.stream.Stream;
 final class DataBlockers {
   private static final String MOVE = "move the data to a block volume or a network volume";
 
+  /** The monitoring stack has no setting for another kind of volume. */
+  private static final Set<String> MONITORING =
+      Set.of("monitoring_prometheus", "monitoring_grafana");
+
   private final PlanningContext context;
 
   /** The services that keep files on nodes, or are protected. */
@@ -135,7 +139,14 @@ final class DataBlockers {
     return paths.isEmpty() ? "a path of the host" : paths;
   }
 
-  private static String remedy(Service service) {
+  private static String remedy(Service service, Node node) {
+    if (service.hasLocalVolumes()
+        && MONITORING.contains(service.name())
+        && node.instance().isPresent()) {
+      return "give up this data: if nothing else keeps the node, run aws autoscaling"
+          + " terminate-instance-in-auto-scaling-group --no-should-decrement-desired-capacity --instance-id "
+          + node.instance().get().value();
+    }
     return service.hasLocalVolumes()
         ? MOVE
         : "add :ro if the service only reads the mount, or " + MOVE;
@@ -151,11 +162,11 @@ final class DataBlockers {
     List<Task> here = placed(service).getOrDefault(node.id(), List.of());
     if (here.stream().anyMatch(it -> it.holdsResources() && (it.isActive() || isDown))) {
       return service.hasLocalVolumes()
-          ? blocker(service, name + " has " + files + " on it", MOVE)
+          ? blocker(service, name + " has " + files + " on it", remedy(service, node))
           : blocker(
               service,
               name + " mounts " + paths(service) + " writable, and may keep files there",
-              remedy(service));
+              remedy(service, node));
     }
     if (isOwn ? hasLeftData(service, node) : here.stream().anyMatch(DataBlockers::hasRun)) {
       return blocker(
@@ -177,7 +188,7 @@ final class DataBlockers {
       return blocker(
           service,
           stopped + " (" + selecting.get() + ")",
-          remedy(service) + ", or remove the service");
+          remedy(service, node) + ", or remove the service");
     }
     return !isOwn && isPlaceUnknown(service) && Constraint.areMet(node, service.constraints())
         ? blocker(

@@ -68,6 +68,20 @@ class RemovalCheckTest {
         .satisfies(it -> assertThat(it.action()).isNotEmpty());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "monitoring_prometheus, --no-should-decrement-desired-capacity --instance-id i-00000000000000001",
+    "monitoring_grafana, --no-should-decrement-desired-capacity --instance-id i-00000000000000001",
+    "shop_db, move the data to a block volume or a network volume"
+  })
+  void namesARemedyThatTheServiceHas(String service, String remedy) {
+    cluster.service(service, ServiceDraft::localVolumes).running(service, "own1");
+
+    assertThat(new RemovalCheck(cluster.snapshot()).blockers(node("own1")))
+        .singleElement()
+        .satisfies(it -> assertThat(it.remedy()).endsWith(remedy));
+  }
+
   @Nested
   class APinnedService {
     @Test
