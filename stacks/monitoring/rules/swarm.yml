@@ -70,10 +70,11 @@ groups:
             {{ $labels.container_label_com_docker_swarm_task_name }} on
             {{ $labels.container_label_com_docker_swarm_node_id }} CPU usage is at {{ humanize $value }}%.
 
+      # Prometheus keeps the memory of an ended container for five minutes, but not its start time.
       - alert: task_high_memory_usage_1g
         expr: >-
           sum by (container_label_com_docker_swarm_task_name, container_label_com_docker_swarm_node_id)
-          (container_memory_rss{container_label_com_docker_swarm_task_name=~".+"}) > 1e9
+          (container_memory_rss{container_label_com_docker_swarm_task_name=~".+"} and container_start_time_seconds) > 1e9
         for: 1m
         annotations:
           summary: Memory alert for Swarm task '{{ $labels.container_label_com_docker_swarm_task_name }}'

@@ -175,6 +175,11 @@ tests:
         values: 0+9x400
       - series: container_memory_rss{container_label_com_docker_swarm_task_name="web.1.x",container_label_com_docker_swarm_node_id="n1"}
         values: 2e9x400
+      - series: container_start_time_seconds{container_label_com_docker_swarm_task_name="web.1.x",container_label_com_docker_swarm_node_id="n1"}
+        values: 0x400
+      # A container that has ended.
+      - series: container_memory_rss{container_label_com_docker_swarm_task_name="web.1.old",container_label_com_docker_swarm_node_id="n1"}
+        values: 2e9x4
     promql_expr_test:
       - expr: count by (alertname, node_name, node_id, scale) (ALERTS{alertstate="firing",alertname=~"node_(cpu|memory|disk)_usage"})
         eval_time: 5m
