@@ -32,11 +32,13 @@ record AlertRule(
     Map<String, String> annotations = new LinkedHashMap<>();
     condition.summary().ifPresent(summary -> annotations.put("summary", summary));
     annotations.putAll(pairs(service, "alertAnnotations" + suffix));
+    String duration =
+        service.label("alertFor" + suffix).orElseGet(() -> defaultDuration(service, suffix));
     AlertRule rule =
         new AlertRule(
             name(service, name),
             condition.expression(),
-            service.label("alertFor" + suffix).orElseGet(() -> defaultDuration(service, suffix)),
+            PrometheusDuration.atLeast(condition.minimumWait(), duration),
             labels,
             annotations);
     boolean persistent = service.isOn("alertPersistent" + suffix, false);
@@ -56,11 +58,11 @@ record AlertRule(
     return (service.name() + "_" + name).replace("-", "");
   }
 
-  /** The default duration. While a service is rescheduled, it has more tasks than replicas. */
+  /** With {@code reschedule}, an alert also waits for a count of replicas after {@code unless}. */
   private static String defaultDuration(Service service, String suffix) {
     return service.isOn("reschedule", false)
             && required(service, "alertIf" + suffix).contains("@replicas_")
-        ? "6m"
+        ? PrometheusDuration.write(ReplicaCount.START)
         : "0s";
   }
 

@@ -2,7 +2,9 @@ package dev.apiarist.monitoring;
 
 import dev.apiarist.cluster.Service;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +19,14 @@ import java.util.regex.Pattern;
  * @param summary a description of the alert. Empty when the user wrote PromQL
  * @param labels the default labels of the alert
  * @param obstacle why the condition can never be true, as far as this is known
+ * @param minimumWait how long the condition must hold, even if the alert asks for less
  */
 record Condition(
     String expression,
     Optional<String> summary,
     Map<String, String> labels,
-    Optional<String> obstacle) {
+    Optional<String> obstacle,
+    Duration minimumWait) {
   /** Matches the last operator, because operators are left-associative. */
   private static final Pattern JOINED =
       Pattern.compile("(@.*)_(and|or|unless)_(@.*)", Pattern.DOTALL);
@@ -36,7 +40,7 @@ record Condition(
    */
   static Condition of(String text, Service service) {
     if (!text.startsWith("@")) {
-      return new Condition(text, Optional.empty(), Map.of(), Optional.empty());
+      return new Condition(text, Optional.empty(), Map.of(), Optional.empty(), Duration.ZERO);
     }
     Matcher joined = JOINED.matcher(text);
     if (!joined.matches()) {
@@ -59,7 +63,11 @@ record Condition(
           case "and" -> left.obstacle.or(right::obstacle);
           case "or" -> left.obstacle.filter(_ -> right.obstacle.isPresent());
           default -> left.obstacle;
-        });
+        },
+        // The condition after "unless" only prevents an alert.
+        operator.equals("unless")
+            ? left.minimumWait
+            : Collections.max(List.of(left.minimumWait, right.minimumWait)));
   }
 
   private static Condition single(String text, Service service) {
@@ -93,7 +101,8 @@ record Condition(
         shortcut.expression(service, values),
         Optional.of(shortcut.summary(service, values)),
         labels,
-        shortcut.obstacle(service, values));
+        shortcut.obstacle(service, values),
+        shortcut.minimumWait(service));
   }
 
   /** Reads the last value of a shortcut: a share such as 0.8 or 80%, or PromQL. */

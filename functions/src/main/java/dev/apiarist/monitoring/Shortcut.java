@@ -3,7 +3,9 @@ package dev.apiarist.monitoring;
 import static java.util.stream.Collectors.joining;
 
 import dev.apiarist.cluster.Service;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -15,10 +17,11 @@ import java.util.stream.Stream;
 /**
  * Docker Flow Monitor's shortcuts for conditions, with the metric names of current exporters. In
  * the texts, {@code SERVICE}, {@code REPLICAS} and {@code V0} to {@code V2} are placeholders for
- * the service's name, its replicas and the shortcut's values. docs/labels.md lists the differences
- * from the original.
+ * the service's name, its replicas and the shortcut's values. The name of a {@link ReplicaCount}
+ * stands for its condition. docs/labels.md lists the differences from the original.
  */
 public enum Shortcut {
+  /** An ended container does not count, because Prometheus forgets its limit at once. */
   SERVICE_MEM_LIMIT(
       Shape.CONTAINER,
       "container_memory_usage_bytes{CONTAINERS}"
@@ -69,17 +72,17 @@ public enum Shortcut {
       "type=errors"),
   REPLICAS_RUNNING(
       Shape.TOTAL,
-      Texts.CONTAINERS_COUNTED + " != REPLICAS",
+      "TOO_FEW or TOO_MANY",
       "The number of running replicas of the service SERVICE is not REPLICAS",
       "scale=up,type=node"),
   REPLICAS_LESS_THAN(
       Shape.TOTAL,
-      Texts.CONTAINERS_COUNTED + " < REPLICAS",
+      "TOO_FEW",
       "The number of running replicas of the service SERVICE is less than REPLICAS",
       "scale=up,type=node"),
   REPLICAS_MORE_THAN(
       Shape.TOTAL,
-      Texts.CONTAINERS_COUNTED + " > REPLICAS",
+      "TOO_MANY",
       "The number of running replicas of the service SERVICE is more than REPLICAS",
       "scale=down,type=node");
 
@@ -92,7 +95,6 @@ public enum Shortcut {
     static final String FAST_ENOUGH =
         "sum(rate(http_server_resp_time_bucket{job=\"SERVICE\",le=\"V0\"}[V1]))"
             + " / sum(rate(http_server_resp_time_count{JOB}[V1]))";
-    static final String CONTAINERS_COUNTED = "count(container_memory_usage_bytes{CONTAINERS})";
 
     private Texts() {}
   }
@@ -176,7 +178,19 @@ public enum Shortcut {
 
   /** Whether the condition uses the number of replicas, which global services do not have. */
   boolean needsReplicas() {
-    return expression.contains("REPLICAS");
+    return !replicaCounts().isEmpty();
+  }
+
+  /** Returns how long the condition must hold, so that a healthy release or move does not fire. */
+  Duration minimumWait(Service service) {
+    return replicaCounts().stream()
+        .map(it -> it.minimumWait(service))
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
+  }
+
+  private List<ReplicaCount> replicaCounts() {
+    return Stream.of(ReplicaCount.values()).filter(it -> expression.contains(it.name())).toList();
   }
 
   /** Returns why the condition of a service can never be true, as far as this is known. */
@@ -192,8 +206,12 @@ public enum Shortcut {
   }
 
   String expression(Service service, List<String> values) {
+    String expanded = expression;
+    for (ReplicaCount count : replicaCounts()) {
+      expanded = expanded.replace(count.name(), count.expression(service));
+    }
     String selected =
-        expression
+        expanded
             .replace("{CONTAINERS}", CONTAINERS)
             .replace("{DISKS}", "{job=\"SERVICE\",fstype!~\"aufs|overlay|ramfs|squashfs|tmpfs\"}")
             .replace("{JOB}", "{job=\"SERVICE\"}");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.ServiceDraft;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConditionTest {
   private static final Service SERVICE = draft("shop_web").replicas(3).service();
+  private static final String COUNT =
+      "count(container_start_time_seconds{container_label_com_docker_swarm_service_name=\"shop_web\"})";
+  private static final String TOO_FEW =
+      "("
+          + COUNT
+          + " or vector(0)) < 3 unless on() apiarist_service_running{service=\"shop_web\"} >= 3";
+  private static final String TOO_MANY = COUNT + " > 3";
 
   private static ServiceDraft draft(String name) {
     return new ServiceDraft(new ServiceId("s"), name);
@@ -57,15 +65,9 @@ class ConditionTest {
         "'@resp_time_server_error:5m,0.001' ;"
             + " sum(rate(http_server_resp_time_count{job=\"shop_web\",code=~\"5..\"}[5m])) /"
             + " sum(rate(http_server_resp_time_count{job=\"shop_web\"}[5m])) > 0.001 ; errors",
-        "@replicas_running ;"
-            + " count(container_memory_usage_bytes{container_label_com_docker_swarm_service_name=\"shop_web\"})"
-            + " != 3 ; up node",
-        "@replicas_less_than ;"
-            + " count(container_memory_usage_bytes{container_label_com_docker_swarm_service_name=\"shop_web\"})"
-            + " < 3 ; up node",
-        "@replicas_more_than ;"
-            + " count(container_memory_usage_bytes{container_label_com_docker_swarm_service_name=\"shop_web\"})"
-            + " > 3 ; down node",
+        "@replicas_running ; " + TOO_FEW + " or " + TOO_MANY + " ; up node",
+        "@replicas_less_than ; " + TOO_FEW + " ; up node",
+        "@replicas_more_than ; " + TOO_MANY + " ; down node",
       })
   void expandsShortcuts(String text, String expression, String labels) {
     Condition condition = Condition.of(text, SERVICE);
@@ -123,7 +125,8 @@ class ConditionTest {
                 "up{job=\"x\"} == 0 and_@not a shortcut",
                 Optional.empty(),
                 Map.of(),
-                Optional.empty()));
+                Optional.empty(),
+                Duration.ZERO));
   }
 
   @Nested

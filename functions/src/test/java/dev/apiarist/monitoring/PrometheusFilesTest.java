@@ -91,15 +91,24 @@ class PrometheusFilesTest {
                   """));
     }
 
-    @Test
-    void delayReplicaAlertsOfServicesThatAreRescheduled() {
-      String name = "com.df.alertName=a";
-      String condition = "com.df.alertIf=@replicas_more_than";
-      String file = "shop_web-1.alertIf.rules";
-
-      assertThat(files(name, condition).get(file)).contains("\"for\":\"0s\"");
-      assertThat(files(name, condition, "apiarist.reschedule=true").get(file))
-          .contains("\"for\":\"6m\"");
+    @ParameterizedTest
+    @CsvSource({
+      "@replicas_more_than, com.df.notify=true, 6m",
+      "@replicas_less_than, com.df.alertFor=30s, 6m",
+      "@replicas_running, com.df.alertFor=0, 6m",
+      "@replicas_running, com.df.alertFor=1s500ms, 6m",
+      "@replicas_running, com.df.alertFor=600s, 600s",
+      "@replicas_running, com.df.alertFor=1w, 1w",
+      "@node_mem_limit:0.8_and_@replicas_running, com.df.alertFor=30s, 6m",
+      "@replicas_running_or_@node_mem_limit:0.8, com.df.alertFor=30s, 6m",
+      "@node_mem_limit:0.8_unless_@replicas_running, com.df.alertFor=30s, 30s",
+      "@node_mem_limit:0.8_unless_@replicas_running, com.df.reschedule=true, 6m",
+      "@node_mem_limit:0.8, com.df.reschedule=true, 0s"
+    })
+    void waitLongerThanAMoveIfTheyCountReplicas(String condition, String label, String wait) {
+      assertThat(files("com.df.alertName=a", "com.df.alertIf=" + condition, label).values())
+          .singleElement()
+          .satisfies(it -> assertThat(Json.at(rule(it), "for")).isEqualTo(wait));
     }
 
     @Test

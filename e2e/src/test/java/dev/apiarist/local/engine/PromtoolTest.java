@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
@@ -16,10 +17,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -193,11 +198,44 @@ class PromtoolTest {
                     "apiarist.scaleMax", "6",
                     "apiarist.cpu", "80%",
                     "apiarist.memory", "50%"))));
-    try (InputStream testCases = PromtoolTest.class.getResourceAsStream("rules-test.yml")) {
-      Files.write(
-          folder.resolve("rules-test.yml"), Objects.requireNonNull(testCases).readAllBytes());
-    }
 
-    assertThat(runTools("promtool test rules /generated/rules-test.yml")).contains("SUCCESS");
+    assertThat(testRules("rules-test.yml")).contains("SUCCESS");
+  }
+
+  @Test
+  void aMissingTaskFiresButAHealthyReleaseOrMoveDoesNot() throws IOException {
+    write(
+        List.of(
+            withAlerts("web").service(),
+            withAlerts("updating").update(Service.UpdateStatus.IN_PROGRESS).service(),
+            withAlerts("moving").surge(Optional.of(new Surge(2, 1, Instant.EPOCH))).service(),
+            withAlerts("worker").stopGracePeriod(Duration.ofMinutes(15)).service()));
+
+    assertThat(testRules("containers-test.yml")).contains("SUCCESS");
+  }
+
+  /** Has an alert with a short wait for each shortcut that looks at containers. */
+  private static ServiceDraft withAlerts(String name) {
+    Map<String, String> labels = new HashMap<>();
+    List<String> shortcuts =
+        List.of(
+            "replicas_running",
+            "replicas_less_than",
+            "replicas_more_than",
+            "service_mem_limit:0.8",
+            "service_mem_limit_nobuff:0.8");
+    for (int i = 0; i < shortcuts.size(); i++) {
+      labels.put("apiarist.alertName." + i, shortcuts.get(i).replace(":0.8", ""));
+      labels.put("apiarist.alertIf." + i, "@" + shortcuts.get(i));
+      labels.put("apiarist.alertFor." + i, "30s");
+    }
+    return new ServiceDraft(service(name, labels));
+  }
+
+  private String testRules(String file) throws IOException {
+    try (InputStream testCases = PromtoolTest.class.getResourceAsStream(file)) {
+      Files.write(folder.resolve(file), Objects.requireNonNull(testCases).readAllBytes());
+    }
+    return runTools("promtool test rules /generated/" + file);
   }
 }
