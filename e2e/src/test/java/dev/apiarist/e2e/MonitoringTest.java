@@ -2,6 +2,7 @@ package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.ManualPage;
 import dev.apiarist.json.Json;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
@@ -11,10 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
  * Runs {@code stacks/monitoring} in the swarm. Grafana is missing, and a stand-in for cAdvisor
@@ -23,47 +28,97 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 @Order(2)
 class MonitoringTest {
-  @TempDir private Path home;
+  @TempDir private static Path home;
+  private static SmallCloud cloud;
+
+  @BeforeAll
+  static void start() throws IOException {
+    // Without the nodes' own reports, Prometheus scales by use.
+    cloud = SmallCloud.start(home, SmallCloud.CONFIGURATION + "metrics: {usage: false}\n");
+    cloud.await("all nodes", () -> cloud.cluster().swarm().nodes().size() == 2);
+    deployMonitoring();
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    cloud.close();
+  }
+
+  @Test
+  void theManualsAlertScalesAServiceAndEndsWithItsContainer() throws IOException {
+    String alert = new ManualPage("alarms.md").firstBlock("yaml");
+    String labels =
+        Json.texts(Json.objectAt(new Load(LoadSettings.builder().build()).loadFromString(alert)))
+            .entrySet()
+            .stream()
+            .map(it -> " --label '%s=%s'".formatted(it.getKey(), it.getValue()))
+            .collect(Collectors.joining());
+    cloud.deploy(
+        "cache",
+        1,
+        "--limit-memory 64M --label apiarist.scaleMax=2 --label apiarist.alertName.9=count --label apiarist.alertIf.9=@replicas_running"
+            + labels);
+    cloud.awaitReplicas("cache", 1);
+
+    runIn("cache", "busybox dd if=/dev/zero of=/dev/shm/full bs=1M count=56");
+
+    cloud.awaitReplicas("cache", 2);
+    assertThat(cloud.journal("scale-service", "cache", Decision.Outcome.DONE))
+        .singleElement()
+        .satisfies(it -> assertThat(it.reason()).contains("from 1 to 2 replicas"));
+
+    cloud.run("docker service update --detach --force cache");
+
+    // These can hold only in the five minutes for which Prometheus keeps the ended container.
+    String service = "container_label_com_docker_swarm_service_name";
+    String full = "container_memory_usage_bytes{%s=\"cache\"} > 50e6".formatted(service);
+    cloud.await("no alert", () -> hasData(full + " unless on() ALERTS{service=\"cache\"}"));
+    String panel =
+        dashboardQueries().stream()
+            .filter(it -> it.contains("container_memory"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(hasData("%s < 50e6 and on(%s) %s".formatted(panel, service, full))).isTrue();
+  }
 
   @Test
   void aServiceUnderLoadGetsTheReplicasThatItsNewLabelsAskFor() throws IOException {
-    // Without the nodes' own reports, Prometheus scales by use.
-    String configuration = SmallCloud.CONFIGURATION + "metrics: {usage: false}\n";
-    try (SmallCloud cloud = SmallCloud.start(home, configuration)) {
-      cloud.await("all nodes", () -> cloud.cluster().swarm().nodes().size() == 2);
-      cloud.deploy("pending", 1, "--constraint node.hostname==x");
-      cloud.deploy("shop", 1, "--reserve-cpu 0.01");
-      cloud.await("the service", () -> cloud.cluster().runningCount("shop") == 1);
-      String worker = cloud.workers().getFirst();
-      cloud
-          .engine()
-          .exec(worker, "docker exec -d $(docker ps -qf name=shop) sh -c 'while :; do :; done'");
-      deployMonitoring(cloud);
+    cloud.deploy("pending", 1, "--constraint node.hostname==x");
+    cloud.deploy("shop", 1, "--reserve-cpu 0.01");
+    cloud.await("the service", () -> cloud.cluster().runningCount("shop") == 1);
+    runIn("shop", "sh -c 'while :; do :; done'");
 
-      cloud.run(
-          "docker service update --detach --label-add apiarist.cpu=50% --label-add"
-              + " apiarist.scaleMin=1 --label-add apiarist.scaleMax=3 --label-add"
-              + " com.df.alertName=broken --label-add 'com.df.alertIf=up ==' shop");
+    cloud.run(
+        "docker service update --detach --label-add apiarist.cpu=50% --label-add"
+            + " apiarist.scaleMin=1 --label-add apiarist.scaleMax=3 --label-add"
+            + " com.df.alertName=broken --label-add 'com.df.alertIf=up ==' shop");
 
-      cloud.await("three replicas", () -> cloud.cluster().runningCount("shop") == 3);
-      cloud.await(
-          "the refusal",
-          () ->
-              cloud.journal("rule", "shop", Decision.Outcome.REFUSED).stream()
-                  .map(Decision::reason)
-                  .anyMatch(
-                      it ->
-                          it.matches("Prometheus refuses its label alertIf: .* parse error: .*")));
-      assertThat(cloud.journal("scale-service", "shop", Decision.Outcome.DONE))
-          .singleElement()
-          .satisfies(it -> assertThat(it.reason()).contains("from 1 to 3 replicas"));
-      for (String query : dashboardQueries()) {
-        cloud.await("data for " + query, () -> hasData(cloud, query));
-      }
+    cloud.await("three replicas", () -> cloud.cluster().runningCount("shop") == 3);
+    cloud.await(
+        "the refusal",
+        () ->
+            cloud.journal("rule", "shop", Decision.Outcome.REFUSED).stream()
+                .map(Decision::reason)
+                .anyMatch(
+                    it -> it.matches("Prometheus refuses its label alertIf: .* parse error: .*")));
+    assertThat(cloud.journal("scale-service", "shop", Decision.Outcome.DONE))
+        .singleElement()
+        .satisfies(it -> assertThat(it.reason()).contains("from 1 to 3 replicas"));
+    for (String query : dashboardQueries()) {
+      cloud.await("data for " + query, () -> hasData(query));
     }
   }
 
-  private static void deployMonitoring(SmallCloud cloud) {
+  /** Starts a command in the only container of a service. */
+  private static void runIn(String service, String command) {
+    cloud
+        .engine()
+        .exec(
+            cloud.workers().getFirst(),
+            "docker exec -d $(docker ps -qf name=%s) %s".formatted(service, command));
+  }
+
+  private static void deployMonitoring() {
     String variables =
         cloud.images().publishMonitoring().entrySet().stream()
             .map(variable -> variable.getKey() + "=" + variable.getValue())
@@ -99,7 +154,7 @@ class MonitoringTest {
     return queries;
   }
 
-  private static boolean hasData(SmallCloud cloud, String query) {
+  private static boolean hasData(String query) {
     String answer =
         cloud
             .engine()
