@@ -4,6 +4,7 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
+import dev.apiarist.request.AlertNotification;
 import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -17,7 +18,6 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +29,6 @@ import org.jspecify.annotations.Nullable;
  * resolved.
  */
 record AlertsEndpoint(JournalWriter.Factory journals, LeaseStore leases, InstantSource clock) {
-  /**
-   * The labels of the alerts that notify.alertmanager sends, with the annotation {@code request}.
-   * People know these decisions already.
-   */
-  private static final Set<String> DECISION = Set.of("alertname", "service", "status");
-
   private static final Duration REPEAT_AFTER = Duration.ofDays(1);
   private static final int MAX_REASON = 1000;
 
@@ -58,8 +52,8 @@ record AlertsEndpoint(JournalWriter.Factory journals, LeaseStore leases, Instant
 
   private void record(@Nullable Object alert) {
     Map<String, String> labels = new LinkedHashMap<>(Json.texts(Json.objectAt(alert, "labels")));
-    if (labels.keySet().equals(DECISION)
-        && Json.objectAt(alert, "annotations").containsKey("request")) {
+    // People know these decisions already.
+    if (AlertNotification.isDecision(alert)) {
       return;
     }
     boolean resolved = Json.textAt(alert, "", "status").equals("resolved");

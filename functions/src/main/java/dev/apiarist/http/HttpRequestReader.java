@@ -3,6 +3,7 @@ package dev.apiarist.http;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
+import dev.apiarist.request.AlertLabels;
 import dev.apiarist.request.AlertNotification;
 import dev.apiarist.request.DatasourceAlerts;
 import dev.apiarist.request.IntegerParser;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *       (Alertmanager, version 4).
  *   <li>Unlike in Docker Scaler, a notification's {@code commonLabels} count too if a required
  *       field would be missing.
+ *   <li>The labels {@code group} and {@code by} of a notification's alerts count too.
  *   <li>A body that is not a JSON object counts as empty.
  *   <li>A field of the wrong type counts as absent. Only {@code to}, which Docker Scaler does not
  *       have, is checked.
@@ -152,10 +154,24 @@ public final class HttpRequestReader {
       return new ScaleRequest.NoChange(origin, DatasourceAlerts.IGNORED, inputs);
     }
     try {
-      return fields.get();
+      ScaleRequest request = fields.get();
+      return isNotification() ? addAlertLabels(request) : request;
     } catch (InvalidRequestException invalid) {
       return new ScaleRequest.Invalid(origin, String.valueOf(invalid.getMessage()), inputs);
     }
+  }
+
+  private ScaleRequest addAlertLabels(ScaleRequest request) {
+    // A step of 0 in the URL asks for the default.
+    boolean isDefaultStep = IntegerParser.parse(query.get("by").strip()).equals(OptionalLong.of(0));
+    boolean hasGroup = !query.get("group").isEmpty() || !query.get("node_id").isEmpty();
+    return new AlertNotification(body)
+        .addLabels(
+            request,
+            alert ->
+                new AlertLabels(
+                    hasGroup ? "" : alert.group(),
+                    isDefaultStep ? OptionalLong.empty() : alert.by()));
   }
 
   /** Tells Alertmanager's notifications from requests that only have {@code groupLabels}. */

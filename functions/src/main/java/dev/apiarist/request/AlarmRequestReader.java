@@ -32,7 +32,11 @@ public final class AlarmRequestReader {
 
   private AlarmRequestReader() {}
 
-  record Alarm(String arn, String name, String state, String time, String description) {}
+  record Alarm(String arn, String name, String state, String time, String description) {
+    Sender sender() {
+      return Sender.ofAlarm(arn, name, description);
+    }
+  }
 
   /** Finds the alarm in the event of a Lambda alarm action, of EventBridge or of SNS. */
   static Optional<Alarm> find(Map<String, @Nullable Object> event) {
@@ -74,7 +78,7 @@ public final class AlarmRequestReader {
   }
 
   static ScaleRequest ofActive(Alarms.ActiveAlarm alarm, String identity, Instant now) {
-    Origin origin = origin(alarm.name(), identity, now);
+    Origin origin = origin(alarm.name(), identity, now).sentBy(alarm.sender());
     return RequestFields.request(origin, fields(alarm.description()));
   }
 
@@ -88,7 +92,7 @@ public final class AlarmRequestReader {
       throw new InvalidRequestException("the alarm has no name or no ARN");
     }
     Instant at = instant(alarm.time(), "alarm");
-    Origin origin = origin(alarm.name(), identity(alarm.arn(), at), at);
+    Origin origin = origin(alarm.name(), identity(alarm.arn(), at), at).sentBy(alarm.sender());
     return switch (alarm.state()) {
       case "ALARM" -> RequestFields.request(origin, fields(alarm.description()));
       case "OK" -> new ScaleRequest.NoChange(origin, "Alarm in state OK ignored: nothing changed");

@@ -13,5 +13,9 @@ public interface Alarms {
 
   /** An alarm in state ALARM; without a start if CloudWatch's value cannot be parsed. */
   record ActiveAlarm(
-      String arn, String name, String description, Optional<Instant> since, Set<String> actions) {}
+      String arn, String name, String description, Optional<Instant> since, Set<String> actions) {
+    Sender sender() {
+      return Sender.ofAlarm(arn, name, description);
+    }
+  }
 }

@@ -1,8 +1,16 @@
 package dev.apiarist.request;
 
 import dev.apiarist.json.Json;
+import dev.apiarist.request.ScaleRequest.Nodes;
+import dev.apiarist.request.ScaleRequest.Replicas;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +21,80 @@ import org.jspecify.annotations.Nullable;
 public record AlertNotification(Map<String, @Nullable Object> body) {
   private static final int MAX_NAMES = 3;
 
-  /** Names the alerts for people, such as {@code alert web_memory}. */
-  public String sender() {
-    List<String> names = values("alertname");
-    if (names.isEmpty()) {
-      return "an alert";
+  /** The labels of the alerts that notify.alertmanager sends. */
+  private static final Set<String> DECISION = Set.of("alertname", "service", "status");
+
+  /** The default subject of SNS messages: {@code __subject} in Alertmanager's default.tmpl. */
+  private static final Pattern SUBJECT = Pattern.compile("\\[FIRING:\\d+] +(\\S.*)");
+
+  /** Whether an alert is one of Apiarist's own decisions. */
+  public static boolean isDecision(@Nullable Object alert) {
+    return Json.texts(Json.objectAt(alert, "labels")).keySet().equals(DECISION)
+        && Json.objectAt(alert, "annotations").containsKey("request");
+  }
+
+  /**
+   * Finds the alerts of an unreadable SNS message in its subject. Only a truncated message counts
+   * as a problem, because any other may be one of Apiarist's own decisions.
+   */
+  static Optional<Sender> senderInSubject(String subject, boolean isTruncated) {
+    Matcher matcher = SUBJECT.matcher(subject);
+    if (!matcher.matches()) {
+      return Optional.empty();
     }
-    if (names.size() == 1) {
-      return "alert " + names.getFirst();
+    String phrase = "alert " + matcher.group(1).strip();
+    return Optional.of(new Sender(phrase, isTruncated ? RequestFingerprint.of(phrase) : "", ""));
+  }
+
+  /** Apiarist's own decisions get no ID, so that the alarm about an alert cannot feed itself. */
+  public Sender sender() {
+    List<@Nullable Object> alerts = Json.listAt(body, "alerts");
+    boolean isOwn = !alerts.isEmpty() && alerts.stream().allMatch(AlertNotification::isDecision);
+    return new Sender(phrase(), isOwn ? "" : RequestFingerprint.of(groupKey()), "");
+  }
+
+  /** Identifies Alertmanager's group of alerts. An SNS message has only the group's labels. */
+  String groupKey() {
+    Map<String, String> labels = Json.texts(Json.objectAt(body, "groupLabels"));
+    return Json.textAt(body, Json.write(new TreeMap<>(labels)), "groupKey");
+  }
+
+  /**
+   * Adds the labels {@code group} and {@code by} of the firing alerts to a request, whether or not
+   * Alertmanager groups by them. A step that the request has already wins. Only nodes have groups.
+   *
+   * @param counted leaves out the labels that the URL overrides
+   */
+  public ScaleRequest addLabels(ScaleRequest request, UnaryOperator<AlertLabels> counted) {
+    List<AlertLabels> alerts =
+        firing()
+            .map(it -> AlertLabels.read(label(it, "group"), label(it, "by")))
+            .map(counted)
+            .distinct()
+            .toList();
+    return switch (request) {
+      case Nodes nodes -> nodes.withAlerts(alerts);
+      case Replicas it when it.by().isEmpty() ->
+          new Replicas(
+              it.origin(),
+              it.service(),
+              it.direction(),
+              AlertLabels.step(alerts, it.direction()),
+              it.to());
+      default -> request;
+    };
+  }
+
+  private String phrase() {
+    List<String> names =
+        firing()
+            .map(it -> label(it, "alertname"))
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .sorted()
+            .toList();
+    if (names.size() <= 1) {
+      return names.isEmpty() ? "an alert" : "alert " + names.getFirst();
     }
     String first = String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)));
     return "alerts "
@@ -28,21 +102,19 @@ public record AlertNotification(Map<String, @Nullable Object> body) {
         + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
   }
 
-  /** The different values that the firing alerts have for a label, sorted. */
-  private List<String> values(String label) {
-    return Stream.concat(
-            Stream.of("groupLabels", "commonLabels").map(it -> Json.textAt(body, "", it, label)),
-            firing().stream().map(alert -> Json.textAt(alert, "", "labels", label)))
-        .filter(value -> !value.isEmpty())
-        .distinct()
-        .sorted()
-        .toList();
+  private String label(Map<String, @Nullable Object> alert, String name) {
+    String common = Json.textAt(body, "", "commonLabels", name);
+    return Json.textAt(body, Json.textAt(alert, common, "labels", name), "groupLabels", name);
   }
 
-  private List<@Nullable Object> firing() {
-    return Json.listAt(body, "alerts").stream()
-        .filter(alert -> !Json.textAt(alert, "", "status").equals("resolved"))
-        .filter(alert -> !DatasourceAlerts.includes(alert))
-        .toList();
+  /** If the notification lists no firing alert, one without its own labels stands for them. */
+  private Stream<Map<String, @Nullable Object>> firing() {
+    List<Map<String, @Nullable Object>> firing =
+        Json.listAt(body, "alerts").stream()
+            .map(it -> Json.objectAt(it))
+            .filter(alert -> !Json.textAt(alert, "", "status").equals("resolved"))
+            .filter(alert -> !DatasourceAlerts.includes(alert))
+            .toList();
+    return firing.isEmpty() ? Stream.of(Json.object()) : firing.stream();
   }
 }

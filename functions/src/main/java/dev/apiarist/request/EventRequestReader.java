@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +29,8 @@ public final class EventRequestReader {
     if (alarm.isPresent()) {
       return List.of(
           read(
-              Json.write(event),
-              "alarm " + alarm.get().name(),
+              unread(Json.write(event), "alarm " + alarm.get().name(), Source.ALARM)
+                  .sentBy(alarm.get().sender()),
               () -> AlarmRequestReader.request(alarm.get())));
     }
     List<@Nullable Object> records = Json.listAt(event, "Records");
@@ -40,8 +39,7 @@ public final class EventRequestReader {
     }
     return List.of(
         read(
-            Json.write(event),
-            "event",
+            unread(Json.write(event), "event", Source.REQUEST),
             () -> {
               throw new InvalidRequestException(
                   "Not a Function URL event (payload format 2.0), nor one of SNS or of a CloudWatch"
@@ -55,8 +53,7 @@ public final class EventRequestReader {
     String id = Json.textAt(sns, "", "MessageId");
     String topic = Json.textAt(sns, "", "TopicArn");
     return read(
-        id.isEmpty() ? Json.write(sns) : "sns\n" + id,
-        "topic " + topic.substring(topic.lastIndexOf(':') + 1),
+        unreadMessage(sns, id, topic),
         () -> {
           if (id.isEmpty()
               || topic.isEmpty()
@@ -70,11 +67,12 @@ public final class EventRequestReader {
 
   public static ScaleRequest ofActive(Alarms.ActiveAlarm alarm, String identity, Instant now) {
     return read(
-        identity, "alarm " + alarm.name(), () -> AlarmRequestReader.ofActive(alarm, identity, now));
+        unread(identity, "alarm " + alarm.name(), Source.ALARM).sentBy(alarm.sender()),
+        () -> AlarmRequestReader.ofActive(alarm, identity, now));
   }
 
   private static ScaleRequest ofMessage(Map<String, @Nullable Object> sns, String id, Instant at) {
-    if (Json.textAt(sns, "", "MessageAttributes", "truncated", "Value").equals("true")) {
+    if (isTruncated(sns)) {
       throw new InvalidRequestException(
           "Alertmanager truncated the message because it was too long. Group"
               + " fewer alerts together");
@@ -92,7 +90,7 @@ public final class EventRequestReader {
     if (alarm.isPresent()) {
       return AlarmRequestReader.request(alarm.get());
     }
-    if (message.containsKey("alerts") && message.containsKey("groupLabels")) {
+    if (isNotification(message)) {
       return ofAlertmanager(message, delivery, at);
     }
     if (message.containsKey("scale") || message.containsKey("type")) {
@@ -117,25 +115,25 @@ public final class EventRequestReader {
   private static ScaleRequest ofAlertmanager(
       Map<String, @Nullable Object> message, String delivery, Instant at) {
     Map<String, String> labels = Json.texts(Json.objectAt(message, "groupLabels"));
-    String group = Json.textAt(message, Json.write(new TreeMap<>(labels)), "groupKey");
+    AlertNotification notification = new AlertNotification(message);
     Origin origin =
         new Origin(
             Source.ALERTMANAGER,
             Json.textAt(message, String.valueOf(labels), "commonLabels", "alertname"),
-            Optional.of(RequestFingerprint.ofAlerts(group, message)),
+            Optional.of(RequestFingerprint.ofAlerts(notification.groupKey(), message)),
             delivery,
             Optional.of(at),
-            new AlertNotification(message).sender());
+            notification.sender());
     return switch (Json.textAt(message, "", "status")) {
       case "firing" -> {
         if (DatasourceAlerts.areAllOf(message)) {
           yield new ScaleRequest.NoChange(origin, DatasourceAlerts.IGNORED);
         }
         try {
-          yield RequestFields.request(origin, labels);
+          yield RequestFields.request(origin, labels, notification);
         } catch (InvalidRequestException incomplete) {
           RequestFields.addCommonLabels(labels, message);
-          yield RequestFields.request(origin, labels);
+          yield RequestFields.request(origin, labels, notification);
         }
       }
       case "resolved" -> new ScaleRequest.NoChange(origin, ScaleRequest.NoChange.RESOLVED);
@@ -158,21 +156,53 @@ public final class EventRequestReader {
     return fields;
   }
 
-  /** Converts an {@link InvalidRequestException} to an invalid request. */
-  private static ScaleRequest read(String delivery, String name, Supplier<ScaleRequest> reader) {
+  /** Converts an {@link InvalidRequestException} to an invalid request with this origin. */
+  private static ScaleRequest read(Origin unread, Supplier<ScaleRequest> reader) {
     try {
       return reader.get();
     } catch (InvalidRequestException invalid) {
-      Origin origin =
-          new Origin(
-              Source.REQUEST,
-              Excerpt.of(name, MAX_EXCERPT),
-              Optional.empty(),
-              RequestFingerprint.of(delivery),
-              Optional.empty());
       return new ScaleRequest.Invalid(
-          origin, Objects.requireNonNull(invalid.getMessage()), Map.of());
+          unread,
+          Objects.requireNonNull(invalid.getMessage()),
+          unread.source() == Source.REQUEST ? Map.of() : unread.addTo(new LinkedHashMap<>()));
     }
+  }
+
+  /** Returns the origin of an event whose request cannot be read. */
+  private static Origin unread(String delivery, String name, Source source) {
+    return new Origin(
+        source,
+        Excerpt.of(name, MAX_EXCERPT),
+        Optional.empty(),
+        RequestFingerprint.of(delivery),
+        Optional.empty());
+  }
+
+  /** Finds the alarm or alert that has sent a message, even if the message is invalid. */
+  private static Origin unreadMessage(Map<String, @Nullable Object> sns, String id, String topic) {
+    String delivery = id.isEmpty() ? Json.write(sns) : "sns\n" + id;
+    String name = "topic " + topic.substring(topic.lastIndexOf(':') + 1);
+    Map<String, @Nullable Object> message =
+        Json.objectAt(Json.parseOrNull(Json.textAt(sns, "", "Message")));
+    Optional<AlarmRequestReader.Alarm> alarm = AlarmRequestReader.find(message);
+    if (alarm.isPresent()) {
+      return unread(delivery, name, Source.ALARM).sentBy(alarm.get().sender());
+    }
+    Optional<Sender> alert =
+        isNotification(message)
+            ? Optional.of(new AlertNotification(message).sender())
+            : AlertNotification.senderInSubject(Json.textAt(sns, "", "Subject"), isTruncated(sns));
+    return alert.isPresent()
+        ? unread(delivery, name, Source.ALERTMANAGER).sentBy(alert.get())
+        : unread(delivery, name, Source.REQUEST);
+  }
+
+  private static boolean isNotification(Map<String, @Nullable Object> message) {
+    return message.containsKey("alerts") && message.containsKey("groupLabels");
+  }
+
+  private static boolean isTruncated(Map<String, @Nullable Object> sns) {
+    return Json.textAt(sns, "", "MessageAttributes", "truncated", "Value").equals("true");
   }
 
   private static boolean isSns(@Nullable Object each) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,20 @@ public final class RequestFields {
   public static void addCommonLabels(
       Map<String, ? super String> fields, @Nullable Object notification) {
     Json.texts(Json.objectAt(notification, "commonLabels")).forEach(fields::putIfAbsent);
+  }
+
+  /**
+   * Reads a notification's group labels. Its labels {@code group} and {@code by} may have another
+   * purpose, so they are never invalid.
+   */
+  static ScaleRequest request(
+      ScaleRequest.Origin origin, Map<String, String> labels, AlertNotification notification) {
+    Map<String, String> fields = new LinkedHashMap<>(labels);
+    fields.remove("by");
+    if ("service".equals(fields.get("type"))) {
+      fields.remove("group");
+    }
+    return notification.addLabels(request(origin, fields), UnaryOperator.identity());
   }
 
   static ScaleRequest request(ScaleRequest.Origin origin, Map<String, String> fields) {

@@ -44,7 +44,7 @@ public record RequestJournal(
       case UNCHANGED, IGNORED -> recordNoChange(kind, subject, result.message(), all);
       case CHANGED -> record(kind, subject, Outcome.DONE, result.message(), all);
       case FAILED -> record(kind, subject, Outcome.FAILED, result.message(), all);
-      case INVALID, FORBIDDEN, UNKNOWN, REFUSED, UNSUPPORTED ->
+      case INVALID, FORBIDDEN, UNKNOWN, REFUSED, IMPOSSIBLE, UNSUPPORTED ->
           record(kind, subject, Outcome.REFUSED, result.message(), all);
     }
     return result;

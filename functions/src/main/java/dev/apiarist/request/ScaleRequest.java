@@ -1,11 +1,11 @@
 package dev.apiarist.request;
 
-import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +33,8 @@ public sealed interface ScaleRequest {
    * @param group short name of the group; empty text for the default group
    * @param service the service whose labels set the bounds and the step; empty text for none
    * @param node the ID of a node, which selects its group if none is named; empty text for none
+   * @param alerts the labels of a notification's alerts, which {@link AlertGroups} turns into the
+   *     group and the step; empty for other requests
    */
   record Nodes(
       Origin origin,
@@ -41,11 +43,28 @@ public sealed interface ScaleRequest {
       OptionalLong by,
       String group,
       String service,
-      String node)
+      String node,
+      List<AlertLabels> alerts)
       implements ScaleRequest {
 
     public Nodes {
       requireStep(by);
+      alerts = List.copyOf(alerts);
+    }
+
+    public Nodes(
+        Origin origin,
+        Node.Role role,
+        Direction direction,
+        OptionalLong by,
+        String group,
+        String service,
+        String node) {
+      this(origin, role, direction, by, group, service, node, List.of());
+    }
+
+    public Nodes withAlerts(List<AlertLabels> labels) {
+      return new Nodes(origin, role, direction, by, group, service, node, labels);
     }
 
     @Override
@@ -131,8 +150,6 @@ public sealed interface ScaleRequest {
    * @param delivery identifies the delivery, also when AWS repeats it; empty text for a synchronous
    *     request
    * @param at when it happened or was sent; empty for a synchronous request
-   * @param sender a phrase for people, such as {@code alarm high-cpu}, {@code alert web_memory} or
-   *     {@code a request}
    */
   record Origin(
       Source source,
@@ -140,13 +157,7 @@ public sealed interface ScaleRequest {
       Optional<String> identity,
       String delivery,
       Optional<Instant> at,
-      String sender) {
-    private static final int MAX_SENDER = 270;
-
-    public Origin {
-      sender = Excerpt.of(Excerpt.printable(sender), MAX_SENDER);
-    }
-
+      Sender from) {
     /** Derives the sender from the source, and for an alarm from its name. */
     public Origin(
         Source source,
@@ -160,16 +171,25 @@ public sealed interface ScaleRequest {
           identity,
           delivery,
           at,
-          switch (source) {
-            case ALARM -> "alarm " + name;
-            case ALERTMANAGER -> "an alert";
-            case LABELS -> "the service's labels";
-            case REQUEST -> "a request";
-          });
+          Sender.named(
+              switch (source) {
+                case ALARM -> "alarm " + name;
+                case ALERTMANAGER -> "an alert";
+                case LABELS -> "the service's labels";
+                case REQUEST -> "a request";
+              }));
     }
 
-    public Origin sentBy(String phrase) {
-      return new Origin(source, name, identity, delivery, at, phrase);
+    /**
+     * Returns a phrase for people, such as {@code alarm high-cpu}, {@code alert web_memory} or
+     * {@code a request}.
+     */
+    public String sender() {
+      return from.phrase();
+    }
+
+    public Origin sentBy(Sender other) {
+      return new Origin(source, name, identity, delivery, at, other);
     }
 
     public boolean isSynchronous() {
@@ -184,6 +204,9 @@ public sealed interface ScaleRequest {
       inputs.put("requestedBy", source.name().toLowerCase(Locale.ROOT));
       if (!isSynchronous()) {
         inputs.put("event", name);
+      }
+      if (source == Source.ALARM || source == Source.ALERTMANAGER) {
+        inputs.put(Sender.INPUT, sender());
       }
       at.ifPresent(sent -> inputs.put("at", sent.toString()));
       return inputs;

@@ -58,18 +58,29 @@ public record ScaleRequestHandler(
             .filter(it -> origin.isSynchronous() && it.word().equals(origin.name()))
             .findFirst()
             .orElse(DecisionKind.EVENT);
-    Subject sender = Subject.other(origin.name());
     Map<String, String> inputs = request.inputs();
     if (origin.isTooOld(clients.now()) && !(request instanceof ScaleRequest.NoChange)) {
       String why =
           "Too old: it was sent at %s, more than %d minutes ago"
               .formatted(origin.at().orElseThrow(), ScaleRequest.MAX_AGE.toMinutes());
-      return journal.write(kind, sender, ScaleResult.of(Kind.IGNORED, why), inputs);
+      return journal.write(
+          kind, Subject.other(origin.name()), ScaleResult.of(Kind.IGNORED, why), inputs);
     }
+    ScaleResult result = carryOut(request, kind, inputs);
+    return result;
+  }
+
+  private ScaleResult carryOut(
+      ScaleRequest request, DecisionKind kind, Map<String, String> inputs) {
+    Origin origin = request.origin();
+    Subject sender = Subject.other(origin.name());
     ServiceScaler services = new ServiceScaler(defaults, clients, journal);
     return switch (request) {
       case ScaleRequest.Nodes scaling ->
-          new NodeScaler(defaultWorkerGroup, windows, use, clients, journal).scale(scaling);
+          new AlertGroups(defaultWorkerGroup, clients, journal)
+              .scale(
+                  scaling,
+                  new NodeScaler(defaultWorkerGroup, windows, use, clients, journal)::scale);
       case ScaleRequest.Replicas scaling ->
           services.scale(DecisionKind.SCALE_SERVICE, scaling, inputs);
       case ScaleRequest.Replicate scaling ->

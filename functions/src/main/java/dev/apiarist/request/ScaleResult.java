@@ -28,6 +28,8 @@ public record ScaleResult(
     UNKNOWN(404),
     /** The request is valid, but not possible in the current state. */
     REFUSED(409),
+    /** The request is valid, but waiting does not make it possible. */
+    IMPOSSIBLE(409),
     /** The service has no replicas to change. */
     UNSUPPORTED(500),
     FAILED(500);
@@ -63,6 +65,11 @@ public record ScaleResult(
             ? Optional.of(new Size(replicas.getAsInt(), replicas.getAsInt()))
             : Optional.empty();
     return new ScaleResult(kind, message, size.or(() -> unchanged), failure, scaled);
+  }
+
+  /** Adds a sentence to the message. */
+  ScaleResult and(String sentence) {
+    return new ScaleResult(kind, message + ". " + sentence, size, failure, service);
   }
 
   public boolean changed() {

@@ -43,6 +43,7 @@ import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
+import dev.apiarist.store.IgnoredAlertLabels;
 import dev.apiarist.store.Takeover;
 import dev.apiarist.store.Upgrade;
 import java.time.Duration;
@@ -73,6 +74,7 @@ import java.util.stream.Collectors;
  * @param volumePercents how full the mounted ones are
  * @param spotOnly the names of the services that only Spot instances can run
  * @param fallbackGroups the pools with work that one of a higher priority could run
+ * @param ignoredAlertLabels the labels of recent alerts that had no effect, for people
  * @param scaling why services that scale by their labels have their replicas
  * @param jobs the last runs of scheduled jobs
  * @param operations the progress of an {@code upgrade} and a {@code takeover} that are running
@@ -94,6 +96,7 @@ public record ClusterStatus(
     List<Problem> problems,
     List<String> spotOnly,
     List<String> fallbackGroups,
+    List<String> ignoredAlertLabels,
     Map<ServiceId, String> scaling,
     Map<ServiceId, JobRecord> jobs,
     Map<String, String> operations,
@@ -195,6 +198,7 @@ public record ClusterStatus(
     List<Problem> problems = new ArrayList<>();
     List<String> spotOnly = List.of();
     List<String> fallbackGroups = List.of();
+    List<String> ignoredAlertLabels = List.of();
     Map<ServiceId, String> scaling = Map.of();
     Map<ServiceId, JobRecord> jobs = new HashMap<>();
     Map<String, String> operations = new TreeMap<>();
@@ -228,6 +232,7 @@ public record ClusterStatus(
         updates = RunningUpdates.read(swarm, state, Optional.of(facts.memory()), clients.now());
         spotOnly = SpotOnlyServices.find(state, observation.snapshot().groups());
         fallbackGroups = FallbackGroups.find(observation.snapshot());
+        ignoredAlertLabels = IgnoredAlertLabels.describe(facts.memory());
         Gate gate = observation.snapshot().gate();
         autoUpgrades =
             new AutoUpgrade(clients, groups, state.nodes(), facts.memory(), gate).describe();
@@ -290,6 +295,7 @@ public record ClusterStatus(
         problems,
         spotOnly,
         fallbackGroups,
+        ignoredAlertLabels,
         scaling,
         jobs,
         operations,
@@ -331,7 +337,8 @@ public record ClusterStatus(
               CapacityShortageDetector.MISSING,
               ClusterObserver.UNNEEDED,
               ConfigurationPublisher.REFUSED_LABELS,
-              MemoryUse.MEMORY_USED)
+              MemoryUse.MEMORY_USED,
+              IgnoredAlertLabels.IGNORED)
           .forEach(memory::subjects);
       clients.volumes().ifPresent(_ -> memory.subjects(VolumeNote.VOLUME));
       return new StoredFacts(memory, ProblemDetector.journal(clients));
@@ -367,6 +374,7 @@ public record ClusterStatus(
         Map.of(),
         Map.of(),
         problems,
+        List.of(),
         List.of(),
         List.of(),
         Map.of(),

@@ -91,6 +91,9 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
     if (!cluster.fallbackGroups().isEmpty()) {
       report.put("fallbackGroups", cluster.fallbackGroups());
     }
+    if (!cluster.ignoredAlertLabels().isEmpty()) {
+      report.put("ignoredAlertLabels", cluster.ignoredAlertLabels());
+    }
     if (!cluster.spotOnly().isEmpty()) {
       report.put("spotOnly", cluster.spotOnly());
     }

@@ -57,7 +57,7 @@ class HttpRequestReaderExamplesTest {
       case ScaleRequest.NoChange none -> none.reason();
       default -> {
         Map<String, String> inputs = new TreeMap<>(request.inputs());
-        inputs.keySet().removeAll(Set.of("requestedBy", "event", "at"));
+        inputs.keySet().removeAll(Set.of("requestedBy", "event", "sender", "at"));
         yield inputs.toString();
       }
     };

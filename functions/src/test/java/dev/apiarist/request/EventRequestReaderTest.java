@@ -39,7 +39,8 @@ class EventRequestReaderTest {
                       "web-memory-high",
                       action.origin().identity(),
                       action.origin().delivery(),
-                      Optional.of(Instant.parse("2026-11-21T07:59:16.572Z"))),
+                      Optional.of(Instant.parse("2026-11-21T07:59:16.572Z")),
+                      action.origin().from()),
                   Node.Role.WORKER,
                   ScaleRequest.Direction.UP,
                   OptionalLong.of(1),
@@ -230,7 +231,11 @@ class EventRequestReaderTest {
           "\"scale\":\"up\",\"type\" | \"scale\":\"no\",\"type\" | scale is up or down",
         })
     void isRefusedWhenItsRequestIsIncomplete(String text, String instead, String reason) {
-      assertThat(reason(only(changed(text, instead)))).contains(reason);
+      ScaleRequest request = only(changed(text, instead));
+
+      assertThat(reason(request)).contains(reason);
+      assertThat(request.origin().source()).isEqualTo(ScaleRequest.Source.ALERTMANAGER);
+      assertThat(request.inputs()).containsEntry("sender", "alert node_memory_high");
     }
 
     private Map<String, @Nullable Object> changed(String text, String instead) {

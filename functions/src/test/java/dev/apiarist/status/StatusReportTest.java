@@ -98,6 +98,7 @@ class StatusReportTest {
             List.of(problems),
             List.of(),
             List.of(),
+            List.of(),
             Map.of(),
             Map.of(),
             Map.of(),

@@ -119,6 +119,14 @@ final class StatusNotes {
         "./apiarist status NAME has the share. See docs/applications.md#failed-requests");
   }
 
+  /** Names the labels of alerts that had no effect. They may have another purpose. */
+  static String ignoredAlertLabels(Map<String, @Nullable Object> status) {
+    return note(
+        "these labels had no effect: ",
+        Json.textsAt(status, "ignoredAlertLabels"),
+        "The alerts scaled as if they had no such label. See docs/alarms.md#choose-the-group-and-the-step");
+  }
+
   private static boolean hasProblem(
       Map<String, @Nullable Object> status, String subject, String start) {
     return Json.listAt(status, "problems").stream()

@@ -20,6 +20,15 @@ class StatusNotesTest {
   }
 
   @Test
+  void namesTheLabelsOfAlertsThatHadNoEffect() {
+    String status = "{\"ignoredAlertLabels\": [\"group=a (no such group) of alert busy\"]}";
+
+    assertThat(StatusNotes.ignoredAlertLabels(Json.parseObject(status)))
+        .startsWith("Note: these labels had no effect: group=a (no such group) of alert busy.");
+    assertThat(StatusNotes.ignoredAlertLabels(Json.parseObject("{}"))).isEmpty();
+  }
+
+  @Test
   void saysNothingAboutReservesIfTheStatusDoesNot() {
     assertThat(StatusNotes.missingReserves(Json.parseObject("{}"))).isEmpty();
   }
