@@ -3,6 +3,7 @@ package dev.apiarist.cli.report;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import dev.apiarist.cli.view.JournalEntry;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.Json;
 import dev.apiarist.store.NodeNames;
@@ -50,6 +51,7 @@ final class JournalText {
             Json.textAt(decision, "", "outcome"),
             names.of(Json.textAt(decision, "", "subject")),
             names.in(Json.textAt(decision, "", "reason"))
+                + JournalEntry.sender(decision)
                 + (times > 1 ? " (" + times + " times)" : ""))
         .map(Excerpt::printable);
   }

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.view;
 
 import dev.apiarist.json.Json;
+import dev.apiarist.request.Sender;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.NodeNames;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A decision of the journal, or equal ones about several subjects.
@@ -35,6 +37,16 @@ public record JournalEntry(
     return Format.some(about) + ": " + why;
   }
 
+  /** Returns the words after a reason that name its alarm or alert; otherwise empty text. */
+  public static String sender(@Nullable Object decision) {
+    String sender = Json.textAt(decision, "", "inputs", Sender.INPUT);
+    // The inputs of an alert for people are its labels.
+    boolean isRequest = !Json.textAt(decision, "", "kind").equals(DecisionKind.ALERT.word());
+    return isRequest && !sender.isEmpty() && !sender.equals(Json.textAt(decision, "", "subject"))
+        ? " (from " + sender + ")"
+        : "";
+  }
+
   static JournalEntry read(Reports reports, JsonValue decision) {
     Instant at = decision.time("at").orElse(reports.now);
     // An old decision may be the only one that names its node.
@@ -54,7 +66,7 @@ public record JournalEntry(
         Stream.concat(inputs, others).toList(),
         decision.text("kind"),
         decision.text("outcome"),
-        gone.in(reports.plain(decision.text("reason"))));
+        gone.in(reports.plain(decision.text("reason"))) + sender(decision.value()));
   }
 
   /**

@@ -18,6 +18,8 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -74,6 +76,26 @@ class JournalCommandTest {
 
     assertThat(reasons("")).isEqualTo(IntStream.range(0, 720).mapToObj(it -> "n" + it).toList());
     assertThat(errors.toString()).isEmpty();
+  }
+
+  @Test
+  void namesTheAlarmOrAlertOnce() throws IOException {
+    String alert = "{\"alerts\": [{\"labels\": {\"alertname\": \"full\"}}], \"groupLabels\": {}}";
+    cluster.post("/v1/scale-nodes?type=worker&scale=up", alert);
+    cluster.post("/v1/scale-nodes?type=worker&scale=sideways", alert);
+    cluster.post("/v1/scale-nodes?type=worker&scale=up");
+    for (String event : List.of("sns-alarm.json", "cloudwatch-alarm.json")) {
+      cluster.sendRaw(
+          Files.readString(Path.of("..", "events", event)).replace("apiarist: ", "Apiarist: "));
+    }
+
+    assertThat(run(""))
+        .satisfiesExactlyInAnyOrder(
+            it -> assertThat(it).endsWith("from 1 to 2 (from alert full)"),
+            it -> assertThat(it).endsWith("Incorrect scale direction (from alert full)"),
+            it -> assertThat(it).endsWith("from 2 to 3"),
+            it -> assertThat(it).contains("topic ").endsWith("(from alarm web-memory-high)"),
+            it -> assertThat(it).doesNotContain("topic ").containsOnlyOnce("web-memory-high"));
   }
 
   @Test
