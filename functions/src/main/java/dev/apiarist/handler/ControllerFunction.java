@@ -131,7 +131,7 @@ public record ControllerFunction(
   /** Each repeated request is a line of the log. */
   static Phase.Action alarms(AlarmRepeater alarmRepeater, Consumer<String> log) {
     return (state, guard) -> {
-      for (ScaleResult result : alarmRepeater.repeat()) {
+      for (ScaleResult result : alarmRepeater.reportAndRepeat(state.memory())) {
         log.accept(
             Json.write(
                 Json.object(

@@ -1,6 +1,7 @@
 package dev.apiarist.request;
 
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.store.ControllerMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,7 +26,7 @@ public record AlarmRepeater(
     InstantSource clock) {
   /** Checks all alarms once. A defect in one is thrown after all are handled. */
   public List<ScaleResult> repeat() {
-    if (!every.isPositive() || actions.isEmpty()) {
+    if (!isRepeating()) {
       return List.of();
     }
     Instant now = clock.instant();
@@ -34,6 +35,19 @@ public record AlarmRepeater(
             .filter(alarm -> concernsCluster(alarm) && hasLastedOnePeriod(alarm, now))
             .toList(),
         alarm -> repeat(alarm, now));
+  }
+
+  /** Announces the alarms and alerts that cannot be carried out, and then repeats the alarms. */
+  public List<ScaleResult> reportAndRepeat(ControllerMemory memory) {
+    RequestProblems problems = new RequestProblems(actions, memory, clock.instant());
+    List<Alarms.ActiveAlarm> raised =
+        isRepeating() || problems.needsAlarms() ? alarms.raised() : List.of();
+    problems.report(raised, requests.clients().journals());
+    return new AlarmRepeater(() -> raised, actions, every, requests, clock).repeat();
+  }
+
+  private boolean isRepeating() {
+    return every.isPositive() && !actions.isEmpty();
   }
 
   private boolean hasLastedOnePeriod(Alarms.ActiveAlarm alarm, Instant now) {

@@ -67,6 +67,7 @@ public record ScaleRequestHandler(
           kind, Subject.other(origin.name()), ScaleResult.of(Kind.IGNORED, why), inputs);
     }
     ScaleResult result = carryOut(request, kind, inputs);
+    FailedRequest.remember(origin, result, journal);
     return result;
   }
 
