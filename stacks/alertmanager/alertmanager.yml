@@ -20,12 +20,28 @@ route:
       matchers:
         - scale =~ "up|down"
         - type = "node"
+      # Alerts with their own group or step get their own notifications.
+      routes:
+        - matchers:
+            - group != ""
+            # Many alerts have this label for another purpose, and must not take a step for each of its values. So the
+            # monitoring stack adds a matcher such as group =~ "web|front". Elsewhere, add it yourself if you have such alerts.
+            # {{ with env "WORKER_GROUPS" }}{{ printf "\n            - group =~ %q" . }}{{ end }}
+          group_by: [service, scale, type, group]
+          routes:
+            - receiver: scale-nodes-by-label
+              matchers: &step
+                - by =~ "[1-9][0-9]*"
+              group_by: [service, scale, type, group, by]
+        - receiver: scale-nodes-by-label
+          matchers: *step
+          group_by: [service, scale, type, by]
     - receiver: scale-services
       matchers:
         - scale =~ "up|down"
         - type = "service"
       # The label "to" has the necessary number of replicas: a new number is a new group, which does not wait.
-      group_by: [service, scale, type, to]
+      group_by: [service, scale, type, to, by]
       group_interval: 1m
       routes:
         - matchers:
@@ -44,10 +60,16 @@ receivers:
             credentials_file: /run/secrets/alert-token
   - name: scale-nodes
     webhook_configs:
-      # by: how many nodes; type: worker; add &group=<name> for another than the default group.
+      # The URL wins over labels. Without by=1, the labels of the alert's service would set the step.
       - url: '{{ env "WEBHOOK_URL" }}/v1/scale-nodes?by=1&type=worker'
         send_resolved: false
         # The webhook takes 64 KB: what scales is the group, however many alerts are in it.
+        max_alerts: 50
+        http_config: *token
+  - name: scale-nodes-by-label
+    webhook_configs:
+      - url: '{{ env "WEBHOOK_URL" }}/v1/scale-nodes?type=worker'
+        send_resolved: false
         max_alerts: 50
         http_config: *token
   - name: scale-services
