@@ -1,8 +1,8 @@
 package dev.apiarist.node;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
-import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
@@ -83,7 +83,7 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
         order.choose(
             new RemovalRules(
                 swarm, new NodeFaults(memory, pool.sizes(), swarm.nodes()), clients.now()),
-            Purpose.REQUEST,
+            RemovalPurpose.REQUEST,
             allowed,
             new RemovalOrder.Chooser() {
               @Override

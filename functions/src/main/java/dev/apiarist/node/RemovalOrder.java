@@ -7,8 +7,8 @@ import static java.util.Objects.requireNonNull;
 import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
-import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -121,7 +121,7 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
    * Chooses up to so many instances. Each is checked without those before it: two nodes that can
    * take each other's tasks cannot both leave.
    */
-  public Choice choose(RemovalRules first, Purpose purpose, int count, Chooser chooser) {
+  public Choice choose(RemovalRules first, RemovalPurpose purpose, int count, Chooser chooser) {
     Choice choice =
         new Choice(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     RemovalRules rules = first;
@@ -140,7 +140,11 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
 
   /** Notes in the choice why a candidate must stay or wait. */
   private static boolean mayLeave(
-      Candidate candidate, RemovalRules rules, Purpose purpose, Chooser chooser, Choice choice) {
+      Candidate candidate,
+      RemovalRules rules,
+      RemovalPurpose purpose,
+      Chooser chooser,
+      Choice choice) {
     Optional<String> stay =
         rules
             .whyStay(candidate.instance(), candidate.node(), purpose)

@@ -2,6 +2,7 @@ package dev.apiarist.status;
 
 import static java.util.Comparator.comparingInt;
 
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
@@ -256,7 +257,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
     }
     if (node.instance().isPresent()) {
       rules
-          .whyStay(node, RemovalRules.Purpose.SURPLUS)
+          .whyStay(node, RemovalPurpose.SURPLUS)
           .ifPresent(it -> shown.put("stays", Json.object("why", it.why(), "action", it.remedy())));
     }
     Removal.of(node).ifPresent(it -> shown.put("removal", removal(it, work)));

@@ -16,6 +16,7 @@ import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.autoscaling.relief.NodeLoads;
 import dev.apiarist.autoscaling.stay.EvictionBlockers;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
@@ -284,7 +285,7 @@ public final class Consolidation {
       if (doubt.isPresent()) {
         refuse(pool.name(), group.facts().title(), doubt.get());
       } else if (node.isSchedulable()) {
-        Optional<RemovalCheck.Blocker> blocker = rules.whyStay(node, RemovalRules.Purpose.UNNEEDED);
+        Optional<RemovalCheck.Blocker> blocker = rules.whyStay(node, RemovalPurpose.UNNEEDED);
         Optional<String> why =
             blocker
                 .map(RemovalCheck.Blocker::why)

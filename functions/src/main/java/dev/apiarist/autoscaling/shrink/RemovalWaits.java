@@ -2,6 +2,7 @@ package dev.apiarist.autoscaling.shrink;
 
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.shrink.Consolidation.Candidate;
+import dev.apiarist.autoscaling.stay.RemovalLimit;
 import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -153,7 +154,7 @@ final class RemovalWaits {
 
   private Optional<Gate.Wait> run(Candidate candidate) {
     return rules
-        .waitFor(RemovalRules.Limit.SLEEPING_JOB, candidate.node())
+        .waitFor(RemovalLimit.SLEEPING_JOB, candidate.node())
         .map(it -> new Gate.Wait("waits, because " + it.why(), it.until()));
   }
 

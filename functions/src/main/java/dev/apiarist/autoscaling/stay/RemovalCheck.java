@@ -65,7 +65,7 @@ public final class RemovalCheck {
 
     /** Whether it also holds against requests and alerts, not only against Apiarist's choice. */
     public boolean holdsAgainstRequests() {
-      return RemovalRules.Purpose.REQUEST.heeds(RemovalRules.Limit.of(kind));
+      return RemovalPurpose.REQUEST.heeds(RemovalLimit.of(kind));
     }
 
     /** Whether an upgrade or a takeover that skips the node has failed. */

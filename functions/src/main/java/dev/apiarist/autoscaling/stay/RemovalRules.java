@@ -17,13 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a node may leave now. Every class that chooses a node asks here, and {@link
- * Purpose} says what it may ignore. A node must <em>stay</em> until something changes, or it
+ * RemovalPurpose} says what it may ignore. A node must <em>stay</em> until something changes, or it
  * <em>waits</em> for something that ends by itself.
  *
  * <p>Whether the node's tasks fit elsewhere is a matter of plans. Pauses and windows are the matter
@@ -37,110 +35,6 @@ public final class RemovalRules {
   private final RemovalCheck check;
   private final Faults faults;
   private @Nullable Map<NodeId, UnfinishedWork> sleepingJobs;
-
-  /** What can keep a node. */
-  public enum Limit {
-    /** It is protected, or data or tasks would be lost with it. */
-    LOSS,
-    /** A scheduled job runs on it. */
-    RUN,
-    /** An earlier removal was rolled back, because tasks failed elsewhere. */
-    ROLLBACK,
-    /** A stopping task is finishing its work. */
-    LONG_JOB,
-    /** The other nodes have rejected its tasks. */
-    REJECTED,
-    /** An earlier removal was rolled back, because tasks lacked room. */
-    LACKED_ROOM,
-    /** Its instance is in service, but the swarm lacks the node. */
-    MISSING_NODE,
-    UNKNOWN_STATE,
-    RECENTLY_DOWN,
-    /** It is Down together with many others, so the fault is probably not its own. */
-    OUTAGE,
-    /** A drain would cancel the next run of a job that sleeps on it. */
-    SLEEPING_JOB,
-    LAST_ROUTER,
-    ROUTER_UPDATE;
-
-    static Limit of(Blocker.Kind kind) {
-      return switch (kind) {
-        case PROTECTED, DATA, NOT_RESTARTED, PINNED, FAILED_RELEASE -> LOSS;
-        case RUN -> RUN;
-        case ROLLBACK -> ROLLBACK;
-        case REJECTED -> REJECTED;
-      };
-    }
-  }
-
-  /** Why the node would leave. */
-  public enum Purpose {
-    /** A plan does not need it. */
-    UNNEEDED,
-    /** Its group is above its desired capacity or its maximum. */
-    SURPLUS,
-    /** It fails its tasks. */
-    FAILING_NODE,
-    /** It stays Down, and gets a replacement. */
-    DEAD_NODE,
-    /** It is an out-of-date worker. */
-    UPGRADE,
-    /** It is a manager, and another one has joined in its place. */
-    MANAGER,
-    /** It is a manager whose successor has yet to be launched. */
-    MANAGER_WITHOUT_SUCCESSOR,
-    TAKEOVER,
-    /** A person or a program has asked for fewer nodes, and expects the answer now. */
-    REQUEST;
-
-    /**
-     * A removal that pauses the node first waits for its runs then. One that adds nodes gives the
-     * tasks new room, and its drain waits for long jobs. A group that shrinks best loses a Down
-     * node. A manager never waits for long, because an even number of managers must not last.
-     */
-    private Set<Limit> ignoredLimits() {
-      return switch (this) {
-        case UNNEEDED -> Set.of(Limit.RUN);
-        case SURPLUS, FAILING_NODE ->
-            Set.of(Limit.RUN, Limit.REJECTED, Limit.RECENTLY_DOWN, Limit.OUTAGE);
-        case DEAD_NODE ->
-            Set.of(Limit.REJECTED, Limit.LACKED_ROOM, Limit.RECENTLY_DOWN, Limit.SLEEPING_JOB);
-        case UPGRADE ->
-            Set.of(Limit.RUN, Limit.LONG_JOB, Limit.REJECTED, Limit.LACKED_ROOM, Limit.OUTAGE);
-        case MANAGER ->
-            Set.of(
-                Limit.RUN,
-                Limit.LONG_JOB,
-                Limit.REJECTED,
-                Limit.LACKED_ROOM,
-                Limit.MISSING_NODE,
-                Limit.RECENTLY_DOWN,
-                Limit.OUTAGE,
-                Limit.SLEEPING_JOB);
-        case MANAGER_WITHOUT_SUCCESSOR ->
-            Set.of(Limit.LONG_JOB, Limit.REJECTED, Limit.LACKED_ROOM, Limit.SLEEPING_JOB);
-        case TAKEOVER -> Set.of(Limit.LONG_JOB, Limit.REJECTED, Limit.LACKED_ROOM);
-        case REQUEST ->
-            Set.of(
-                Limit.ROLLBACK,
-                Limit.REJECTED,
-                Limit.LACKED_ROOM,
-                Limit.UNKNOWN_STATE,
-                Limit.RECENTLY_DOWN,
-                Limit.OUTAGE,
-                Limit.SLEEPING_JOB,
-                Limit.ROUTER_UPDATE);
-      };
-    }
-
-    boolean heeds(Limit limit) {
-      return !ignoredLimits().contains(limit);
-    }
-
-    private <T> Optional<T> check(Limit limit, Supplier<Optional<T>> reason) {
-      return heeds(limit) ? reason.get() : Optional.empty();
-    }
-  }
 
   /** What the controller remembers about nodes that do not work. */
   public interface Faults {
@@ -158,10 +52,10 @@ public final class RemovalRules {
           }
         };
 
-    /** Describes the {@link Limit#MISSING_NODE} of an instance that has no node. */
+    /** Describes the {@link RemovalLimit#MISSING_NODE} of an instance that has no node. */
     Optional<String> whyMissing(InstanceId instance);
 
-    /** Describes the {@link Limit#OUTAGE} of a Down node. */
+    /** Describes the {@link RemovalLimit#OUTAGE} of a Down node. */
     Optional<String> outageOf(Node down);
   }
 
@@ -171,10 +65,10 @@ public final class RemovalRules {
    * @param why a clause that calls the node "it"
    * @param until when the wait ends, if that is known
    */
-  public record Wait(Limit limit, String why, Optional<Instant> until) {
+  public record Wait(RemovalLimit limit, String why, Optional<Instant> until) {
     /** Returns a sentence about the node. */
     public String describe(Node node) {
-      String help = limit == Limit.SLEEPING_JOB ? ": see docs/rules.md#sleeping-jobs" : "";
+      String help = limit == RemovalLimit.SLEEPING_JOB ? ": see docs/rules.md#sleeping-jobs" : "";
       return node.name() + " waits, because " + why + help;
     }
   }
@@ -212,44 +106,47 @@ public final class RemovalRules {
   }
 
   /** Returns all reasons why a node must stay, the gravest first. */
-  public List<Blocker> reasonsToStay(Node node, Purpose purpose) {
+  public List<Blocker> reasonsToStay(Node node, RemovalPurpose purpose) {
     EvictionBlockers blockers = check.evictionBlockers();
     List<Blocker> reasons = new ArrayList<>(blockers.all(node));
-    reasons.removeIf(it -> !purpose.heeds(Limit.of(it.kind())));
-    purpose.check(Limit.LONG_JOB, () -> blockers.longJob(node)).ifPresent(reasons::add);
-    purpose.check(Limit.REJECTED, () -> blockers.rejected(node)).ifPresent(reasons::add);
-    purpose.check(Limit.LACKED_ROOM, () -> blockers.lackedRoom(node)).ifPresent(reasons::add);
+    reasons.removeIf(it -> !purpose.heeds(RemovalLimit.of(it.kind())));
+    purpose.check(RemovalLimit.LONG_JOB, () -> blockers.longJob(node)).ifPresent(reasons::add);
+    purpose.check(RemovalLimit.REJECTED, () -> blockers.rejected(node)).ifPresent(reasons::add);
+    purpose
+        .check(RemovalLimit.LACKED_ROOM, () -> blockers.lackedRoom(node))
+        .ifPresent(reasons::add);
     return reasons;
   }
 
   /** Returns the gravest reason why a node must stay. */
-  public Optional<Blocker> whyStay(Node node, Purpose purpose) {
+  public Optional<Blocker> whyStay(Node node, RemovalPurpose purpose) {
     return reasonsToStay(node, purpose).stream().findFirst();
   }
 
   /** Returns why an instance must stay, which may have no node. */
-  public Optional<String> whyStay(InstanceId instance, Optional<Node> node, Purpose purpose) {
+  public Optional<String> whyStay(
+      InstanceId instance, Optional<Node> node, RemovalPurpose purpose) {
     return node.isPresent()
         ? whyStay(node.get(), purpose).map(Blocker::why)
-        : purpose.check(Limit.MISSING_NODE, () -> faults.whyMissing(instance));
+        : purpose.check(RemovalLimit.MISSING_NODE, () -> faults.whyMissing(instance));
   }
 
   /** Returns all that a node waits for, apart from its reasons to stay. */
-  public List<Wait> waits(Node node, Purpose purpose) {
+  public List<Wait> waits(Node node, RemovalPurpose purpose) {
     List<Wait> waits = new ArrayList<>();
-    for (Limit limit : Limit.values()) {
+    for (RemovalLimit limit : RemovalLimit.values()) {
       purpose.check(limit, () -> waitFor(limit, node)).ifPresent(waits::add);
     }
     return waits;
   }
 
   /** Returns the first of the {@link #waits}. */
-  public Optional<Wait> whyWait(Node node, Purpose purpose) {
+  public Optional<Wait> whyWait(Node node, RemovalPurpose purpose) {
     return waits(node, purpose).stream().findFirst();
   }
 
   /** Returns what one limit would let a node wait for, whatever the purpose is. */
-  public Optional<Wait> waitFor(Limit limit, Node node) {
+  public Optional<Wait> waitFor(RemovalLimit limit, Node node) {
     return switch (limit) {
       case LOSS, RUN, ROLLBACK, LONG_JOB, REJECTED, LACKED_ROOM, MISSING_NODE -> Optional.empty();
       case UNKNOWN_STATE -> withoutEnd(limit, unknownState(node));
@@ -264,7 +161,7 @@ public final class RemovalRules {
     };
   }
 
-  private static Optional<Wait> withoutEnd(Limit limit, Optional<String> why) {
+  private static Optional<Wait> withoutEnd(RemovalLimit limit, Optional<String> why) {
     return why.map(it -> new Wait(limit, it, Optional.empty()));
   }
 
@@ -289,7 +186,7 @@ public final class RemovalRules {
         .map(
             it ->
                 new Wait(
-                    Limit.SLEEPING_JOB,
+                    RemovalLimit.SLEEPING_JOB,
                     it.describe(),
                     Optional.of(it.until().minus(UnfinishedWork.LEAD))));
   }

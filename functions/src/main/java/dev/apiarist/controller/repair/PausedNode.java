@@ -2,6 +2,7 @@ package dev.apiarist.controller.repair;
 
 import dev.apiarist.autoscaling.forecast.LeavingNodes;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
@@ -122,7 +123,7 @@ record PausedNode(
 
   private Optional<String> whyStay(RemovalRules rules) {
     return rules
-        .whyStay(node, RemovalRules.Purpose.FAILING_NODE)
+        .whyStay(node, RemovalPurpose.FAILING_NODE)
         .map(RemovalCheck.Blocker::describe)
         .or(() -> Optional.of("capacity.scaleDown is not on").filter(_ -> !scalesDown()))
         .or(fault::whyStay);

@@ -3,7 +3,7 @@ package dev.apiarist.controller.takeover;
 import dev.apiarist.autoscaling.stay.GlobalServices;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
-import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -261,7 +261,7 @@ public record NodeTakeover(
           .or(
               () ->
                   NodeFaults.rules(state, clock.instant())
-                      .whyWait(node, Purpose.TAKEOVER)
+                      .whyWait(node, RemovalPurpose.TAKEOVER)
                       .map(it -> it.describe(node)))
           .or(() -> begin(state, node));
     }

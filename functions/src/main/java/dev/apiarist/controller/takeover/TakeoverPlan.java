@@ -4,8 +4,8 @@ import static java.util.Comparator.comparing;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
-import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.change.Removal;
@@ -148,7 +148,7 @@ public record TakeoverPlan(List<Entry> entries) {
     private Entry alone(Node node, RemovalRules rules) {
       List<Blocker> reasons = new ArrayList<>();
       if (isRemoved(node)) {
-        rules.reasonsToStay(node, Purpose.TAKEOVER).stream()
+        rules.reasonsToStay(node, RemovalPurpose.TAKEOVER).stream()
             .filter(this::holds)
             .forEach(reasons::add);
       }

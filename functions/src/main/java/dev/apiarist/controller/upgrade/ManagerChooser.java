@@ -2,8 +2,8 @@ package dev.apiarist.controller.upgrade;
 
 import static java.util.Comparator.comparing;
 
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
-import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.Removal.Cause;
 import dev.apiarist.cluster.group.Group;
@@ -41,7 +41,7 @@ record ManagerChooser(ClusterClients clients, ClusterState state, OutOfDateNodes
                         (Group.Member it) ->
                             state
                                 .nodeOf(it.instance())
-                                .flatMap(node -> rules.whyStay(node, Purpose.MANAGER))
+                                .flatMap(node -> rules.whyStay(node, RemovalPurpose.MANAGER))
                                 .isPresent())
                     .thenComparing(it -> !(upgrading && outOfDate.contains(it)))
                     // A manager that does not answer keeps all others from leaving.
@@ -63,14 +63,14 @@ record ManagerChooser(ClusterClients clients, ClusterState state, OutOfDateNodes
     String name = node.map(Node::name).orElse(leaving.instance().value());
     Optional<String> obstacle =
         rules
-            .whyStay(leaving.instance(), node, Purpose.MANAGER)
+            .whyStay(leaving.instance(), node, RemovalPurpose.MANAGER)
             .map(it -> name + " must stay: " + it)
             .or(
                 () ->
                     node.flatMap(it -> Quorum.whyNotRemove(state.nodes(), it, false, group.min())))
             .or(
                 () ->
-                    node.flatMap(it -> rules.whyWait(it, Purpose.MANAGER))
+                    node.flatMap(it -> rules.whyWait(it, RemovalPurpose.MANAGER))
                         .map(RemovalRules.Wait::why))
             .or(() -> GroupCapacity.suspension(clients.groups(), group, "Terminate"))
             .or(() -> node.flatMap(probe::whyKeep));

@@ -1,9 +1,9 @@
 package dev.apiarist.controller.upgrade;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import dev.apiarist.autoscaling.stay.RemovalLimit;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
-import dev.apiarist.autoscaling.stay.RemovalRules.Limit;
-import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -105,7 +105,8 @@ final class StayingNodes {
     return state
         .nodeOf(member.instance())
         .filter(node -> node.role() == Node.Role.WORKER)
-        .flatMap(node -> rules().waitFor(Limit.SLEEPING_JOB, node).map(it -> it.describe(node)));
+        .flatMap(
+            node -> rules().waitFor(RemovalLimit.SLEEPING_JOB, node).map(it -> it.describe(node)));
   }
 
   private RemovalRules rules() {
@@ -116,7 +117,8 @@ final class StayingNodes {
   }
 
   private List<Blocker> blockers(Group.Member member) {
-    Purpose purpose = lacksNewManager(member) ? Purpose.MANAGER_WITHOUT_SUCCESSOR : Purpose.UPGRADE;
+    RemovalPurpose purpose =
+        lacksNewManager(member) ? RemovalPurpose.MANAGER_WITHOUT_SUCCESSOR : RemovalPurpose.UPGRADE;
     return state
         .nodeOf(member.instance())
         .map(node -> rules().reasonsToStay(node, purpose))

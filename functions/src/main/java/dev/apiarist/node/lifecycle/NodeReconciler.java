@@ -1,7 +1,7 @@
 package dev.apiarist.node.lifecycle;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
-import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
@@ -117,7 +117,7 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
         && Quorum.whyNotRemove(nodes, node, false, group.desired()).isEmpty()) {
       Optional<String> blocker =
           NodeFaults.rules(state, clients.now())
-              .whyStay(node, Purpose.MANAGER_WITHOUT_SUCCESSOR)
+              .whyStay(node, RemovalPurpose.MANAGER_WITHOUT_SUCCESSOR)
               .map(Blocker::describe)
               .or(() -> lastActiveManager(state, node))
               .or(() -> replicasOn(state, node));

@@ -1,8 +1,8 @@
 package dev.apiarist.node.lifecycle;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
-import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
@@ -86,7 +86,8 @@ final class NodeRepair {
 
   /** When the wait for the end of an outage is over, a group replaces one node at a time. */
   private Optional<String> whyWait(Group group, Node node, Duration down) {
-    Optional<String> wait = rules().whyWait(node, Purpose.DEAD_NODE).map(RemovalRules.Wait::why);
+    Optional<String> wait =
+        rules().whyWait(node, RemovalPurpose.DEAD_NODE).map(RemovalRules.Wait::why);
     if (wait.isPresent() || !isReplacing(group)) {
       return wait;
     }
@@ -130,7 +131,7 @@ final class NodeRepair {
             : Optional.empty();
     return unsafe
         .or(() -> GroupCapacity.suspension(clients.groups(), group, "Terminate"))
-        .or(() -> rules().whyStay(node, Purpose.DEAD_NODE).map(RemovalCheck.Blocker::why));
+        .or(() -> rules().whyStay(node, RemovalPurpose.DEAD_NODE).map(RemovalCheck.Blocker::why));
   }
 
   private RemovalRules rules() {

@@ -4,7 +4,7 @@ import dev.apiarist.autoscaling.forecast.LeavingNodes;
 import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.plan.CapacityPlan.NodeRemoval;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
-import dev.apiarist.autoscaling.stay.RemovalRules.Purpose;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.SwarmState;
@@ -106,7 +106,7 @@ public record WorkerChooser(ClusterClients clients) {
         locked -> {
           Group group = locked.group();
           int count = group.surplus() - group.leaving(state.nodes()).size();
-          return choose(state, locked, mayLeave, count, Purpose.SURPLUS);
+          return choose(state, locked, mayLeave, count, RemovalPurpose.SURPLUS);
         });
   }
 
@@ -135,7 +135,10 @@ public record WorkerChooser(ClusterClients clients) {
       return false;
     }
     return exclusively(
-            state, size, count, locked -> choose(state, locked, which, count, Purpose.SURPLUS))
+            state,
+            size,
+            count,
+            locked -> choose(state, locked, which, count, RemovalPurpose.SURPLUS))
         .isEmpty();
   }
 
@@ -168,7 +171,7 @@ public record WorkerChooser(ClusterClients clients) {
   public Optional<Refusal> removeOutOfDate(
       ClusterState state, Group seen, Predicate<Group.Member> which, int count) {
     return exclusively(
-        state, seen, count, locked -> choose(state, locked, which, count, Purpose.UPGRADE));
+        state, seen, count, locked -> choose(state, locked, which, count, RemovalPurpose.UPGRADE));
   }
 
   /** Starts to remove a worker that fails its tasks, if those that still run fit elsewhere. */
@@ -178,7 +181,12 @@ public record WorkerChooser(ClusterClients clients) {
         seen,
         1,
         locked ->
-            choose(state, locked, it -> node.isBoundTo(it.instance()), 1, Purpose.FAILING_NODE));
+            choose(
+                state,
+                locked,
+                it -> node.isBoundTo(it.instance()),
+                1,
+                RemovalPurpose.FAILING_NODE));
   }
 
   /** Makes a choice under the locks, with the nodes as they are then. Returns a refusal. */
@@ -212,7 +220,7 @@ public record WorkerChooser(ClusterClients clients) {
       GroupCapacity.LockedGroup locked,
       Predicate<Group.Member> which,
       int count,
-      Purpose purpose) {
+      RemovalPurpose purpose) {
     Cause cause = causeOf(purpose);
     SwarmState swarm = state.complete(state.swarm().state());
     List<Group.Member> members = locked.group().members().stream().filter(which).toList();
@@ -265,7 +273,7 @@ public record WorkerChooser(ClusterClients clients) {
   }
 
   /** Returns the cause that the node's label will have. */
-  private static Cause causeOf(Purpose purpose) {
+  private static Cause causeOf(RemovalPurpose purpose) {
     return switch (purpose) {
       case SURPLUS -> Cause.SURPLUS;
       case UPGRADE -> Cause.UPGRADE;

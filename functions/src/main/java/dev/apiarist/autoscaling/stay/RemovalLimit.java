@@ -1,0 +1,38 @@
+package dev.apiarist.autoscaling.stay;
+
+import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+
+/** What can keep a node. A {@link RemovalPurpose} may ignore some of it. */
+public enum RemovalLimit {
+  /** It is protected, or data or tasks would be lost with it. */
+  LOSS,
+  /** A scheduled job runs on it. */
+  RUN,
+  /** An earlier removal was rolled back, because tasks failed elsewhere. */
+  ROLLBACK,
+  /** A stopping task is finishing its work. */
+  LONG_JOB,
+  /** The other nodes have rejected its tasks. */
+  REJECTED,
+  /** An earlier removal was rolled back, because tasks lacked room. */
+  LACKED_ROOM,
+  /** Its instance is in service, but the swarm lacks the node. */
+  MISSING_NODE,
+  UNKNOWN_STATE,
+  RECENTLY_DOWN,
+  /** It is Down together with many others, so the fault is probably not its own. */
+  OUTAGE,
+  /** A drain would cancel the next run of a job that sleeps on it. */
+  SLEEPING_JOB,
+  LAST_ROUTER,
+  ROUTER_UPDATE;
+
+  static RemovalLimit of(Blocker.Kind kind) {
+    return switch (kind) {
+      case PROTECTED, DATA, NOT_RESTARTED, PINNED, FAILED_RELEASE -> LOSS;
+      case RUN -> RUN;
+      case ROLLBACK -> ROLLBACK;
+      case REJECTED -> REJECTED;
+    };
+  }
+}
