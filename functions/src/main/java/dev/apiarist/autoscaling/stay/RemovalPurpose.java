@@ -46,17 +46,9 @@ public enum RemovalPurpose {
       case UNNEEDED -> Set.of(RUN);
       case SURPLUS, FAILING_NODE -> Set.of(RUN, REJECTED, RECENTLY_DOWN, OUTAGE);
       case DEAD_NODE -> Set.of(REJECTED, LACKED_ROOM, RECENTLY_DOWN, SLEEPING_JOB);
-      case UPGRADE -> Set.of(RUN, LONG_JOB, REJECTED, LACKED_ROOM, OUTAGE);
+      case UPGRADE -> Set.of(RUN, LONG_JOB, REJECTED, LACKED_ROOM);
       case MANAGER ->
-          Set.of(
-              RUN,
-              LONG_JOB,
-              REJECTED,
-              LACKED_ROOM,
-              MISSING_NODE,
-              RECENTLY_DOWN,
-              OUTAGE,
-              SLEEPING_JOB);
+          Set.of(RUN, LONG_JOB, REJECTED, LACKED_ROOM, MISSING_NODE, RECENTLY_DOWN, SLEEPING_JOB);
       case MANAGER_WITHOUT_SUCCESSOR -> Set.of(LONG_JOB, REJECTED, LACKED_ROOM, SLEEPING_JOB);
       case TAKEOVER -> Set.of(LONG_JOB, REJECTED, LACKED_ROOM);
       case REQUEST ->
