@@ -2,6 +2,7 @@ package dev.apiarist.node.lifecycle;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
 import dev.apiarist.autoscaling.stay.RemovalPurpose;
+import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
@@ -115,8 +116,12 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
             .flatMap(each -> each.instance().stream())
             .noneMatch(state::isMember)
         && Quorum.whyNotRemove(nodes, node, false, group.desired()).isEmpty()) {
+      RemovalRules rules = NodeFaults.rules(state, clients.now());
+      if (rules.whyWait(node, RemovalPurpose.MANAGER_WITHOUT_SUCCESSOR).isPresent()) {
+        return;
+      }
       Optional<String> blocker =
-          NodeFaults.rules(state, clients.now())
+          rules
               .whyStay(node, RemovalPurpose.MANAGER_WITHOUT_SUCCESSOR)
               .map(Blocker::describe)
               .or(() -> lastActiveManager(state, node))
