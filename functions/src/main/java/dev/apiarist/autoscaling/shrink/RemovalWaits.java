@@ -2,7 +2,7 @@ package dev.apiarist.autoscaling.shrink;
 
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.shrink.Consolidation.Candidate;
-import dev.apiarist.autoscaling.stay.RemovalLimit;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -91,7 +91,7 @@ final class RemovalWaits {
     return Activity.REPLACEMENT
         .whyWait(context.activities)
         .or(() -> update(candidate))
-        .or(() -> run(candidate));
+        .or(() -> ofRules(candidate, context.now));
   }
 
   /**
@@ -114,20 +114,24 @@ final class RemovalWaits {
         .map(since -> since.plus(candidate.group().policy().consolidateAfter()));
   }
 
+  /** Returns what the node would wait for at some time. Only own choices wait for other changes. */
   private Optional<Gate.Wait> waitAt(Candidate candidate, Instant time) {
+    Optional<Gate.Wait> change = isOwnChoice ? otherChange(candidate, time) : Optional.empty();
+    return change.or(() -> ofRules(candidate, time)).or(() -> gate(candidate, time));
+  }
+
+  private Optional<Gate.Wait> otherChange(Candidate candidate, Instant time) {
     return otherActivity(candidate)
         .or(() -> update(candidate))
         .or(() -> idlePurchases(candidate, time))
-        .or(() -> finishingTask(candidate, time))
-        .filter(_ -> isOwnChoice)
-        .or(() -> run(candidate).filter(it -> it.until().orElseThrow().isAfter(time)))
-        .or(
-            () ->
-                context
-                    .gate
-                    .at(time)
-                    .whyWait(candidate.group().pool())
-                    .filter(_ -> candidate.tasks() > 0));
+        .or(() -> finishingTask(candidate, time));
+  }
+
+  /** Returns the pause or the closed window. An empty node waits for neither. */
+  private Optional<Gate.Wait> gate(Candidate candidate, Instant time) {
+    return candidate.tasks() == 0
+        ? Optional.empty()
+        : context.gate.at(time).whyWait(candidate.group().pool());
   }
 
   /** The removal would wait for the task too, but with a paused node, which holds up reliefs. */
@@ -152,9 +156,11 @@ final class RemovalWaits {
         .filter(_ -> delay.isPositive() && until.isAfter(time));
   }
 
-  private Optional<Gate.Wait> run(Candidate candidate) {
-    return rules
-        .waitFor(RemovalLimit.SLEEPING_JOB, candidate.node())
+  /** Returns the first wait of the {@link RemovalRules} that is not over by then. */
+  private Optional<Gate.Wait> ofRules(Candidate candidate, Instant time) {
+    return rules.waits(candidate.node(), RemovalPurpose.UNNEEDED).stream()
+        .filter(it -> it.until().map(time::isBefore).orElse(true))
+        .findFirst()
         .map(it -> new Gate.Wait("waits, because " + it.why(), it.until()));
   }
 

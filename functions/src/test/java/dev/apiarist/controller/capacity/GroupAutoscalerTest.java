@@ -640,8 +640,11 @@ class GroupAutoscalerTest {
 
     cluster.runWithSwarm(Duration.ofMinutes(1));
     assertThat(cluster.nodesOf("web")).hasSize(2).noneMatch(Removal::isLeaving);
-    assertThat(cluster.reasons())
-        .contains("web: its unneeded nodes stay for now: ingress_router is being updated");
+    assertThat(cluster.observer().observe(cluster.swarm).plan().scaleDown())
+        .singleElement()
+        .satisfies(
+            it ->
+                assertThat(it.waits()).contains("waits, because ingress_router is being updated"));
 
     cluster.runWithSwarm(Duration.ofMinutes(8));
     assertThat(cluster.desired("web")).isEqualTo(1);
