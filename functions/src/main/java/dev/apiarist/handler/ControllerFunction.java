@@ -122,7 +122,7 @@ public record ControllerFunction(
             environment.optional("APIARIST_DEFAULT_WORKER_GROUP").orElse(""),
             webhook.windows(),
             services(environment.settings()),
-            environment.capacity().use(),
+            wiring.observer(clients),
             clients,
             new RequestJournal(environment.cluster(), clients, System.out::println)),
         wiring.clock());

@@ -69,7 +69,7 @@ public final class HttpApi {
             settings.defaultWorkerGroup(),
             settings.webhook().windows(),
             settings.services(),
-            observer.usePolicy(),
+            observer,
             clients,
             journal);
     this.rescheduleEndpoint =

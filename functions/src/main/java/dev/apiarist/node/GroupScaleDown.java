@@ -1,6 +1,7 @@
 package dev.apiarist.node;
 
-import dev.apiarist.autoscaling.stay.RemovalCheck;
+import dev.apiarist.autoscaling.Buyback;
+import dev.apiarist.autoscaling.stay.RemovalLimit;
 import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.InstanceId;
@@ -9,9 +10,9 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.change.NodeChange;
-import dev.apiarist.cluster.group.Fleet;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
+import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.node.RemovalOrder.Candidate;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.GroupCapacity;
@@ -22,19 +23,16 @@ import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Subject;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 
 /**
  * Chooses the workers that leave for a request, instead of leaving the choice to Auto Scaling. It
  * terminates them at once, because the client expects the answer now.
  */
-public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
+public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
   /** The instances that leave, and why they are fewer than requested, if they are. */
   public record Removal(List<InstanceId> leaving, Optional<String> shortfall) {}
 
@@ -42,12 +40,12 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
    * Terminates {@code count} workers for a request and lowers desired capacity accordingly, but not
    * below the group's minimum. Their termination hooks drain them.
    *
-   * @param tasksMustFit whether to remove only nodes whose tasks all fit on other nodes. With
-   *     several sizes they always must: the node may be the only one that is large enough
+   * @param isAlarm whether an alarm or an alert asks. It repeats its request, so it removes only
+   *     nodes whose tasks fit elsewhere, and that Apiarist would not buy again
    * @throws dev.apiarist.cluster.DependencyException when the swarm or AWS fails; removals that
    *     have started continue
    */
-  public Removal removeWorkers(GroupCapacity.LockedPool locked, int count, boolean tasksMustFit) {
+  public Removal removeWorkers(GroupCapacity.LockedPool locked, int count, boolean isAlarm) {
     Pool pool = locked.pool();
     Optional<String> obstacle = obstacle(clients, pool.sizes());
     if (obstacle.isPresent() || pool.desired() <= pool.min()) {
@@ -55,81 +53,57 @@ public record GroupScaleDown(ClusterClients clients, UsePolicy use) {
           pool, count, obstacle.orElse("the group is at its minimum of " + pool.min()), List.of());
     }
     SwarmView view = clients.directory().open();
-    ControllerMemory memory = clients.memory();
-    SwarmState swarm = SwarmMemory.complete(view.api().state(), memory, clients.now());
-    Map<InstanceId, Size> sizes = new HashMap<>();
-    for (Group each : pool.hasSizes() ? pool.sizes() : List.<Group>of()) {
-      Size size = new Size(each.min(), new AtomicInteger(aboveMinimum(each, swarm.nodes())));
-      each.members().forEach(member -> sizes.put(member.instance(), size));
+    SwarmState swarm = view.api().state();
+    Optional<Buyback> buyback =
+        isAlarm ? Optional.of(new Buyback(snapshots.snapshotOf(swarm))) : Optional.empty();
+    Optional<String> kept = buyback.flatMap(it -> it.whyNotShrink(pool.name()));
+    if (kept.isPresent()) {
+      return refuse(pool, count, kept.get(), List.of());
     }
-    Function<InstanceId, Optional<String>> minimumOfSize =
-        instance -> Optional.ofNullable(sizes.get(instance)).flatMap(Size::whyNotShrink);
-    // The tasks of others may move to the nodes of a size that is at its minimum.
-    List<Group.Member> candidates =
-        pool.members().stream().filter(it -> minimumOfSize.apply(it.instance()).isEmpty()).toList();
-    UsageStore store = clients.usageStore();
-    RemovalOrder order =
-        RemovalOrder.of(
-            pool.name(),
-            candidates,
-            swarm,
-            store.read(store.history(), swarm, use),
-            use,
-            count,
-            clients.now());
-    boolean mustFit = tasksMustFit || pool.hasSizes();
-    int allowed = Math.min(count, aboveMinimum(pool, swarm.nodes()));
-    RemovalOrder.Choice choice =
-        order.choose(
-            new RemovalRules(
-                swarm, new NodeFaults(memory, pool.sizes(), swarm.nodes()), clients.now()),
-            RemovalPurpose.REQUEST,
-            allowed,
-            new RemovalOrder.Chooser() {
-              @Override
-              public Optional<String> whyStay(Candidate it) {
-                return minimumOfSize.apply(it.instance());
-              }
-
-              @Override
-              public boolean takes(Candidate it, RemovalCheck check) {
-                boolean leaves = it.fitting() || !mustFit;
-                Optional.ofNullable(sizes.get(it.instance()))
-                    .filter(_ -> leaves)
-                    .ifPresent(size -> size.spare.decrementAndGet());
-                return leaves;
-              }
-            });
+    Choice choice = choose(pool, swarm, count, buyback);
     List<Candidate> chosen = choice.chosen();
-    String limit =
-        chosen.size() >= allowed
-            ? "the group's minimum is " + pool.min()
-            : choice
-                .whyFewer()
-                .or(() -> order.obstacle().filter(it -> mustFit))
-                .orElse("it has no other worker");
     if (chosen.isEmpty()) {
-      return refuse(pool, count, limit, choice.concerns());
+      return refuse(pool, count, choice.limit(), choice.concerns());
     }
     chosen.forEach(candidate -> terminate(locked, view, candidate));
+    String shortfall = "%d of %d leave: %s".formatted(chosen.size(), count, choice.limit());
     return new Removal(
         chosen.stream().map(Candidate::instance).toList(),
-        Optional.of("%d of %d leave: %s".formatted(chosen.size(), count, limit))
-            .filter(_ -> chosen.size() < count));
+        chosen.size() < count ? Optional.of(shortfall) : Optional.empty());
   }
 
-  /** Nodes that are leaving count as gone. They use up a surplus before the desired capacity. */
-  private static int aboveMinimum(Fleet group, List<Node> nodes) {
-    int leaving = group.leaving(nodes).size();
-    return group.desired() - Math.max(0, leaving - group.surplus()) - group.min();
+  /** The chosen instances, and why there are no more. */
+  private record Choice(List<Candidate> chosen, String limit, List<Subject> concerns) {}
+
+  private Choice choose(Pool pool, SwarmState read, int count, Optional<Buyback> buyback) {
+    Instant now = clients.now();
+    ControllerMemory memory = clients.memory();
+    SwarmState swarm = SwarmMemory.complete(read, memory, now);
+    RemovalRules rules =
+        new RemovalRules(swarm, new NodeFaults(memory, pool.sizes(), swarm.nodes()), now);
+    RequestChooser chooser = new RequestChooser(pool, swarm.nodes(), buyback);
+    int allowed = Math.min(count, chooser.aboveMinimum());
+    UsageStore store = clients.usageStore();
+    UsePolicy use = snapshots.usePolicy();
+    Usage usage = store.read(store.history(), swarm, use);
+    RemovalOrder order =
+        RemovalOrder.of(pool.name(), chooser.candidates(), swarm, usage, use, count, now)
+            .withLast(it -> isNeededByRouterUpdate(it, rules));
+    RemovalPurpose purpose = buyback.isPresent() ? RemovalPurpose.ALARM : RemovalPurpose.REQUEST;
+    RemovalOrder.Choice choice = order.choose(rules, purpose, allowed, chooser);
+    String limit =
+        choice.chosen().size() >= allowed
+            ? "the group's minimum is " + pool.min()
+            : choice.whyFewer().or(() -> chooser.whyFewer(order)).orElse("it has no other worker");
+    return new Choice(choice.chosen(), limit, choice.concerns());
   }
 
-  /** AWS keeps the minimum of each size, and a pool has its minimum in one of them. */
-  private record Size(int min, AtomicInteger spare) {
-    Optional<String> whyNotShrink() {
-      String why = "the group keeps " + min + " nodes of its own type";
-      return Optional.of(why).filter(_ -> spare.get() <= 0);
-    }
+  /** A plain request does not wait for such a node, but prefers any other. */
+  private static boolean isNeededByRouterUpdate(Candidate candidate, RemovalRules rules) {
+    return candidate
+        .node()
+        .flatMap(it -> rules.waitFor(RemovalLimit.ROUTER_UPDATE, it))
+        .isPresent();
   }
 
   /** Returns why no instance of these sizes of a pool can leave now. */

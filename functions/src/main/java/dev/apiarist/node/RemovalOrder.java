@@ -39,6 +39,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -105,6 +106,11 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
         services.forEach(concerns::add);
       }
     }
+  }
+
+  /** Returns the order with some instances at its end. */
+  RemovalOrder withLast(Predicate<Candidate> isLast) {
+    return new RemovalOrder(instances.stream().sorted(comparing(isLast::test)).toList(), obstacle);
   }
 
   /** What a chooser asks of a candidate, beyond the {@link RemovalRules}. */

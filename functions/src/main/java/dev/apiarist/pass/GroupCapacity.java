@@ -7,10 +7,12 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.cluster.port.AutoScalingGroups;
+import dev.apiarist.json.Json;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -46,6 +48,15 @@ public record GroupCapacity(AutoScalingGroups groups, MutualExclusion exclusion)
   /** The desired capacity that an Auto Scaling group was just given. */
   private static final Kind<String> DESIRED =
       Kind.text("DESIRED", LONGEST_LAG, "desired").in("capacity");
+
+  /** The desired capacity that Apiarist last gave a group. A higher one is somebody else's. */
+  public static final Kind<Integer> LAST_WRITTEN =
+      Kind.<Integer>of(
+              "LAST_DESIRED",
+              Duration.ofDays(365),
+              tree -> (int) Json.longAt(tree, 0, "desired"),
+              desired -> Map.of("desired", desired))
+          .in("capacity");
 
   public GroupCapacity(ClusterClients clients) {
     this(clients, (lock, failed) -> {});
@@ -179,6 +190,7 @@ public record GroupCapacity(AutoScalingGroups groups, MutualExclusion exclusion)
       written = desired;
       try {
         exclusion.memory().renew(DESIRED, group.name().value(), desired + terminated);
+        exclusion.memory().renew(LAST_WRITTEN, group.shortName(), desired);
       } catch (DependencyException failed) {
         // The change has happened, and the caller must report it.
         exclusion

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.node.GroupScaleDown;
+import dev.apiarist.node.Snapshots;
 import dev.apiarist.node.removal.UnneededNodes;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.GroupCapacity;
@@ -16,7 +17,6 @@ import dev.apiarist.pass.Purchases.Refusal;
 import dev.apiarist.request.ScaleRequest.Nodes;
 import dev.apiarist.request.ScaleResult.Kind;
 import dev.apiarist.request.ScalingPolicy.Windows;
-import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.PauseParameter;
 import dev.apiarist.store.Subject;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 record NodeScaler(
     String defaultGroup,
     Windows windows,
-    UsePolicy use,
+    Snapshots snapshots,
     ClusterClients clients,
     RequestJournal journal) {
   /** An interrupted removal must be finished, under a lock that precedes the group's. */
@@ -109,14 +109,12 @@ record NodeScaler(
   private ScaleResult scale(
       LockedPool locked, Nodes request, ScalingPolicy policy, Map<String, String> inputs) {
     ScalingHistory history = history(locked, request);
-    Optional<ScaleResult> earlier = finishEarlier(locked, history);
+    Optional<ScaleResult> earlier = finishEarlier(locked, request, history);
     addGroup(locked.pool(), inputs);
     ScaleResult result =
         earlier.isPresent() ? earlier.get() : decide(locked, request, policy, history);
     // A low-load alarm repeats its request all the time: do not notify about each refusal.
-    if (result.kind() == Kind.REFUSED
-        && request.origin().source() == ScaleRequest.Source.ALARM
-        && isDown(request)) {
+    if (result.kind() == Kind.REFUSED && request.origin().isAlarm() && isDown(request)) {
       journal.recordNoChange(
           DecisionKind.SCALE_NODES, Subject.of(locked.pool()), result.message(), inputs);
       return result;
@@ -130,7 +128,8 @@ record NodeScaler(
    *
    * @return the result, when the change was made for this request
    */
-  private Optional<ScaleResult> finishEarlier(LockedPool locked, ScalingHistory history) {
+  private Optional<ScaleResult> finishEarlier(
+      LockedPool locked, Nodes request, ScalingHistory history) {
     int desired = locked.pool().desired();
     Optional<ScalingHistory.Change> unfinished =
         history.unfinished().filter(it -> it.isVisibleIn(desired));
@@ -142,7 +141,9 @@ record NodeScaler(
     List<String> notes = new ArrayList<>(List.of("resumed after an interruption"));
     int reached = change.to();
     if (change.direction() == ScaleRequest.Direction.DOWN && desired > change.to()) {
-      ScaleResult remaining = apply(locked, desired, change.to(), false);
+      // The sender of another request's change is unknown, and may have been an alarm.
+      boolean isAlarm = request.origin().isAlarm() || !history.isForThisRequest(change);
+      ScaleResult remaining = apply(locked, desired, change.to(), isAlarm);
       reached = remaining.size().map(ScaleResult.Size::to).orElse(desired);
       if (reached != change.to()) {
         notes.add(remaining.message());
@@ -165,6 +166,9 @@ record NodeScaler(
     UnneededNodes leaving = UnneededNodes.of(clients, pool);
     int from = pool.desired() - leaving.nodes().size();
     ScaleResult decided = policy.decide(pool.min(), from, pool.max(), request);
+    if (!isDown(request) && decided.kind() != Kind.INVALID) {
+      RequestedNodes.store(clients.memory(), pool.name(), request.origin(), clients.now());
+    }
     if (decided.size().isEmpty()) {
       return decided;
     }
@@ -195,8 +199,7 @@ record NodeScaler(
     // The history compares with the desired capacity, which includes the nodes that go on leaving.
     int included = isDown(request) ? leaving.nodes().size() : 0;
     ScalingHistory.Change change = history.begin(from + included, to + included);
-    ScaleResult result =
-        apply(locked, from, to, request.origin().source() == ScaleRequest.Source.ALARM);
+    ScaleResult result = apply(locked, from, to, request.origin().isAlarm());
     // After the increase, because only that shows a retry that this change has begun.
     leaving.takeBack(Math.max(0, to - from));
     if (result.changed()) {
@@ -230,7 +233,7 @@ record NodeScaler(
     return new Purchases(clients, clients.memory());
   }
 
-  private ScaleResult apply(LockedPool locked, int from, int to, boolean tasksMustFit) {
+  private ScaleResult apply(LockedPool locked, int from, int to, boolean isAlarm) {
     try {
       if (to > from) {
         // Nodes that came back are still in the desired capacity.
@@ -240,7 +243,7 @@ record NodeScaler(
         return ScalingPolicy.nodesChanged(from, to, List.of());
       }
       GroupScaleDown.Removal removal =
-          new GroupScaleDown(clients, use).removeWorkers(locked, from - to, tasksMustFit);
+          new GroupScaleDown(clients, snapshots).removeWorkers(locked, from - to, isAlarm);
       int leaving = removal.leaving().size();
       return leaving == 0
           ? refused(locked.pool(), to, removal.shortfall().orElse(""))

@@ -192,6 +192,11 @@ public sealed interface ScaleRequest {
       return new Origin(source, name, identity, delivery, at, other);
     }
 
+    /** Whether it is an alarm or an alert, which repeats its request while it lasts. */
+    public boolean isAlarm() {
+      return source == Source.ALARM || source == Source.ALERTMANAGER;
+    }
+
     public boolean isSynchronous() {
       return delivery.isEmpty();
     }
@@ -205,7 +210,7 @@ public sealed interface ScaleRequest {
       if (!isSynchronous()) {
         inputs.put("event", name);
       }
-      if (source == Source.ALARM || source == Source.ALERTMANAGER) {
+      if (isAlarm()) {
         inputs.put(Sender.INPUT, sender());
       }
       at.ifPresent(sent -> inputs.put("at", sent.toString()));

@@ -2,12 +2,12 @@ package dev.apiarist.request;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.node.Snapshots;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.MutualExclusion;
 import dev.apiarist.pass.MutualExclusion.LockHandle;
 import dev.apiarist.request.ScaleRequest.Origin;
 import dev.apiarist.request.ScaleResult.Kind;
-import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
 import java.time.Instant;
@@ -26,7 +26,7 @@ public record ScaleRequestHandler(
     String defaultWorkerGroup,
     ScalingPolicy.Windows windows,
     ScalingPolicy.ServiceDefaults defaults,
-    UsePolicy use,
+    Snapshots snapshots,
     ClusterClients clients,
     RequestJournal journal) {
   private static final ScaleResult HANDLED =
@@ -81,7 +81,7 @@ public record ScaleRequestHandler(
           new AlertGroups(defaultWorkerGroup, clients, journal)
               .scale(
                   scaling,
-                  new NodeScaler(defaultWorkerGroup, windows, use, clients, journal)::scale);
+                  new NodeScaler(defaultWorkerGroup, windows, snapshots, clients, journal)::scale);
       case ScaleRequest.Replicas scaling ->
           services.scale(DecisionKind.SCALE_SERVICE, scaling, inputs);
       case ScaleRequest.Replicate scaling ->

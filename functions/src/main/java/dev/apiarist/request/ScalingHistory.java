@@ -98,7 +98,7 @@ final class ScalingHistory {
         .findFirst();
   }
 
-  private boolean isForThisRequest(Change change) {
+  boolean isForThisRequest(Change change) {
     return !identity.isEmpty() && change.request().equals(identity);
   }
 

@@ -74,7 +74,6 @@ import java.util.stream.Collectors;
  * @param volumePercents how full the mounted ones are
  * @param spotOnly the names of the services that only Spot instances can run
  * @param fallbackGroups the pools with work that one of a higher priority could run
- * @param ignoredAlertLabels the labels of recent alerts that had no effect, for people
  * @param scaling why services that scale by their labels have their replicas
  * @param jobs the last runs of scheduled jobs
  * @param operations the progress of an {@code upgrade} and a {@code takeover} that are running
@@ -96,7 +95,7 @@ public record ClusterStatus(
     List<Problem> problems,
     List<String> spotOnly,
     List<String> fallbackGroups,
-    List<String> ignoredAlertLabels,
+    AlarmNotes alarmNotes,
     Map<ServiceId, String> scaling,
     Map<ServiceId, JobRecord> jobs,
     Map<String, String> operations,
@@ -198,7 +197,7 @@ public record ClusterStatus(
     List<Problem> problems = new ArrayList<>();
     List<String> spotOnly = List.of();
     List<String> fallbackGroups = List.of();
-    List<String> ignoredAlertLabels = List.of();
+    AlarmNotes alarmNotes = AlarmNotes.NONE;
     Map<ServiceId, String> scaling = Map.of();
     Map<ServiceId, JobRecord> jobs = new HashMap<>();
     Map<String, String> operations = new TreeMap<>();
@@ -232,7 +231,7 @@ public record ClusterStatus(
         updates = RunningUpdates.read(swarm, state, Optional.of(facts.memory()), clients.now());
         spotOnly = SpotOnlyServices.find(state, observation.snapshot().groups());
         fallbackGroups = FallbackGroups.find(observation.snapshot());
-        ignoredAlertLabels = IgnoredAlertLabels.describe(facts.memory());
+        alarmNotes = AlarmNotes.read(facts.memory(), observation.snapshot().restrictions());
         Gate gate = observation.snapshot().gate();
         autoUpgrades =
             new AutoUpgrade(clients, groups, state.nodes(), facts.memory(), gate).describe();
@@ -295,7 +294,7 @@ public record ClusterStatus(
         problems,
         spotOnly,
         fallbackGroups,
-        ignoredAlertLabels,
+        alarmNotes,
         scaling,
         jobs,
         operations,
@@ -376,7 +375,7 @@ public record ClusterStatus(
         problems,
         List.of(),
         List.of(),
-        List.of(),
+        AlarmNotes.NONE,
         Map.of(),
         Map.of(),
         Map.of(),

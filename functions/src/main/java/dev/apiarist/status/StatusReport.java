@@ -92,9 +92,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
     if (!cluster.fallbackGroups().isEmpty()) {
       report.put("fallbackGroups", cluster.fallbackGroups());
     }
-    if (!cluster.ignoredAlertLabels().isEmpty()) {
-      report.put("ignoredAlertLabels", cluster.ignoredAlertLabels());
-    }
+    report.putAll(cluster.alarmNotes().write());
     if (!cluster.spotOnly().isEmpty()) {
       report.put("spotOnly", cluster.spotOnly());
     }

@@ -7,7 +7,9 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.PortRange;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.GroupName;
+import dev.apiarist.cluster.group.TagLabelMapping;
 import dev.apiarist.cluster.port.LoadBalancer;
+import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.ingress.TargetReconciler;
 import dev.apiarist.fake.FakeLoadBalancer;
 import dev.apiarist.fake.FunctionKilledError;
@@ -132,7 +134,9 @@ public final class LifecycleTestCluster extends ControllerTestCluster {
   }
 
   public GroupScaleDown scaleDown() {
-    return new GroupScaleDown(clients, snapshot().capacity().use());
+    return new GroupScaleDown(
+        clients,
+        new ClusterObserver(clients, snapshot().capacity(), new TagLabelMapping(List.of(), false)));
   }
 
   /** Removes workers like a scale request. */

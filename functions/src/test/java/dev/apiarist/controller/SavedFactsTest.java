@@ -60,6 +60,9 @@ class SavedFactsTest {
       Json.parseObject(
           """
           {
+            "LAST_DESIRED": {"desired": 3},
+            "REQUESTED_NODES": {"pool": "web", "sender": "alarm web-busy", "since": "2027-01-04T10:00:00Z",
+              "last": "2027-01-04T10:05:00Z", "until": "2027-01-04T10:12:00Z"}
           }
           """);
 

@@ -21,7 +21,6 @@ import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.settings.CapacitySettings;
-import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -220,7 +219,7 @@ public final class TestWebhook extends TestCluster {
         settings.defaultWorkerGroup(),
         settings.webhook().windows(),
         settings.services(),
-        UsePolicy.DEFAULT,
+        new ClusterObserver(clients, CapacitySettings.DEFAULT, LABELS),
         clients,
         new RequestJournal("test", clients, log::add));
   }

@@ -8,6 +8,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.UpdateConfig;
+import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.controller.LifecycleTestCluster;
 import java.time.Duration;
@@ -22,7 +23,8 @@ class RouterUpdateTest {
   private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
   private final List<InstanceId> workers = cluster.oldWorkers(3);
   private final ServiceId router =
-      cluster.swarm.createGlobalService("router", Map.of(), List.of("node.role==worker"));
+      cluster.swarm.createGlobalService(
+          "router", Map.of(), List.of("node.role==worker", "node.labels.routes!=no"));
 
   @BeforeEach
   void beginASlowUpdate() {
@@ -55,6 +57,33 @@ class RouterUpdateTest {
     cluster.run(Duration.ofMinutes(10));
     assertThat(outdated()).isEmpty();
     assertThat(cluster.swarm.node(node).isSchedulable()).isTrue();
+  }
+
+  @Test
+  void anAlarmRemovesARoutersNodeOnlyAfterwards() {
+    assertThat(removeForAlarm().shortfall())
+        .get()
+        .asString()
+        .contains("waits, because router is being updated");
+    assertThat(cluster.asg.terminations()).isEmpty();
+
+    cluster.run(Duration.ofMinutes(20));
+    assertThat(removeForAlarm().leaving()).hasSize(1);
+  }
+
+  private GroupScaleDown.Removal removeForAlarm() {
+    return cluster.request(group -> cluster.scaleDown().removeWorkers(group, 1, true));
+  }
+
+  @Test
+  void aPlainRequestPrefersANodeWithoutARouterButDoesNotWait() {
+
+    InstanceId plain = workers.getLast();
+    cluster.swarm.changeNode(cluster.node(plain).id(), NodeChange.labels(Map.of("routes", "no")));
+    cluster.run(Duration.ofSeconds(30));
+
+    assertThat(cluster.shrink(1).leaving()).containsExactly(plain);
+    assertThat(cluster.shrink(1).leaving()).hasSize(1);
   }
 
   @Test

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.TestFactory;
 class NodeScalerInterruptionTest {
   private static final String UP = "/v1/scale-nodes?type=worker&scale=up&by=2";
   private static final String DOWN = "/v1/scale-nodes?type=worker&scale=down&by=2";
+  private static final String ONE_DOWN = "/v1/scale-nodes?type=worker&scale=down&by=1";
   private static final String ONE_UP = "/v1/scale-nodes?type=worker&scale=up&by=1";
 
   @TestFactory
@@ -67,7 +68,18 @@ class NodeScalerInterruptionTest {
 
   @TestFactory
   List<DynamicTest> scalingDownKilledAtAnyCallThenScaledByAnother() {
-    return atEveryCall(bench -> sendBoth(bench, DOWN, ONE_UP), "web desired 3");
+    return atEveryCall(bench -> sendBoth(bench, DOWN, ONE_DOWN), "web desired 1");
+  }
+
+  @Test
+  void aRequestForMoreNodesFirstFinishesAnInterruptedRemoval() {
+    TestWebhook bench = cluster();
+    bench.interruptions.killBeforeCall(
+        uninterrupted(DOWN).lastIndexOf("AutoScalingGroups.terminateAndDecrement"));
+
+    sendBoth(bench, DOWN, ONE_UP);
+
+    assertThat(describeFinalState(bench)).contains("web desired 3");
   }
 
   @TestFactory

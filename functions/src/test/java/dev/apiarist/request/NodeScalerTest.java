@@ -9,6 +9,7 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.fake.TestWebhook.Answer;
 import dev.apiarist.store.Decision;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -225,10 +226,17 @@ class NodeScalerTest {
 
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.summary()).isEqualTo("OK: " + message);
+    List<String> calls =
+        new ArrayList<>(
+            List.of("AutoScalingGroups.groups", "LeaseStore.notes", "LeaseStore.notes"));
+    if (scale.equals("up")) {
+      // It notes that the nodes are still wanted.
+      calls.addAll(List.of("LeaseStore.note", "LeaseStore.putNote"));
+    }
+    calls.add("Journal.record");
     assertThat(full.interruptions.calls())
         .filteredOn(call -> !call.startsWith("Locks."))
-        .containsExactly(
-            "AutoScalingGroups.groups", "LeaseStore.notes", "LeaseStore.notes", "Journal.record");
+        .isEqualTo(calls);
     assertThat(full.journal.decisions().getLast().outcome()).isEqualTo(Decision.Outcome.REFUSED);
   }
 

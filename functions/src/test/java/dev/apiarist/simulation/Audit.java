@@ -171,6 +171,7 @@ record Audit(World world) implements Call.Interceptor {
     if (desired > before.desired()) {
       Pool pool = world.machines.pool(before.name());
       world.capacity.grew(pool);
+      world.alarmChecks.grew(pool, call.caller());
       // Up to its surplus, a group only keeps instances that it has.
       if (desired > before.desired() + before.surplus()) {
         world.capacity.bought(Objects.requireNonNull(pool.sizes.get(before.name())));
@@ -200,6 +201,7 @@ record Audit(World world) implements Call.Interceptor {
       world.uses.terminated(machine);
       world.removals.terminated(machine);
       world.capacity.terminated(machine);
+      world.alarmChecks.terminated(machine);
       if (call.caller() == Call.Caller.WEBHOOK) {
         world.gate.shrank(machine);
       }

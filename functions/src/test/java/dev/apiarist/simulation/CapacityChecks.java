@@ -270,6 +270,8 @@ final class CapacityChecks {
           Excuse.ADVISE.when(explains.test(isAdvised)),
           Excuse.MUST_STAY.when(explains.test(mustStay)),
           Excuse.OPERATOR.when(explains.test(isKept)),
+          Excuse.MORE_REQUESTED.when(
+              explains.test(isKept.or(it -> world.lastingAlarms.askForMore(it.pool)))),
           Excuse.IN_DOUBT.when(explains.test(isKept.or(world.doubts::mayKeep))),
           Excuse.LAST_TARGET.when(explains.test(isKept.or(this::isLastTarget))),
           Excuse.THREE_NODES.when(!isExpensive(price - thirdNodes(fresh), compared)),

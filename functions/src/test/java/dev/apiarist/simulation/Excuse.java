@@ -46,6 +46,8 @@ enum Excuse {
   VOLUME_NEEDED("concepts.md#what-starts-the-controller"),
   /** A service is not scaled while its update is running or paused. */
   NOT_DURING_UPDATE("service-rules.md#scaling"),
+  /** A group keeps its nodes while requests for more keep coming. */
+  MORE_REQUESTED("rules.md#requests-for-more-nodes"),
   /** A service that a user scales to 0 stays off. */
   SWITCHED_OFF("service-rules.md#scaling"),
   /** A full node hides how much CPU its tasks need. */

@@ -45,6 +45,19 @@ class GeneratorTest {
   }
 
   @Test
+  void raisesAlarmsAndAlertsInBothDirectionsOfWhichSomeNeverEnd() {
+    assertThat(LINES)
+        .filteredOn(it -> it.kind().isAlarm())
+        .map(
+            it ->
+                it.kind().word()
+                    + (it.number("by", 0) > 0 ? " up" : " down")
+                    + (it.has("for") ? " ends" : ""))
+        .contains(
+            "alarm up", "alarm down", "alert up", "alert down", "alarm up ends", "alert down ends");
+  }
+
+  @Test
   void usesTheKeysThatMatterInOutages() {
     assertThat(LINES)
         .flatMap(it -> it.values().keySet())

@@ -64,6 +64,8 @@ enum Invariant {
   PEAK_FORGOTTEN,
   /** A node that was removed is not bought again while nothing else happens. */
   BOUGHT_BACK,
+  /** Under a constant load and constant alarms, no group grows and shrinks by turns. */
+  ALARM_UNDONE,
   /** Most nodes of the first purchase run a task. */
   BOUGHT_TOO_MANY,
   /** Every task runs 50 minutes after the last fault, and at rest. */

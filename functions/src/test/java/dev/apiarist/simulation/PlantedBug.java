@@ -96,6 +96,11 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
                 Node.class,
                 it -> it.state() == Node.State.DOWN ? with(it, "state", Node.State.READY) : it)),
         plant(
+            Invariant.ALARM_UNDONE,
+            "requests for more nodes are not stored",
+            "cluster managers=1 consolidateAfter=60; group name=web min=1 max=2; alarm at=0 group=web by=1",
+            forget("REQUESTED_NODES")),
+        plant(
             Invariant.GIVEN_AWAY,
             "a doubt is not stored",
             "cluster managers=1 consolidateAfter=60; "

@@ -98,7 +98,7 @@ class StatusReportTest {
             List.of(problems),
             List.of(),
             List.of(),
-            List.of(),
+            AlarmNotes.NONE,
             Map.of(),
             Map.of(),
             Map.of(),

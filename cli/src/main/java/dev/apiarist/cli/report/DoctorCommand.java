@@ -91,6 +91,7 @@ public final class DoctorCommand implements Callable<Integer> {
             + StatusNotes.busyNodes(status)
             + StatusNotes.missingReserves(status)
             + StatusNotes.failingRequests(status)
+            + StatusNotes.requestedNodes(status)
             + StatusNotes.ignoredAlertLabels(status)
             + StatusNotes.spotOnly(status)
             + StatusNotes.unspread(status)

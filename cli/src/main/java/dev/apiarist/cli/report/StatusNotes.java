@@ -8,6 +8,7 @@ import dev.apiarist.store.NodeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Notes on what is not a problem yet, but may become one if it lasts. */
@@ -117,6 +118,13 @@ final class StatusNotes {
         "for several minutes, at least 5% of the requests have got a status 5xx from ",
         Json.textsAt(status, "failingRequests"),
         "./apiarist status NAME has the share. See docs/applications.md#failed-requests");
+  }
+
+  /** Names the requests that keep a group's nodes, because a forgotten alarm costs money. */
+  static String requestedNodes(Map<String, @Nullable Object> status) {
+    return Json.textsAt(status, "requestedNodes").stream()
+        .map(it -> note("group ", List.of(it), "See docs/rules.md#requests-for-more-nodes"))
+        .collect(Collectors.joining());
   }
 
   /** Names the labels of alerts that had no effect. They may have another purpose. */

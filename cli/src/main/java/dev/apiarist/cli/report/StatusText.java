@@ -42,6 +42,7 @@ public final class StatusText {
     return summary(status)
         + StatusNotes.busyNodes(status)
         + StatusNotes.failingRequests(status)
+        + StatusNotes.requestedNodes(status)
         + unreserved(reports)
         + problems(status)
         + changes(reports)

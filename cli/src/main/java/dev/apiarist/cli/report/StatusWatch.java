@@ -77,6 +77,7 @@ public final class StatusWatch {
     return StatusText.summary(status)
         + StatusNotes.busyNodes(status)
         + StatusNotes.failingRequests(status)
+        + StatusNotes.requestedNodes(status)
         + StatusText.unreserved(reports)
         + StatusText.problems(status)
         + DetailsText.overview(cluster)

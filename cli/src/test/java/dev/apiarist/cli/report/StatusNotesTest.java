@@ -29,6 +29,15 @@ class StatusNotesTest {
   }
 
   @Test
+  void namesTheRequestThatKeepsAGroupsNodes() {
+    String status = "{\"requestedNodes\": [\"web: it keeps its nodes for alarm busy\"]}";
+
+    assertThat(StatusNotes.requestedNodes(Json.parseObject(status)))
+        .startsWith("Note: group web: it keeps its nodes for alarm busy. See docs/");
+    assertThat(StatusNotes.requestedNodes(Json.parseObject("{}"))).isEmpty();
+  }
+
+  @Test
   void saysNothingAboutReservesIfTheStatusDoesNot() {
     assertThat(StatusNotes.missingReserves(Json.parseObject("{}"))).isEmpty();
   }

@@ -26,7 +26,6 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.change.Removal;
-import dev.apiarist.cluster.group.Group;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
@@ -308,17 +307,12 @@ public final class Consolidation {
     return candidates;
   }
 
-  /** A doubt keeps only the capacity that the pool is meant to have. */
+  /** No doubt keeps a node that was bought for a move which has failed. */
   private Optional<String> doubt(GroupForecast group, Node node) {
-    PoolForecast pool = context.pool(group);
-    return context
-        .caution(group)
-        .doubt()
-        .filter(_ -> isOwnChoice && !evictionBlockers.wasBoughtForRollback(node))
-        .filter(
-            _ ->
-                pool.size() - pool.sum(it -> it.removals() + it.failing())
-                    <= pool.facts().max() + Group.REPLACEMENTS);
+    Optional<String> doubt = rules.doubt(group, RemovalPurpose.UNNEEDED);
+    return doubt.isPresent() && evictionBlockers.wasBoughtForRollback(node)
+        ? Optional.empty()
+        : doubt;
   }
 
   private void countInZone(GroupForecast group, Node node, int change) {
@@ -345,14 +339,11 @@ public final class Consolidation {
               ? "pending tasks may need them"
               : "pending tasks may need its nodes");
     }
+    return rules.whyNotShrink(group, RemovalPurpose.UNNEEDED).or(() -> minimum(group));
+  }
+
+  private Optional<String> minimum(GroupForecast group) {
     PoolForecast pool = context.pool(group);
-    int arriving = pool.sum(GroupForecast::arriving);
-    if (arriving > 0) {
-      return Optional.of(
-          ResourceText.count(arriving, "node")
-              + (arriving == 1 ? " of it is" : " of it are")
-              + " still joining");
-    }
     return group.removable() <= 0
         ? Optional.of(
                 pool.hasSizes()

@@ -1,6 +1,7 @@
 package dev.apiarist.autoscaling.stay;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
+import java.util.Set;
 
 /** What can keep a node. A {@link RemovalPurpose} may ignore some of it. */
 public enum RemovalLimit {
@@ -25,7 +26,16 @@ public enum RemovalLimit {
   /** A drain would cancel the next run of a job that sleeps on it. */
   SLEEPING_JOB,
   LAST_ROUTER,
-  ROUTER_UPDATE;
+  ROUTER_UPDATE,
+  /** An alarm, an alert or a program keeps asking for more nodes in its group. */
+  MORE_REQUESTED,
+  /** Other nodes of its group are still joining, so somebody has just bought them. */
+  JOINING,
+  /** Its group may be unable to get a working node again. */
+  DOUBT;
+
+  /** These keep the capacity of a whole group. */
+  static final Set<RemovalLimit> OF_GROUPS = Set.of(MORE_REQUESTED, JOINING, DOUBT);
 
   static RemovalLimit of(Blocker.Kind kind) {
     return switch (kind) {

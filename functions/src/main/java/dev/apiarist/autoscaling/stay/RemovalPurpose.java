@@ -33,6 +33,8 @@ public enum RemovalPurpose {
   /** It is a manager whose successor has yet to be launched. */
   MANAGER_WITHOUT_SUCCESSOR,
   TAKEOVER,
+  /** An alarm or an alert has asked for fewer nodes. It repeats its request while it lasts. */
+  ALARM,
   /** A person or a program has asked for fewer nodes, and expects the answer now. */
   REQUEST;
 
@@ -44,6 +46,7 @@ public enum RemovalPurpose {
   private Set<RemovalLimit> ignoredLimits() {
     return switch (this) {
       case UNNEEDED -> Set.of(RUN);
+      case ALARM -> Set.of();
       case SURPLUS, FAILING_NODE -> Set.of(RUN, REJECTED, RECENTLY_DOWN, OUTAGE);
       case DEAD_NODE -> Set.of(REJECTED, LACKED_ROOM, RECENTLY_DOWN, SLEEPING_JOB);
       case UPGRADE -> Set.of(RUN, LONG_JOB, REJECTED, LACKED_ROOM);
@@ -64,7 +67,11 @@ public enum RemovalPurpose {
     };
   }
 
+  /** Only removals that follow the load heed the limits of a whole group. */
   boolean heeds(RemovalLimit limit) {
+    if (RemovalLimit.OF_GROUPS.contains(limit)) {
+      return this == UNNEEDED || this == ALARM;
+    }
     return !ignoredLimits().contains(limit);
   }
 

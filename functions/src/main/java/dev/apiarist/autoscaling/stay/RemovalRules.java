@@ -1,6 +1,9 @@
 package dev.apiarist.autoscaling.stay;
 
+import dev.apiarist.autoscaling.forecast.GroupForecast;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
+import dev.apiarist.autoscaling.forecast.PoolForecast;
+import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
@@ -9,6 +12,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.cluster.change.UnfinishedWork;
+import dev.apiarist.cluster.group.Group;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import java.time.Duration;
@@ -131,6 +135,30 @@ public final class RemovalRules {
         : purpose.check(RemovalLimit.MISSING_NODE, () -> faults.whyMissing(instance));
   }
 
+  /** Returns why no node of a group may leave. The rules need a snapshot with the groups for it. */
+  public Optional<String> whyNotShrink(GroupForecast group, RemovalPurpose purpose) {
+    return purpose
+        .check(RemovalLimit.MORE_REQUESTED, () -> context.caution(group).request())
+        .or(() -> purpose.check(RemovalLimit.JOINING, () -> joiningNodes(group)));
+  }
+
+  private Optional<String> joiningNodes(GroupForecast group) {
+    int count = context.pool(group).sum(GroupForecast::arriving);
+    String verb = count == 1 ? " of it is still joining" : " of it are still joining";
+    return count > 0 ? Optional.of(ResourceText.count(count, "node") + verb) : Optional.empty();
+  }
+
+  /**
+   * Returns a doubt that keeps a group's nodes. It keeps only the capacity that the pool may have.
+   */
+  public Optional<String> doubt(GroupForecast group, RemovalPurpose purpose) {
+    PoolForecast pool = context.pool(group);
+    int working = pool.size() - pool.sum(it -> it.removals() + it.failing());
+    return working <= pool.facts().max() + Group.REPLACEMENTS
+        ? purpose.check(RemovalLimit.DOUBT, () -> context.caution(group).doubt())
+        : Optional.empty();
+  }
+
   /** Returns all that a node waits for, apart from its reasons to stay. */
   public List<Wait> waits(Node node, RemovalPurpose purpose) {
     List<Wait> waits = new ArrayList<>();
@@ -148,7 +176,17 @@ public final class RemovalRules {
   /** Returns what one limit would let a node wait for, whatever the purpose is. */
   public Optional<Wait> waitFor(RemovalLimit limit, Node node) {
     return switch (limit) {
-      case LOSS, RUN, ROLLBACK, LONG_JOB, REJECTED, LACKED_ROOM, MISSING_NODE -> Optional.empty();
+      case LOSS,
+          RUN,
+          ROLLBACK,
+          LONG_JOB,
+          REJECTED,
+          LACKED_ROOM,
+          MISSING_NODE,
+          MORE_REQUESTED,
+          JOINING,
+          DOUBT ->
+          Optional.empty();
       case UNKNOWN_STATE -> withoutEnd(limit, unknownState(node));
       case RECENTLY_DOWN -> withoutEnd(limit, recentFailure(node));
       case OUTAGE ->

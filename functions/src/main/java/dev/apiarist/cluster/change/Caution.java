@@ -8,16 +8,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pool's recent nodes have taught the plans.
+ * What a pool's recent nodes and requests have taught the plans.
  *
  * @param doubt why it may be unable to get a working node. It then keeps those that it has
  * @param losesNodes whether its new instances die young, so that other pools grow first
  * @param idlePurchases how often it has bought a node back for tasks that keep failing
  * @param delaysReturn whether the last attempt to bring work back to it is too recent for another
+ * @param request describes a request for more nodes that still lasts. The pool then keeps its nodes
  */
 public record Caution(
-    Optional<String> doubt, boolean losesNodes, int idlePurchases, boolean delaysReturn) {
-  public static final Caution NONE = new Caution(Optional.empty(), false, 0, false);
+    Optional<String> doubt,
+    boolean losesNodes,
+    int idlePurchases,
+    boolean delaysReturn,
+    Optional<String> request) {
+  public static final Caution NONE =
+      new Caution(Optional.empty(), false, 0, false, Optional.empty());
 
   private static final Duration SHORTEST_DELAY = Duration.ofMinutes(10);
   private static final Duration LONGEST_DELAY = Duration.ofHours(12);
@@ -34,7 +40,8 @@ public record Caution(
         section.text("doubt"),
         section.isOn("losesNodes", false),
         section.integer("idlePurchases", 0, 0, Integer.MAX_VALUE),
-        section.isOn("delaysReturn", false));
+        section.isOn("delaysReturn", false),
+        section.text("request"));
   }
 
   Map<String, @Nullable Object> write() {
@@ -48,6 +55,7 @@ public record Caution(
                 "delaysReturn",
                 delaysReturn));
     doubt.ifPresent(it -> tree.put("doubt", it));
+    request.ifPresent(it -> tree.put("request", it));
     return tree;
   }
 }

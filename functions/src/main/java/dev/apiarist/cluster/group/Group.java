@@ -113,24 +113,31 @@ public record Group(
   }
 
   public Group only(Predicate<Member> instances) {
-    return with(members.stream().filter(instances).toList(), template);
+    return with(members.stream().filter(instances).toList(), template, desired);
+  }
+
+  /** Returns the group after these instances have left it, and lowered its desired capacity. */
+  public Group without(Set<InstanceId> gone) {
+    Group rest = only(it -> !gone.contains(it.instance()));
+    int fewer = instancesInDesiredCapacity() - rest.instancesInDesiredCapacity();
+    return with(rest.members, template, Math.max(min, desired - fewer));
   }
 
   /** Adds the template, and the nodes whose engine labels name an instance of the group. */
   public Group with(Optional<NodeTemplate> nextNode, List<Node> swarm) {
     Map<InstanceId, NodeId> nodes = new HashMap<>();
     swarm.forEach(node -> node.instance().ifPresent(it -> nodes.put(it, node.id())));
-    return with(members.stream().map(member -> member.with(nodes)).toList(), nextNode);
+    return with(members.stream().map(member -> member.with(nodes)).toList(), nextNode, desired);
   }
 
-  private Group with(List<Member> newMembers, Optional<NodeTemplate> newTemplate) {
+  private Group with(List<Member> newMembers, Optional<NodeTemplate> newTemplate, int newDesired) {
     return new Group(
         name,
         shortName,
         role,
         min,
         max,
-        desired,
+        newDesired,
         tags,
         newMembers,
         warmPool,

@@ -10,6 +10,7 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.node.removal.UnneededNodes;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Doubt;
+import dev.apiarist.request.RequestedNodes;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
@@ -54,7 +55,8 @@ record Cautions(ControllerMemory memory, Instant now) {
         Doubt.about(memory, pool).map(Doubt::describe),
         ShortLives.areRecent(memory, pool, now),
         attempts(IDLE_PURCHASES, pool).count(),
-        now.isBefore(nextReturn));
+        now.isBefore(nextReturn),
+        RequestedNodes.lasting(memory, pool, now).map(RequestedNodes::describe));
   }
 
   /**

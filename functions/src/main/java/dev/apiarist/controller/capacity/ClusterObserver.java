@@ -25,6 +25,7 @@ import dev.apiarist.cluster.use.UsageHistory;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
 import dev.apiarist.controller.relief.ReliefStep;
 import dev.apiarist.json.Json;
+import dev.apiarist.node.Snapshots;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.PastIncrease;
@@ -62,7 +63,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the state of the swarm and its groups into a snapshot. All methods throw {@link
  * DependencyException} if Swarm or AWS does not answer.
  */
-public final class ClusterObserver {
+public final class ClusterObserver implements Snapshots {
   /** The default number of simulated scheduling orders. */
   public static final int DEFAULT_ORDERS = SimulationRuns.DEFAULT.count();
 
@@ -106,8 +107,14 @@ public final class ClusterObserver {
         new NodeTemplateResolver(clients.instances(), tagLabels, clients.volumes().isPresent());
   }
 
+  @Override
   public UsePolicy usePolicy() {
     return capacity.use();
+  }
+
+  @Override
+  public ClusterSnapshot snapshotOf(SwarmState swarm) {
+    return withoutCurves(clients.groups().groups(), swarm).snapshot();
   }
 
   /** The text has no secrets. It is empty unless requested, or if it is too long. */

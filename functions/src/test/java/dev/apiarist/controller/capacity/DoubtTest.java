@@ -6,7 +6,6 @@ import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.controller.CapacityTestCluster;
 import dev.apiarist.fake.TestCluster;
 import dev.apiarist.node.GroupScaleDown;
-import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.snapshot.SnapshotPolicy;
 import java.time.Duration;
@@ -50,14 +49,27 @@ class DoubtTest {
 
   @Test
   void aRequestStillRemovesANode() {
-    GroupScaleDown request = new GroupScaleDown(cluster.clients(), UsePolicy.DEFAULT);
-
-    cluster
-        .clients()
-        .capacity()
-        .request("web", true, locked -> request.removeWorkers(locked, 1, true));
+    requestFewerNodes(false);
 
     assertThat(cluster.desired("web")).isEqualTo(1);
+  }
+
+  @Test
+  void anAlarmRemovesNoNode() {
+    assertThat(requestFewerNodes(true).shortfall())
+        .get()
+        .asString()
+        .contains("it keeps its nodes until a new one works");
+    assertThat(cluster.desired("web")).isEqualTo(2);
+  }
+
+  private GroupScaleDown.Removal requestFewerNodes(boolean isAlarm) {
+    GroupScaleDown request = new GroupScaleDown(cluster.clients(), cluster.observer());
+    return cluster
+        .clients()
+        .capacity()
+        .request("web", true, locked -> request.removeWorkers(locked, 1, isAlarm))
+        .orElseThrow();
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.cluster.group.TagLabelMapping;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
@@ -29,7 +30,6 @@ import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.request.ScalingRecord;
 import dev.apiarist.request.ServiceScaler;
 import dev.apiarist.settings.CapacitySettings;
-import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -194,7 +194,8 @@ class ServiceAutoscalerTest {
             "",
             ScalingPolicy.Windows.NONE,
             defaults,
-            UsePolicy.DEFAULT,
+            new ClusterObserver(
+                clients, CapacitySettings.DEFAULT, new TagLabelMapping(List.of(), false)),
             clients,
             new RequestJournal("demo", clients, _ -> {}))
         .handle(

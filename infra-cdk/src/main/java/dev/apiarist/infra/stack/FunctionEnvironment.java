@@ -57,7 +57,7 @@ record FunctionEnvironment(
     String paths =
         switch (kind) {
           case WEBHOOK -> "webhook services storage.volumes" + CAPACITY;
-          case ALARMS -> SCALING + " capacity.maxUse capacity.useInterval";
+          case ALARMS -> SCALING + CAPACITY + " storage.volumes";
           case ENROLL ->
               "registryMirror registries metrics.engine image.docker timeouts labels environment"
                   + " swarm storage.volumes metrics.usage capacity.useInterval";

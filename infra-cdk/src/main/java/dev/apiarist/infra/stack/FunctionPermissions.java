@@ -66,6 +66,7 @@ record FunctionPermissions(
           with(
               readState(policyStatements.tableWithoutLease()),
               scaleWorkers(),
+              policyStatements.describeTypes(),
               policyStatements.readParameters(PolicyStatements.CLIENT_PARAMETERS),
               readSecrets(),
               policyStatements.keepFailures());

@@ -1,0 +1,152 @@
+package dev.apiarist.autoscaling;
+
+import dev.apiarist.autoscaling.forecast.GroupForecast;
+import dev.apiarist.autoscaling.forecast.PlanningContext;
+import dev.apiarist.autoscaling.plan.CapacityPlan;
+import dev.apiarist.autoscaling.plan.CapacityPlan.CapacityIncrease;
+import dev.apiarist.autoscaling.stay.RemovalPurpose;
+import dev.apiarist.autoscaling.stay.RemovalRules;
+import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.Activity;
+import dev.apiarist.scheduler.SimulationRuns;
+import dev.apiarist.snapshot.ClusterSnapshot;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an alarm from removing a node that Apiarist would buy again. It plans the cluster as it
+ * would be afterwards, so it knows every cause for which a plan buys: pending tasks, headroom, hot
+ * nodes or a takeover.
+ */
+public final class Buyback {
+  private final PlanningContext context;
+  private final ClusterSnapshot snapshot;
+  private @Nullable List<CapacityIncrease> anyway;
+
+  public Buyback(ClusterSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.context = new PlanningContext(snapshot, SimulationRuns.DEFAULT);
+  }
+
+  /** Returns why an alarm may remove no node of a pool now. */
+  public Optional<String> whyNotShrink(String pool) {
+    RemovalRules rules = new RemovalRules(context, RemovalRules.Faults.NONE);
+    return context.groups.stream()
+        .filter(it -> it.pool().equals(pool))
+        .flatMap(
+            it ->
+                rules
+                    .whyNotShrink(it, RemovalPurpose.ALARM)
+                    .or(() -> rules.doubt(it, RemovalPurpose.ALARM))
+                    .or(() -> otherBuyer(it))
+                    .stream())
+        .findFirst()
+        .or(() -> Activity.SCALE_DOWN.whyWait(context.activities).map(it -> "it " + it.why()))
+        .or(this::unknownState);
+  }
+
+  /** Upgrades, savings and repairs buy a node before the old one leaves, and it looks unneeded. */
+  private Optional<String> otherBuyer(GroupForecast group) {
+    if (context.restrictions.upgrading().contains(group.name())) {
+      return Optional.of("it has grown for an upgrade");
+    }
+    if (group.nodes().stream().map(Node::id).anyMatch(context.restrictions.replaced()::contains)) {
+      return Optional.of("one of its nodes is being replaced with a cheaper one");
+    }
+    return group.failing() > 0 && group.removable() <= 0
+        ? Optional.of("it is at its minimum, not counting nodes that fail their tasks")
+        : Optional.empty();
+  }
+
+  /** A plan cannot tell what it would buy then. */
+  private Optional<String> unknownState() {
+    return context.isStatePartlyUnknown()
+        ? Optional.of("the state of some nodes is unknown")
+        : Optional.empty();
+  }
+
+  /** Returns why a plan would add more nodes without these instances than with them. */
+  public Optional<String> after(Set<InstanceId> removed) {
+    if (anyway == null) {
+      anyway = purchases(Set.of());
+    }
+    List<CapacityIncrease> before = anyway;
+    return purchases(removed).stream()
+        .filter(it -> nodes(it) > nodesOf(it.group().shortName(), before))
+        .findFirst()
+        .map(it -> "a plan would buy another node: " + it.why());
+  }
+
+  private static int nodes(CapacityIncrease increase) {
+    return increase.to() - increase.from();
+  }
+
+  private static int nodesOf(String group, List<CapacityIncrease> increases) {
+    return increases.stream()
+        .filter(it -> it.group().shortName().equals(group))
+        .mapToInt(Buyback::nodes)
+        .sum();
+  }
+
+  private List<CapacityIncrease> purchases(Set<InstanceId> removed) {
+    CapacityPlan plan = CapacityPlanner.plan(without(removed), SimulationRuns.DEFAULT);
+    return Stream.concat(plan.scaleUp().stream(), plan.relief().purchase().stream()).toList();
+  }
+
+  /** Returns the cluster after these instances, and those that are already leaving, have gone. */
+  private ClusterSnapshot without(Set<InstanceId> removed) {
+    Set<NodeId> nodes = new HashSet<>(context.leaving());
+    Set<InstanceId> instances = new HashSet<>(removed);
+    for (Node node : context.swarm.nodes()) {
+      if (nodes.contains(node.id()) || node.instance().filter(removed::contains).isPresent()) {
+        nodes.add(node.id());
+        node.instance().ifPresent(instances::add);
+      }
+    }
+    return new ClusterSnapshot(
+        snapshot.takenAt(),
+        withoutNodes(nodes),
+        snapshot.groups().stream().map(it -> it.without(instances)).toList(),
+        snapshot.capacity(),
+        snapshot.restrictions(),
+        snapshot.usage());
+  }
+
+  private SwarmState withoutNodes(Set<NodeId> gone) {
+    SwarmState swarm = context.observed;
+    List<Task> tasks = new ArrayList<>();
+    for (Task task : swarm.tasks()) {
+      if (task.node().filter(gone::contains).isEmpty()) {
+        tasks.add(task);
+      } else if (needsAnotherNode(task)) {
+        tasks.add(task.asPending());
+      }
+    }
+    return new SwarmState(
+        swarm.nodes().stream().filter(it -> !gone.contains(it.id())).toList(),
+        swarm.services(),
+        tasks,
+        swarm.volumes(),
+        swarm.unreadable(),
+        swarm.networks());
+  }
+
+  /** The tasks of a surge have their successors already. */
+  private boolean needsAnotherNode(Task task) {
+    return task.isDesired()
+        && context
+            .service(task.service())
+            .filter(it -> it.mode() == Service.Mode.REPLICATED && it.surge().isEmpty())
+            .isPresent();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.apiarist.controller.capacity;
+
+import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.cluster.group.Group;
+import dev.apiarist.pass.GroupCapacity;
+import dev.apiarist.request.RequestedNodes;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.JournalWriter;
+import dev.apiarist.store.Subject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Says in the journal when plans remove nodes that somebody else has added, and how to keep them.
+ */
+record UndoneIncrease(ControllerMemory memory, JournalWriter journal) {
+  private static final String RAISE_MINIMUM = "raise the group's min in apiarist.yaml";
+
+  /** Notes the desired capacity of the groups that Apiarist has not changed yet. */
+  void observe(List<Group> groups) {
+    for (Group group : groups) {
+      if (!memory.has(GroupCapacity.LAST_WRITTEN, group.shortName())) {
+        memory.put(GroupCapacity.LAST_WRITTEN, group.shortName(), group.desired());
+      }
+    }
+  }
+
+  /** Call it when unneeded nodes have begun to leave the group. */
+  void report(Group group) {
+    byHand(group)
+        .or(() -> byRequest(group))
+        .ifPresent(
+            why ->
+                journal.recordOnce(
+                    Subject.group(group.pool()),
+                    Outcome.DONE,
+                    "its unneeded nodes leave, although " + why,
+                    Map.of("desired", group.desired())));
+  }
+
+  /** A deployment that raises the minimum raises the desired capacity too. */
+  private Optional<String> byHand(Group group) {
+    return memory
+        .get(GroupCapacity.LAST_WRITTEN, group.shortName())
+        .map(own -> Math.max(own, group.min()))
+        .filter(own -> own < group.desired())
+        .map(
+            own ->
+                ("somebody has raised its desired capacity from %d to %d. To keep nodes, %s,"
+                        + " or let a scheduled action raise MinSize")
+                    .formatted(own, group.desired(), RAISE_MINIMUM));
+  }
+
+  private Optional<String> byRequest(Group group) {
+    return RequestedNodes.latest(memory, group.pool())
+        .map(
+            it ->
+                "%s asked for more at %s. To keep nodes, repeat the request, or %s"
+                    .formatted(it.sender(), Pause.format(it.last()), RAISE_MINIMUM));
+  }
+}
