@@ -62,7 +62,10 @@ class SavedFactsTest {
           {
             "LAST_DESIRED": {"desired": 3},
             "REQUESTED_NODES": {"pool": "web", "sender": "alarm web-busy", "since": "2027-01-04T10:00:00Z",
-              "last": "2027-01-04T10:05:00Z", "until": "2027-01-04T10:12:00Z"}
+              "last": "2027-01-04T10:05:00Z", "until": "2027-01-04T10:12:00Z"},
+            "FAILED_REQUEST": {"sender": "alarm busy", "id": "arn:aws:cloudwatch:eu-west-1:123456789012:alarm:busy", "revision": "0a1b",
+              "reason": "Unknown worker group: wbe", "at": "2027-01-02T04:00:00Z", "due": "2027-01-02T04:00:00Z", "hadAction": true},
+            "IGNORED_ALERT_LABELS": {"labels": "group=team (no such group)"}
           }
           """);
 
