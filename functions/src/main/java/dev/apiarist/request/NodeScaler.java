@@ -53,7 +53,7 @@ record NodeScaler(
           return journal.write(
               DecisionKind.SCALE_NODES,
               Subject.other(request.role().word()),
-              ScaleResult.of(Kind.REFUSED, why),
+              ScaleResult.of(Kind.IMPOSSIBLE, why),
               inputs);
         }
         name = nodeGroup.get();

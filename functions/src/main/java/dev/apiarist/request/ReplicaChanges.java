@@ -168,11 +168,11 @@ public record ReplicaChanges(
   static Optional<ScaleResult> whyNever(Service service, String requestedName) {
     String name = service.name();
     if (service.isOneOff()) {
-      return never(Kind.REFUSED, name + " is a one-off command, and cannot be scaled");
+      return never(Kind.IMPOSSIBLE, name + " is a one-off command, and cannot be scaled");
     }
     return switch (service.mode()) {
       case GLOBAL ->
-          never(Kind.REFUSED, requestedName + " is a global service (can not be scaled)");
+          never(Kind.IMPOSSIBLE, requestedName + " is a global service (can not be scaled)");
       case REPLICATED_JOB, GLOBAL_JOB ->
           never(Kind.UNSUPPORTED, "Unable to recognize service model for: " + name);
       case REPLICATED ->

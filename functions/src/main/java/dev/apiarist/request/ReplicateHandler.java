@@ -60,7 +60,9 @@ record ReplicateHandler(ManagerDirectory managers, ServiceScaler services, Reque
     String named = request.kind().word() + " " + request.id();
     if (owners.size() > 1) {
       return refused(
-          Kind.REFUSED, "Several services have a %s: give a longer ID".formatted(named), inputs);
+          Kind.IMPOSSIBLE,
+          "Several services have a %s: give a longer ID".formatted(named),
+          inputs);
     }
     Optional<Service> service =
         owners.stream().findFirst().flatMap(id -> manager.findService(id.value()));
@@ -73,7 +75,7 @@ record ReplicateHandler(ManagerDirectory managers, ServiceScaler services, Reque
         && maybePlainContainer
         && manager.inspectContainer(request.id()).isPresent()) {
       return refused(
-          Kind.REFUSED,
+          Kind.IMPOSSIBLE,
           named + " belongs to no service: POST /v1/promote creates one from it",
           inputs);
     }

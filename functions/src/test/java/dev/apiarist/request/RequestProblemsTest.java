@@ -82,6 +82,19 @@ class RequestProblemsTest {
     }
 
     @Test
+    void isAProblemIfWaitingCannotHelp() {
+      bench.global("agent", TestWebhook.reserving(0, 0));
+      raise("global", "apiarist: scale=up type=service service=agent");
+      raise("node", "apiarist: scale=up type=node node_id=gone");
+      pass(1);
+
+      assertThat(problems())
+          .satisfiesExactly(
+              it -> assertThat(it).contains("agent is a global service"),
+              it -> assertThat(it).contains("No worker group has node gone"));
+    }
+
+    @Test
     void endsWhenItsActionIsRemoved() {
       raise("busy", TYPO);
       pass(1);
