@@ -48,6 +48,7 @@ services:
       - --cluster.listen-address=
     environment:
       WEBHOOK_URL: "${WEBHOOK_URL}"
+      WORKER_GROUPS: "${WORKER_GROUPS:-}"
     networks: [alerting]
     configs:
       - source: alertmanager

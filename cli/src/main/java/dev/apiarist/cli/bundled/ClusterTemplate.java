@@ -17,11 +17,13 @@ import java.util.stream.Stream;
  *
  * @param ingressGroup the group behind the cluster's load balancer
  * @param defaultGroup the worker group for requests that name none
+ * @param groups the names of all groups and their sizes
  * @param groupsWithTargetGroups the groups behind load balancers of the user
  */
 public record ClusterTemplate(
     Optional<String> ingressGroup,
     Optional<String> defaultGroup,
+    Set<String> groups,
     Set<String> groupsWithTargetGroups,
     boolean notifiesAlertmanager) {
   static final String PERMISSION = "cloudformation:GetTemplate";
@@ -53,6 +55,7 @@ public record ClusterTemplate(
     return new ClusterTemplate(
         variable(resources, "APIARIST_INGRESS_GROUP"),
         variable(resources, "APIARIST_DEFAULT_WORKER_GROUP"),
+        resources.stream().flatMap(ClusterTemplate::namesOf).collect(Collectors.toSet()),
         resources.stream()
             .filter(it -> !Json.listAt(it, "TargetGroupARNs").isEmpty())
             .flatMap(ClusterTemplate::namesOf)

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Prometheus, Alertmanager and Grafana, with their exporters. */
 public record MonitoringStack() implements BundledStack {
   public static final String ALERTMANAGER_PORT = "ALERTMANAGER_PORT";
   private static final String USUAL_PORT = "9093";
   private static final String CONSTRAINT = "MONITORING_CONSTRAINT";
+  private static final String GROUPS = "WORKER_GROUPS";
   private static final String ROLE = "GRAFANA_ROLE";
   private static final String OPEN_ALERTMANAGER =
       "every container can send alerts that scale the cluster";
@@ -58,6 +60,7 @@ public record MonitoringStack() implements BundledStack {
                 CONSTRAINT, Optional.empty(), firstConstraint(settings, state, template))
             : settings.keep(CONSTRAINT, constraintOf(prometheus, alertmanager));
     KeptAlerts.keep(state, settings);
+    settings.setInternal(GROUPS, groupPattern(template));
     DataNodes data = new DataNodes(state.nodes(), constraint, settings::warn);
     settings.setInternal("PROMETHEUS_PIN", data.pinFor(prometheus).constraint());
     settings.setInternal("GRAFANA_PIN", data.pinFor(grafana).constraint());
@@ -75,6 +78,11 @@ public record MonitoringStack() implements BundledStack {
         .map(group -> "node.labels.%s == %s".formatted(LabelKeys.GROUP, group))
         .filter(it -> active.stream().anyMatch(node -> Constraint.areMet(node, List.of(it))))
         .orElse(settings.defaultOf(CONSTRAINT));
+  }
+
+  /** Alertmanager separates the alerts of these groups. Empty text matches every group. */
+  private static String groupPattern(Optional<ClusterTemplate> template) {
+    return String.join("|", new TreeSet<>(template.map(ClusterTemplate::groups).orElse(Set.of())));
   }
 
   /** A constraint that only one service has was added by hand. */

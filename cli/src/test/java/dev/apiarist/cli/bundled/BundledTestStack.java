@@ -67,6 +67,7 @@ final class BundledTestStack {
         new ClusterTemplate(
             Optional.of(ingress).filter(it -> !it.isEmpty()),
             Optional.of("web"),
+            Set.of("web", "front"),
             Set.of(own),
             notifies));
   }

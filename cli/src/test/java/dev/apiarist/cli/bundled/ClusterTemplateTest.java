@@ -59,7 +59,9 @@ class ClusterTemplateTest {
         """;
 
     assertThat(read(200, template))
-        .contains(new ClusterTemplate(Optional.empty(), Optional.empty(), Set.of("edge"), false));
+        .contains(
+            new ClusterTemplate(
+                Optional.empty(), Optional.empty(), Set.of("edge", "web"), Set.of("edge"), false));
   }
 
   @Test

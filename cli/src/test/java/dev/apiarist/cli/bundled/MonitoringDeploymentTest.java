@@ -62,6 +62,13 @@ class MonitoringDeploymentTest {
   }
 
   @Test
+  void tellsAlertmanagerTheGroups() {
+    stack.deploy();
+
+    assertThat(stack.variables).containsEntry("WORKER_GROUPS", "front|web");
+  }
+
+  @Test
   void aNewStackStartsInTheDefaultGroup() {
     String setting = "MONITORING_CONSTRAINT=node.labels.apiarist.group == web";
 

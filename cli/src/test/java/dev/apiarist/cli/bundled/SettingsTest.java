@@ -34,7 +34,7 @@ class SettingsTest {
     BundledTestStack stack = new BundledTestStack(bundled);
     List<String> names =
         stack.defaults.keySet().stream()
-            .filter(it -> !it.matches(".*_PIN|FAILURE_ACTION|INGRESS_GROUP"))
+            .filter(it -> !it.matches(".*_PIN|FAILURE_ACTION|INGRESS_GROUP|WORKER_GROUPS"))
             .toList();
     stack.deploy(names.stream().map(it -> it + "=" + unusual(it)).toArray(String[]::new));
 

@@ -80,7 +80,12 @@ class StackScriptTest {
     assertThat(minutes)
         .isEqualTo(
             Map.of(
-                "people", 15L, "scale-nodes", 15L, "scale-services", 15L, "scale = \"down\"", 5L));
+                "people", 15L,
+                "scale-nodes", 15L,
+                "group != \"\"", 15L,
+                "scale-nodes-by-label", 15L,
+                "scale-services", 15L,
+                "scale = \"down\"", 5L));
   }
 
   /**
