@@ -190,7 +190,7 @@ public final class StackCommands {
       aliases = "up",
       header = "Deploy a stack, wait until it works, and roll it back if it fails.",
       description =
-          "Like `docker stack deploy`, but it keeps the replicas that Apiarist has set, and updates configs and secrets. See docs/releases.md.")
+          "Like `docker stack deploy`, but it keeps the replicas of services with scaling bounds, and updates configs and secrets. See docs/releases.md.")
   static final class Deploy implements Callable<Integer> {
     @Mixin Deploying options = new Deploying();
 

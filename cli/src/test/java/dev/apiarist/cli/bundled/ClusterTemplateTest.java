@@ -35,7 +35,7 @@ class ClusterTemplateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.1", "0.2", "0.3", "0.4", "0.5"})
+  @ValueSource(strings = {"0.1", "0.2", "0.3", "0.4", "0.5", "0.6"})
   void readsTheFunctionsOfEveryRelease(String version) {
     var functions =
         Json.parseObject(Checkout.read(Path.of("../compat", version, "environment.json")));
