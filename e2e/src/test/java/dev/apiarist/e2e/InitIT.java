@@ -28,6 +28,9 @@ class InitIT {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final String DATABASE_TASKS = "docker service ps --quiet shop_db";
 
+  /** With {@code -Dinit.version=0.6}, the project that this version wrote replaces the new one. */
+  private static final String SAVED_VERSION = System.getProperty("init.version", "");
+
   private final Map<String, String> variables = new HashMap<>();
 
   @Test
@@ -46,6 +49,10 @@ class InitIT {
             .toList();
 
     assertThat(commands).hasSize(4);
+    if (!SAVED_VERSION.isEmpty()) {
+      Path saved = ROOT.resolve("compat").resolve(SAVED_VERSION).resolve("init/shop");
+      shell.succeed("rm -r ./* .github && cp -R " + ShellWord.quote(saved + "/.") + " .");
+    }
     try {
       assertThat(shell.succeed(commands.getFirst()))
           .contains("left out here: the domain")
