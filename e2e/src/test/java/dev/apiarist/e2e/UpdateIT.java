@@ -204,7 +204,7 @@ class UpdateIT {
         .contains("ROLE=Editor", "/var/lib/grafana", TOOLS);
   }
 
-  /** Only today's controller lifts the pin. */
+  /** Today's controller lifts the pin that the release has set. */
   private void loseTheNodeOfPrometheus() {
     Node old = nodeOf(PROMETHEUS);
     cloud.groups().terminate(old.instance().orElseThrow());

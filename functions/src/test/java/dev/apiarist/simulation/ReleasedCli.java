@@ -30,7 +30,12 @@ public final class ReleasedCli {
   /**
    * A command with its exit status, and with words that it prints only if it has read the cluster.
    */
-  private record Check(String command, int status, String words) {}
+  private record Check(String command, int status, String words) {
+    /** Returns its line in {@code compat/commands.txt}: the command with its flag, if any. */
+    String recordedLine() {
+      return command.replaceFirst(" [^-].*", "");
+    }
+  }
 
   private static final List<Check> CHECKS =
       List.of(
@@ -43,6 +48,7 @@ public final class ReleasedCli {
           new Check("status shop", 0, "0.1 CPUs and 500 MiB"),
           new Check("status --watch", KEEPS_RUNNING, " GiB "),
           new Check("doctor", 1, "huge"),
+          new Check("doctor --production", 1, "reservations"),
           new Check("journal", 0, "upgrade"));
 
   private final Path checkout;
@@ -71,7 +77,7 @@ public final class ReleasedCli {
     try {
       ReleasedCli cli = new ReleasedCli(checkout, server.getAddress().getPort());
       for (Check check : checks) {
-        boolean exists = commands.contains(check.command.split(" ", 2)[0]);
+        boolean exists = commands.contains(check.recordedLine());
         System.out.println(
             moment + ": " + check.command + (exists ? "" : " is not in this release"));
         if (exists) {
