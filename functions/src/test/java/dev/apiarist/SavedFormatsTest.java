@@ -22,6 +22,7 @@ import dev.apiarist.cluster.group.CostCeiling;
 import dev.apiarist.cluster.group.DeployedMax;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.load.Responses;
 import dev.apiarist.cluster.port.IdentityProof;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.controller.volume.VolumeRequests;
@@ -29,8 +30,11 @@ import dev.apiarist.fake.EnrollTestCluster;
 import dev.apiarist.fake.FakeParameters;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.fake.TestCluster;
+import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.json.Json;
 import dev.apiarist.request.BoundKeys;
+import dev.apiarist.routing.ResponseCounters;
+import dev.apiarist.routing.RouterConfiguration;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.Section;
 import dev.apiarist.snapshot.ClusterSnapshot;
@@ -52,6 +56,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads what the released versions stored. */
@@ -124,13 +129,35 @@ class SavedFormatsTest {
             it -> assertThat(Json.parse(it.body())).isEqualTo(version.json("roles.json")));
   }
 
-  /** The saved proof has expired, so this STS confirms any proof. */
   @Test
   void notesThatANodeIsStopping() {
     EnrollTestCluster cluster = EnrollTestCluster.withSecrets();
     cluster.launch("managers", Node.Role.MANAGER, 1);
     Instance worker = cluster.launch("web", Node.Role.WORKER, 1).getFirst();
     String arn = EnrollTestCluster.arn(worker, Node.Role.WORKER);
+
+    assertThat(send(cluster, arn, SavedFormats.V5.text("stopping-request.json")))
+        .isInstanceOf(EnrollResponse.Accepted.class);
+    assertThat(cluster.clients().memory().has(VolumeRequests.NODE_STOPPING, worker.id().value()))
+        .isTrue();
+  }
+
+  @Test
+  void notesTheNodesThatAManagersGossipDoesNotReach() {
+    EnrollTestCluster cluster = EnrollTestCluster.withSecrets();
+    Instance manager = cluster.launch("managers", Node.Role.MANAGER, 1).getFirst();
+    String arn = EnrollTestCluster.arn(manager, Node.Role.MANAGER);
+
+    assertThat(send(cluster, arn, SavedFormats.V6.text("gossip-request.json")))
+        .isInstanceOf(EnrollResponse.Accepted.class);
+    assertThat(
+            cluster.leases.note(
+                "nodes", "GOSSIP_UNREACHED#" + manager.id(), cluster.clock.instant()))
+        .hasValueSatisfying(it -> assertThat(it).contains("10.0.0.3"));
+  }
+
+  /** Sends a saved request to enroll. Its proof has expired, so this STS confirms any proof. */
+  private static EnrollResponse send(EnrollTestCluster cluster, String arn, String request) {
     IdentityProof.TokenService sts =
         new IdentityProof.TokenService() {
           @Override
@@ -143,18 +170,42 @@ class SavedFormatsTest {
             return arn;
           }
         };
-    EnrollHandler enroll =
-        new EnrollHandler(
+    return new EnrollHandler(
             cluster.clients(),
             cluster.firstManager,
             cluster.trigger(),
             sts,
-            EnrollSettings.read("demo", Section.of("", Json.parseObject("{}"))));
+            EnrollSettings.read("demo", Section.of("", Json.parseObject("{}"))))
+        .handle(arn, request);
+  }
 
-    assertThat(enroll.handle(arn, SavedFormats.V5.text("stopping-request.json")))
-        .isInstanceOf(EnrollResponse.Accepted.class);
-    assertThat(cluster.clients().memory().has(VolumeRequests.NODE_STOPPING, worker.id().value()))
-        .isTrue();
+  @Test
+  void readsTheTasksThatARouterReaches() {
+    String header = SavedFormats.V6.text("router-report.txt").strip().split(": ", 2)[1];
+
+    ResponseCounters counters =
+        ResponseCounters.read(header, SavedFormats.V6.text("routes.cfg")).orElseThrow();
+
+    assertThat(counters.responses()).isEqualTo(Map.of("shop", new Responses(3, 3, 2)));
+    assertThat(counters.reachable()).isEqualTo(Map.of("shop", 1L));
+  }
+
+  /** The script of a running router sets these variables, and rewrites this line when it stops. */
+  @Test
+  void writesWhatARouterNeedsIntoItsRoutes() {
+    TestWebhook cluster = TestWebhook.standard();
+    cluster.service("shop", Map.of("apiarist.port", "80", "apiarist.servicePath", "/"));
+    String routes = RouterConfiguration.haproxy(cluster.swarm.services(), (_, _) -> {});
+
+    assertThat(List.of(SavedFormats.V6.text("routes.cfg"), routes))
+        .allSatisfy(
+            it ->
+                assertThat(it)
+                    .contains(
+                        "${DRAIN_SECONDS-",
+                        "${BUFFER_BYTES-",
+                        "${MAX_HEADERS-",
+                        "\n  acl has_successor "));
   }
 
   /** The label has a hash of the task template, so the hash function is part of the format. */
@@ -194,19 +245,21 @@ class SavedFormatsTest {
     assertThat(DeployedMax.isOnlyMaxSizeRaised(tags, 12)).isTrue();
   }
 
-  @Test
-  void readsTheKeysOfBoundsFromTheTagsOfTheManagers() {
-    Map<String, String> tags = Json.texts(Json.objectAt(SavedFormats.V5.json("manager-tags.json")));
+  @ParameterizedTest
+  @EnumSource(from = "V5")
+  void readsTheKeysOfBoundsFromTheTagsOfTheManagers(SavedFormats version) {
+    Map<String, String> tags = Json.texts(Json.objectAt(version.json("manager-tags.json")));
 
     assertThat(BoundKeys.tags(BoundKeys.read(tags)).values())
         .containsExactlyInAnyOrder("scale.min", "scale.max");
   }
 
   /** Users' rules in SNS and EventBridge match these words. */
-  @Test
-  void keepsTheProblemsOfAlarms() throws IOException {
-    assertThat(SavedFormats.V5.inputs(DecisionKind.ALARM, Alarms.TOPIC))
-        .hasSize(10)
+  @ParameterizedTest
+  @CsvSource({"V5, 10", "V6, 17"})
+  void keepsTheProblemsOfAlarms(SavedFormats version, int count) throws IOException {
+    assertThat(version.inputs(DecisionKind.ALARM, Alarms.TOPIC))
+        .hasSize(count)
         .isSubsetOf(RecordedInterface.constants(Version.class, Pattern.compile("[a-z-]+")));
   }
 

@@ -49,6 +49,13 @@ class SavedUsageReportTest {
   }
 
   @Test
+  void ofVersionSixHasTheVolumes() {
+    assertThat(read(SavedFormats.V6).values())
+        .extracting(Report::volumes)
+        .containsExactly(Map.of("shop_data", new VolumeSpace(24, 3, 258_020)));
+  }
+
+  @Test
   void mayAlsoHaveTheDisk() {
     assertThat(disk("5 9;disk 100 0 7")).contains(new Disk(100, 0, 7));
     assertThat(disk("5 9;disk 3 900 7;later 1")).contains(new Disk(3, 900, 7));

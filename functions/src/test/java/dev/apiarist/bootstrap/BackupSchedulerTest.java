@@ -2,6 +2,7 @@ package dev.apiarist.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.SavedFormats;
 import dev.apiarist.cluster.BlockVolumes.Mount;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
@@ -14,6 +15,7 @@ import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.cluster.port.BackupStore.Backup;
 import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.fake.EnrollTestCluster;
+import dev.apiarist.json.Json;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -358,6 +360,11 @@ class BackupSchedulerTest {
                       "apiarist-rotations",
                       "0"),
                   cluster.backups.downloadUrl("", backup).toString()));
+      SavedFormats.assertKept(
+          SavedFormats.V6.json("restore-headers.json"),
+          Json.at(
+              Json.parse(EnrollApi.encode(cluster.ask(chosen, Node.Role.MANAGER, "join"))),
+              "headers"));
 
       cluster.swarm.restore(chosen.id());
       assertThat(cluster.ask(chosen, Node.Role.MANAGER, "initialised"))

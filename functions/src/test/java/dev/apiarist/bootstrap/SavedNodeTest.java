@@ -14,8 +14,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A worker of version 0.5 outlives an update, and gets the present node script. */
+/** A node of a released version outlives an update, and gets the present node script. */
 @Tag("slow")
 class SavedNodeTest {
   private static final String SETTINGS = "etc/docker/daemon.json";
@@ -23,12 +25,13 @@ class SavedNodeTest {
 
   @TempDir Path directory;
   @AutoClose private BootTestCluster cluster;
+  private Machine manager;
   private Machine worker;
 
   @BeforeEach
   void launch() throws IOException {
     cluster = new BootTestCluster(directory);
-    Machine manager = cluster.launch("managers", Node.Role.MANAGER, 1, Map.of()).getFirst();
+    manager = cluster.launch("managers", Node.Role.MANAGER, 1, Map.of()).getFirst();
     manager.systemd("amazon-linux-2023");
     assertThat(manager.boot().status()).isZero();
     worker = cluster.launch("web", Node.Role.WORKER, 1, Map.of()).getFirst();
@@ -36,11 +39,13 @@ class SavedNodeTest {
     worker.write(SWAPPINESS, "60\n");
   }
 
-  @Test
-  void itsUserDataStillSetsTheKernelAndSwitchesTheReserveOff() throws IOException {
+  @ParameterizedTest
+  @EnumSource(from = "V5")
+  void itsUserDataStillSetsTheKernelAndSwitchesTheReserveOff(SavedFormats version)
+      throws IOException {
     worker.write(
         "user-data",
-        SavedFormats.V5
+        version
             .text("user-data.txt")
             .replace("@ENROLL_URL@", cluster.enrollUrl())
             .replace("@REGION@", "eu-west-1")
@@ -54,9 +59,18 @@ class SavedNodeTest {
     assertThat(worker.file(SETTINGS)).doesNotContain("apps.slice", "memory-reserve");
   }
 
+  /** Under another name, a unit would run twice. */
   @Test
-  void itsRunningEngineCountsAsPrepared() throws IOException {
-    Object saved = SavedFormats.V5.json("node-files.json");
+  void itsUnitsKeepTheirNames() {
+    assertThat(Json.objectAt(SavedFormats.V6.json("manager-files.json")).keySet())
+        .contains("etc/systemd/system/apiarist-gossip.service")
+        .allSatisfy(it -> assertThat(manager.root.resolve(it)).isRegularFile());
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V5")
+  void itsRunningEngineCountsAsPrepared(SavedFormats version) throws IOException {
+    Object saved = version.json("node-files.json");
     for (String name : Json.objectAt(saved).keySet()) {
       if (Json.at(saved, name) instanceof String content) {
         worker.write(name, content);

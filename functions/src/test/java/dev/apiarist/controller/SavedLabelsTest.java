@@ -15,6 +15,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.FailingNode;
+import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
@@ -56,7 +57,7 @@ class SavedLabelsTest {
     /** Reads each saved value of a label, and checks that it is written again without loss. */
     private <T> List<T> read(
         String key, Function<Node, Optional<T>> reader, Function<T, String> writer) {
-      return Stream.of(SavedFormats.V3, SavedFormats.V4, SavedFormats.V5)
+      return Stream.of(SavedFormats.V3, SavedFormats.V4, SavedFormats.V5, SavedFormats.V6)
           .flatMap(version -> Json.textsAt(version.json("labels.json"), key).stream())
           .map(
               value -> {
@@ -177,11 +178,20 @@ class SavedLabelsTest {
     @Test
     void ofAHeldNode() {
       assertThat(read(LabelKeys.HELD, node -> node.time(LabelKeys.HELD), Instant::toString))
-          .hasSize(1);
+          .hasSize(2);
+    }
+
+    @Test
+    void ofTheLastRouter() {
+      Function<Node, Optional<Instant>> reader =
+          node -> LastRouter.on(node).flatMap(it -> it.node().time(LabelKeys.LAST_ROUTER));
+
+      assertThat(read(LabelKeys.LAST_ROUTER, reader, Instant::toString))
+          .containsExactly(time("08:07:07"));
     }
 
     @ParameterizedTest
-    @CsvSource({"V3, 2", "V4, 2", "V5, 3"})
+    @CsvSource({"V3, 2", "V4, 2", "V5, 3", "V6, 3"})
     void ofAnEngineThatReportsItsUse(SavedFormats version, String script) {
       Map<String, String> saved =
           Json.textsAt(version.json("engine-labels.json")).stream()

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script behind {@code ./apiarist connect}, with stand-ins for AWS and Docker on the path. */
@@ -266,9 +267,10 @@ class ConnectCommandTest {
                   .replace("FILES", files.toString()));
     }
 
-    @Test
-    void reachesANodeWithTheEntryOfVersionFive() throws Exception {
-      String saved = SavedFormats.V5.text("ssh-config.txt").replace("@HOME@", home.toString());
+    @ParameterizedTest
+    @EnumSource(from = "V5")
+    void reachesANodeWithTheEntryOfAReleasedVersion(SavedFormats version) throws Exception {
+      String saved = version.text("ssh-config.txt").replace("@HOME@", home.toString());
       Files.copy(
           SCRIPT,
           Files.createDirectories(files).resolve("connect"),

@@ -26,7 +26,11 @@ class SavedStackTest {
 
   @BeforeEach
   void restore() {
-    Object saved = SavedFormats.V5.json("releases.json");
+    restore(SavedFormats.V5, stack);
+  }
+
+  static void restore(SavedFormats version, TestStack stack) {
+    Object saved = version.json("releases.json");
     for (String kind : List.of("configs", "services")) {
       for (Object it : Json.listAt(saved, kind)) {
         new TestStack.Call("POST", "/" + kind + "/create", "", Json.write(Json.at(it, "Spec")))

@@ -37,7 +37,10 @@ class SavedFormatsTest {
     "V4, existing-vpc.yaml, existing-vpc-resources.json",
     "V5, apiarist.yaml, resources.json",
     "V5, existing-vpc.yaml, existing-vpc-resources.json",
-    "V5, only-email.yaml, only-email-resources.json"
+    "V5, only-email.yaml, only-email-resources.json",
+    "V6, apiarist.yaml, resources.json",
+    "V6, existing-vpc.yaml, existing-vpc-resources.json",
+    "V6, only-email.yaml, only-email-resources.json"
   })
   void replacesNoResource(SavedFormats version, String config, String resources) {
     Map<String, @Nullable Object> saved = Json.parseObject(version.text(resources));

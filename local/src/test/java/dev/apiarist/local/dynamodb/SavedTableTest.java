@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.apiarist.SavedFormats;
 import dev.apiarist.aws.AwsClients;
+import dev.apiarist.bootstrap.BackupChanges;
+import dev.apiarist.bootstrap.SwarmJoiner;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.TestEndpoint;
@@ -108,6 +110,24 @@ class SavedTableTest {
               tuple(Subject.Type.NODE, Set.of(Subject.service("db"))),
               tuple(Subject.Type.NODE, Set.of(Subject.service("a"))));
     }
+  }
+
+  /**
+   * A restore finds the changes since its backup, and the nodes that have joined, by their texts.
+   */
+  @Test
+  void hasTheJoinsAndTheChangesThatARestoreLooksFor() {
+    List<Decision> journal = aws().journal(TABLE).recent(1000);
+
+    assertThat(journal)
+        .filteredOn(SwarmJoiner::isJoin)
+        .hasSameSizeAs(
+            items.stream()
+                .filter(it -> text(it, "reason").startsWith("it is joining through "))
+                .toList());
+    assertThat(journal)
+        .flatMap(BackupChanges::in)
+        .isEqualTo(version.inputs(DecisionKind.BACKUP, "changed"));
   }
 
   @Test
