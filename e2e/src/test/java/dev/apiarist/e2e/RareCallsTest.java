@@ -14,10 +14,12 @@ import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.GroupName;
+import dev.apiarist.cluster.group.ScheduledEvent;
 import dev.apiarist.cluster.load.LoadPermissions;
 import dev.apiarist.cluster.load.LoadReading;
 import dev.apiarist.cluster.load.LoadSource;
 import dev.apiarist.cluster.port.BackupStore;
+import dev.apiarist.cluster.port.Instances;
 import dev.apiarist.cluster.port.LoadBalancer;
 import dev.apiarist.cluster.port.LoadSources;
 import dev.apiarist.cluster.use.UsageReports;
@@ -174,6 +176,23 @@ class RareCallsTest {
 
     assertThat(aws.autoScalingGroups("small").launchFailure(WEB, Instant.EPOCH)).isEmpty();
     assertThat(aws.instances().consoleOutput(worker)).contains(worker.value());
+  }
+
+  @Test
+  void controllerReadsAScheduledEventUntilItIsCancelled() {
+    Instances ec2 = as("controller").instances();
+    ScheduledEvent event =
+        new ScheduledEvent("instance-retirement", Instant.parse("2040-01-02T03:00:00Z"));
+
+    cloud
+        .services()
+        .ec2()
+        .scheduledEvents()
+        .schedule(worker.value(), event.code(), event.notBefore());
+    await(() -> ec2.scheduledEvents(List.of(worker)).equals(Map.of(worker, event)));
+
+    cloud.services().ec2().scheduledEvents().cancel(worker.value());
+    await(() -> ec2.scheduledEvents(List.of(worker)).isEmpty());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.group.ScheduledEvent;
 import dev.apiarist.cluster.port.Instances;
 import dev.apiarist.json.Json;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class AwsInstances implements Instances {
   static final String API_VERSION = "2016-11-15";
 
-  /** A filter takes at most 200 values. */
+  /** A filter takes at most 200 values, and DescribeInstanceStatus 100 instances. */
   private static final int BATCH = 100;
 
   private final AwsRetryClient aws;
@@ -67,17 +69,55 @@ final class AwsInstances implements Instances {
   @Override
   public Map<InstanceId, Instance> describe(Collection<InstanceId> instances) {
     Map<InstanceId, Instance> found = new LinkedHashMap<>();
-    for (List<String> batch : batches(instances.stream().map(InstanceId::value).toList())) {
-      describe(batch, found);
+    readKnown(instances, this::items).map(AwsInstances::read).forEach(it -> found.put(it.id(), it));
+    return found;
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>Without {@code IncludeAllInstances}, EC2 leaves out instances that do not run
+   * (https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeInstanceStatus.html).
+   */
+  @Override
+  public Map<InstanceId, ScheduledEvent> scheduledEvents(Collection<InstanceId> instances) {
+    Map<InstanceId, ScheduledEvent> found = new HashMap<>();
+    for (XmlElement status : readKnown(instances, this::statuses).toList()) {
+      status.child("eventsSet").children().stream()
+          .filter(event -> !hasEnded(event))
+          .map(it -> new ScheduledEvent(it.text("code"), Instant.parse(it.text("notBefore"))))
+          .min(comparing(ScheduledEvent::notBefore))
+          .ifPresent(event -> found.put(new InstanceId(status.text("instanceId")), event));
     }
     return found;
   }
 
-  private void describe(List<String> instances, Map<InstanceId, Instance> found) {
+  private Stream<XmlElement> statuses(Map<String, String> instances) {
+    Map<String, String> parameters = new HashMap<>(instances);
+    parameters.put("IncludeAllInstances", "true");
+    return list("DescribeInstanceStatus", parameters, "instanceStatusSet").stream();
+  }
+
+  /**
+   * EC2 lists an ended event for up to a week, and marks only its description
+   * (https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_InstanceStatusEvent.html,
+   * https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/monitoring-instances-status-check_sched.html).
+   */
+  private static boolean hasEnded(XmlElement event) {
+    return Stream.of("[Completed]", "[Canceled]").anyMatch(event.text("description")::startsWith);
+  }
+
+  /** Makes a call with the IDs of instances as parameters, and leaves out those that EC2 misses. */
+  private static Stream<XmlElement> readKnown(
+      Collection<InstanceId> instances, Function<Map<String, String>, Stream<XmlElement>> call) {
+    return batches(instances.stream().map(InstanceId::value).toList()).stream()
+        .flatMap(batch -> readBatch(batch, call));
+  }
+
+  private static Stream<XmlElement> readBatch(
+      List<String> instances, Function<Map<String, String>, Stream<XmlElement>> call) {
     try {
-      items(numbered("InstanceId.", instances))
-          .map(AwsInstances::read)
-          .forEach(it -> found.put(it.id(), it));
+      return call.apply(numbered("InstanceId.", instances));
     } catch (DependencyException refused) {
       String reason = refused.reason();
       List<String> others = instances.stream().filter(id -> !reason.contains(id)).toList();
@@ -86,9 +126,7 @@ final class AwsInstances implements Instances {
         throw refused;
       }
       // EC2 describes none if it does not know them all. The error names those that it misses.
-      if (!others.isEmpty()) {
-        describe(others, found);
-      }
+      return others.isEmpty() ? Stream.empty() : readBatch(others, call);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.group.ScheduledEvent;
 import dev.apiarist.cluster.port.Instances;
 import dev.apiarist.cluster.port.LoadBalancer;
 import dev.apiarist.cluster.port.LoadBalancer.TargetGroup;
@@ -219,6 +220,68 @@ class AwsAdaptersTest {
     void needNoRequestForAnEmptyList() {
       assertThat(new AwsInstances(aws.caller()).describe(List.of())).isEmpty();
       assertThat(aws.received).isEmpty();
+    }
+
+    @Test
+    void haveTheirEarliestEventThatHasNotEnded() {
+      String events =
+          event("system-reboot", "[Completed] scheduled reboot", 1)
+              + event("instance-reboot", "[Canceled] scheduled reboot", 2)
+              + event("system-maintenance", "scheduled maintenance", 9)
+              + event("instance-stop", "The instance is running on degraded hardware", 5);
+      aws.answers(200, statuses(GONE, event("instance-stop", "[Canceled] stop", 3), "more"))
+          .answers(200, statuses(ONE, events, ""));
+
+      assertThat(new AwsInstances(aws.caller()).scheduledEvents(List.of(ONE, GONE)))
+          .isEqualTo(
+              Map.of(
+                  ONE, new ScheduledEvent("instance-stop", Instant.parse("2027-02-05T02:00:00Z"))));
+      assertThat(aws.received.getFirst().form())
+          .containsEntry("Action", "DescribeInstanceStatus")
+          .containsEntry("IncludeAllInstances", "true")
+          .doesNotContainKey("MaxResults");
+    }
+
+    @Test
+    void haveEventsAlsoBesideAnUnknownOne() {
+      aws.answers(400, unknown("The instance ID '%s' does not exist".formatted(GONE)))
+          .answers(200, statuses(ONE, event("instance-retirement", "retiring", 5), ""));
+
+      assertThat(new AwsInstances(aws.caller()).scheduledEvents(List.of(ONE, GONE)))
+          .containsOnlyKeys(ONE);
+    }
+
+    @Test
+    void areAskedForEventsInHundreds() {
+      aws.answers(200, statuses(ONE, "", "")).answers(200, statuses(ONE, "", ""));
+
+      new AwsInstances(aws.caller())
+          .scheduledEvents(
+              IntStream.range(0, 101)
+                  .mapToObj(it -> new InstanceId("i-%017x".formatted(it)))
+                  .toList());
+
+      assertThat(aws.received).hasSize(2);
+      assertThat(aws.received.getFirst().form())
+          .containsKey("InstanceId.100")
+          .doesNotContainKey("InstanceId.101");
+    }
+
+    private static String event(String code, String description, int day) {
+      return """
+      <item><code>%s</code><description>%s</description>
+      <notBefore>2027-02-0%dT02:00:00.000Z</notBefore></item>\
+      """
+          .formatted(code, description, day);
+    }
+
+    private static String statuses(InstanceId instance, String events, String next) {
+      return """
+      <DescribeInstanceStatusResponse><instanceStatusSet><item><instanceId>%s</instanceId>
+      <eventsSet>%s</eventsSet></item></instanceStatusSet><nextToken>%s</nextToken>
+      </DescribeInstanceStatusResponse>\
+      """
+          .formatted(instance, events, next);
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.group.ScheduledEvent;
 import dev.apiarist.cluster.port.Instances;
 import java.time.Instant;
 import java.util.Collection;
@@ -26,6 +27,8 @@ public final class FakeInstances implements Instances {
   private final Map<String, Instances.InstanceType> shapes = new HashMap<>();
   private final Map<String, Double> prices = new HashMap<>();
   private final Set<String> disruptedZones = new HashSet<>();
+  private final Map<InstanceId, ScheduledEvent> events = new HashMap<>();
+  private Optional<ErrorCode> eventFailure = Optional.empty();
   private Runnable beforePrice = () -> {};
   private int launched;
   private int metadataHops = 1;
@@ -64,6 +67,30 @@ public final class FakeInstances implements Instances {
     return instances.values().stream()
         .filter(instance -> instance.isRunning() && addresses.contains(instance.privateAddress()))
         .toList();
+  }
+
+  @Override
+  public Map<InstanceId, ScheduledEvent> scheduledEvents(Collection<InstanceId> ids) {
+    if (eventFailure.isPresent()) {
+      throw new DependencyException(eventFailure.get(), "DescribeInstanceStatus failed");
+    }
+    Map<InstanceId, ScheduledEvent> found = new HashMap<>(events);
+    found.keySet().retainAll(describe(ids).keySet());
+    return found;
+  }
+
+  /** Announces an event. Nothing happens at its time. */
+  public void schedule(InstanceId id, String code, Instant notBefore) {
+    events.put(id, new ScheduledEvent(code, notBefore));
+  }
+
+  public void cancelEvent(InstanceId id) {
+    events.remove(id);
+  }
+
+  /** Makes only the reading of events fail with an error, or succeed if it is empty. */
+  public void setEventFailure(Optional<ErrorCode> code) {
+    eventFailure = code;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.apiarist.cluster.port;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.cluster.group.ScheduledEvent;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,9 @@ public interface Instances {
 
   /** Describes running instances by their private addresses, in the VPC that has most of them. */
   List<Instance> at(Collection<String> addresses);
+
+  /** Returns the earliest event of each instance that is neither completed nor cancelled. */
+  Map<InstanceId, ScheduledEvent> scheduledEvents(Collection<InstanceId> instances);
 
   /** Describes instance types. Types that the region does not offer are missing from the result. */
   Map<String, InstanceType> describeTypes(Collection<String> types);

@@ -97,6 +97,7 @@ record FunctionPermissions(
               policyStatements.describeAlarms(),
               policyStatements.describeLaunches(),
               policyStatements.readConsole(),
+              policyStatements.readScheduledEvents(),
               policyStatements.describeTypes(),
               PolicyStatements.readPrices(),
               PolicyStatements.registryLogin(),

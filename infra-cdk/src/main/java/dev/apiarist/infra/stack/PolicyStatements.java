@@ -314,6 +314,11 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
     return allow("DescribeInstances", List.of("ec2:DescribeInstances"), List.of("*"));
   }
 
+  /** Allows reading the scheduled events of instances. This action does not support resources. */
+  PolicyStatement readScheduledEvents() {
+    return allow("ReadScheduledEvents", List.of("ec2:DescribeInstanceStatus"), List.of("*"));
+  }
+
   /** Allows reading the console output of the cluster's instances. */
   PolicyStatement readConsole() {
     return allowTagged(

@@ -27,6 +27,7 @@ class PermissionsTest {
           "cloudwatch:DescribeAlarms",
           "dynamodb:ListStreams",
           "ec2:DescribeImages",
+          "ec2:DescribeInstanceStatus",
           "ec2:DescribeInstanceTypes",
           "ec2:DescribeInstances",
           "ec2:DescribeInternetGateways",
@@ -460,6 +461,7 @@ class PermissionsTest {
               "ec2:GetConsoleOutput"));
       if (function.equals("controller")) {
         granted.removeAll(READS_FOR_TARGETS);
+        assertThat(granted.remove("ec2:DescribeInstanceStatus")).isTrue();
       }
       assertThat(statements)
           .filteredOn(statement -> !statement.allows())

@@ -40,6 +40,7 @@ final class ShortPages {
   private static final Map<String, Paging> OPERATIONS =
       Map.ofEntries(
           Map.entry("DescribeInstances", Paging.ec2("reservationSet")),
+          Map.entry("DescribeInstanceStatus", Paging.ec2("instanceStatusSet")),
           Map.entry("DescribeInstanceTypes", Paging.ec2("instanceTypeSet")),
           Map.entry("DescribeVolumes", Paging.ec2("volumeSet")),
           Map.entry("DescribeSnapshots", Paging.ec2("snapshotSet")),

@@ -31,9 +31,21 @@ final class DescribeInstances {
   static AwsResponse instances(
       AwsRequest request, Map<String, Ec2Instance> all, Set<String> disruptedZones) {
     boolean filtered = request.form().containsKey("Filter.1.Name");
-    List<String> ids = filtered ? matching(request, all.values()) : named(request);
+    List<String> ids = filtered ? matching(request, all.values()) : named(request, Set.of());
+    if (filtered) {
+      requireReadable(all.values(), disruptedZones);
+    }
+    List<Ec2Instance> described = select(ids, all, disruptedZones);
+    XmlWriter xml = new XmlWriter("DescribeInstancesResponse", NAMESPACE).open("reservationSet");
+    described.forEach(instance -> write(xml, instance));
+    return AwsResponse.xml(xml.end());
+  }
+
+  /** Returns the instances with these IDs, and fails if one is unknown or in a disrupted zone. */
+  static List<Ec2Instance> select(
+      List<String> ids, Map<String, Ec2Instance> all, Set<String> disruptedZones) {
     List<String> unknown = ids.stream().filter(id -> !all.containsKey(id)).toList();
-    if (!filtered && !unknown.isEmpty()) {
+    if (!unknown.isEmpty()) {
       // The text is EC2's (https://github.com/boto/boto3/issues/977).
       throw new AwsException(
           400,
@@ -45,13 +57,14 @@ final class DescribeInstances {
     }
     List<Ec2Instance> described =
         all.values().stream().filter(instance -> ids.contains(instance.id())).toList();
-    if ((filtered ? all.values() : described)
-        .stream().anyMatch(instance -> disruptedZones.contains(instance.placement().zone()))) {
+    requireReadable(described, disruptedZones);
+    return described;
+  }
+
+  private static void requireReadable(Collection<Ec2Instance> instances, Set<String> disrupted) {
+    if (instances.stream().anyMatch(it -> disrupted.contains(it.placement().zone()))) {
       throw new AwsException(503, "Unavailable", "The server is overloaded");
     }
-    XmlWriter xml = new XmlWriter("DescribeInstancesResponse", NAMESPACE).open("reservationSet");
-    described.forEach(instance -> write(xml, instance));
-    return AwsResponse.xml(xml.end());
   }
 
   private static List<String> matching(AwsRequest request, Collection<Ec2Instance> all) {
@@ -78,16 +91,18 @@ final class DescribeInstances {
     return found.map(Ec2Instance::id).toList();
   }
 
-  private static List<String> named(AwsRequest request) {
+  /** Returns the IDs that a request names. It may only have these other parameters. */
+  static List<String> named(AwsRequest request, Set<String> others) {
     List<String> ids = new ArrayList<>();
     request
         .form()
         .forEach(
             (field, id) -> {
-              if (!field.startsWith("InstanceId.")) {
+              if (field.startsWith("InstanceId.")) {
+                ids.add(id);
+              } else if (!others.contains(field)) {
                 throw unsupported(request, field, id);
               }
-              ids.add(id);
             });
     return ids;
   }

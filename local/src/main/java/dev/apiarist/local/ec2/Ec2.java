@@ -59,6 +59,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
   private final Map<String, Instant> interruptions = new ConcurrentHashMap<>();
   private final Set<String> disruptedZones = ConcurrentHashMap.newKeySet();
   private final Set<String> rebooting = ConcurrentHashMap.newKeySet();
+  private final InstanceEvents scheduledEvents = new InstanceEvents();
   private final Volumes volumes;
   private final Set<Thread> backgroundThreads = ConcurrentHashMap.newKeySet();
   private volatile Duration ageAtLaunch = Duration.ZERO;
@@ -116,6 +117,10 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
             now));
   }
 
+  public InstanceEvents scheduledEvents() {
+    return scheduledEvents;
+  }
+
   /** Makes the instances of an Availability Zone unreadable. Their machines run on. */
   public void disrupt(String zone) {
     disruptedZones.add(zone);
@@ -152,6 +157,10 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
       case "DescribeInstances" -> {
         instances.values().forEach(this::updateState);
         yield DescribeInstances.instances(request, instances, disruptedZones);
+      }
+      case "DescribeInstanceStatus" -> {
+        instances.values().forEach(this::updateState);
+        yield scheduledEvents.describe(request, instances, disruptedZones);
       }
       case "GetConsoleOutput" -> consoleOutput(request);
       case "DescribeInstanceTypes" -> DescribeInstances.types(request, machines.size());

@@ -33,6 +33,7 @@ import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstancePrivateIpAddress;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
+import software.amazon.awssdk.services.ec2.model.InstanceStatusEvent;
 import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
 import software.amazon.awssdk.services.ec2.model.Reservation;
 
@@ -279,6 +280,35 @@ class Ec2Test {
     assertThat(describe(id)).hasSize(1);
     assertThatExceptionOfType(Ec2Exception.class).isThrownBy(() -> describe(id, lost));
     assertThatExceptionOfType(Ec2Exception.class).isThrownBy(() -> describeFiltered(id));
+  }
+
+  @Test
+  void listsACancelledEventAndThatOfAStoppedInstanceOnlyOnRequest() throws Exception {
+    String id = launchRunning("lt-1");
+    service.scheduledEvents().schedule(id, "instance-stop", MutableClock.START);
+    service.scheduledEvents().cancel(id);
+    assertThat(scheduledEvents(id, false))
+        .singleElement()
+        .returns("instance-stop", InstanceStatusEvent::codeAsString)
+        .returns(MutableClock.START, InstanceStatusEvent::notBefore)
+        .matches(it -> it.description().startsWith("[Canceled] "));
+
+    ec2.stopInstances(of -> of.instanceIds(id));
+
+    await(() -> scheduledEvents(id, false).isEmpty());
+    assertThat(scheduledEvents(id, true)).hasSize(1);
+    assertThatExceptionOfType(Ec2Exception.class)
+        .isThrownBy(() -> scheduledEvents("i-none", true))
+        .withMessageContaining("The instance ID 'i-none' does not exist");
+  }
+
+  private List<InstanceStatusEvent> scheduledEvents(String id, boolean includesAll) {
+    return ec2
+        .describeInstanceStatus(of -> of.instanceIds(id).includeAllInstances(includesAll))
+        .instanceStatuses()
+        .stream()
+        .flatMap(it -> it.events().stream())
+        .toList();
   }
 
   private List<Reservation> describeFiltered(String... ids) {
