@@ -4,8 +4,12 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.ScheduledEvent;
+import dev.apiarist.pass.ScheduledEvents;
+import dev.apiarist.store.ControllerMemory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -13,6 +17,7 @@ import java.util.stream.Collectors;
 /**
  * Decides which instances an upgrade replaces: those with another launch template than their group,
  * those with an earlier node script, and those that should report their use but lack the program.
+ * An operator's upgrade also replaces those with a scheduled event.
  *
  * <p>An instance runs the node script of the current functions at each boot, whatever its launch
  * template is. So the script's version comes from the node. An instance without a node is not out
@@ -21,9 +26,13 @@ import java.util.stream.Collectors;
  * @param oldScripts the instances whose node script is too old
  * @param unprotected the instances with any earlier node script
  * @param unmeasured the instances that lack the program
+ * @param events the instances that AWS is going to replace
  */
 public record OutOfDateNodes(
-    Set<InstanceId> oldScripts, Set<InstanceId> unprotected, Set<InstanceId> unmeasured) {
+    Set<InstanceId> oldScripts,
+    Set<InstanceId> unprotected,
+    Set<InstanceId> unmeasured,
+    Map<InstanceId, ScheduledEvent> events) {
   /**
    * The version of the node script. Raise it only for a change that running nodes need, because the
    * next upgrade replaces them all. Nodes without the label have version 1: their volume driver
@@ -36,14 +45,25 @@ public record OutOfDateNodes(
   private static final int OLDEST_SUFFICIENT_VERSION = 2;
 
   /** Compares launch templates only. */
-  public static final OutOfDateNodes BY_TEMPLATE = new OutOfDateNodes(Set.of(), Set.of(), Set.of());
+  public static final OutOfDateNodes BY_TEMPLATE =
+      new OutOfDateNodes(Set.of(), Set.of(), Set.of(), Map.of());
 
   public static OutOfDateNodes of(List<Node> nodes, boolean measuresUsage) {
     return new OutOfDateNodes(
         withOldScripts(nodes),
         instances(nodes, node -> node.scriptVersion() < SCRIPT_VERSION),
         instances(
-            nodes, node -> measuresUsage && !node.engineLabels().containsKey(LabelKeys.USAGE)));
+            nodes, node -> measuresUsage && !node.engineLabels().containsKey(LabelKeys.USAGE)),
+        Map.of());
+  }
+
+  /**
+   * Adds the instances with a scheduled event. Automatic upgrades leave them out, because {@code
+   * autoUpgrade} only permits applying a deployment.
+   */
+  public OutOfDateNodes withScheduledEvents(ControllerMemory memory) {
+    return new OutOfDateNodes(
+        oldScripts, unprotected, unmeasured, new ScheduledEvents(memory).all());
   }
 
   public static Set<InstanceId> withOldScripts(List<Node> nodes) {
@@ -75,6 +95,10 @@ public record OutOfDateNodes(
               + " full disk, and workers by default a memory reserve");
     } else if (unmeasured.contains(member.instance())) {
       reasons.add("the node lacks the program that reports its use");
+    }
+    ScheduledEvent event = events.get(member.instance());
+    if (event != null) {
+      reasons.add(event.describe());
     }
     return reasons;
   }

@@ -44,6 +44,7 @@ final class FakeAwsResponses {
       """
       [
         {"sk": {"S": "LAST_SEEN#cluster"}, "note": {"S": "{\\"since\\":\\"NOW\\"}"}},
+        {"sk": {"S": "EVENTS_CHECKED#cluster"}, "note": {"S": "{}"}},
         {"sk": {"S": "INCOMPLETE#cluster"}, "note": {"S": "{}"}},
         {"sk": {"S": "WORKER_TOKEN#join-token"}, "note": {"S": "{}"}},
         {"sk": {"S": "MANAGER_TOKEN#join-token"},
