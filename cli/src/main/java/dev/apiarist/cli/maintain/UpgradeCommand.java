@@ -10,6 +10,7 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Hostnames;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.ScheduledEvent;
 import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.json.Json;
 import dev.apiarist.store.ControllerMemory;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Option;
     header = "Replace nodes that are out of date.",
     description = {
       "A node is out of date if new nodes get a different image, node script or"
-          + " settings. The controller replaces the managers one at a time, and then the"
+          + " settings, or if AWS has scheduled an event such as its retirement."
+          + " The controller replaces the managers one at a time, and then the"
           + " workers. A new node joins before an old node leaves. The upgrade stops if a"
           + " new node does not join.",
       "If a node's tasks do not run elsewhere, the node returns to service. The"
@@ -104,10 +106,10 @@ public final class UpgradeCommand implements Callable<Integer> {
         awaitLaunches(groups, pause, out);
       }
       Optional<String> reasons = back ? Optional.of("") : whyOutOfDate(status, out);
-      if (previous.isEmpty() && reasons.isEmpty()) {
-        // Perhaps nothing is replaced, so --back must still undo the last upgrade.
+      if (previous.isEmpty() && reasons.map(UpgradeCommand::areOnlyEvents).orElse(true)) {
+        // Perhaps no node gets anything new, so --back must still undo the last upgrade.
         previous = Upgrade.read(memory).map(it -> it.request().previous()).orElse(previous);
-      } else if (previous.isEmpty() && reasons.get().isEmpty()) {
+      } else if (previous.isEmpty() && reasons.orElseThrow().isEmpty()) {
         out.println("All nodes are up to date.");
         return;
       }
@@ -142,6 +144,11 @@ public final class UpgradeCommand implements Callable<Integer> {
       }
       pause.run();
     }
+  }
+
+  private static boolean areOnlyEvents(String reasons) {
+    return !reasons.isEmpty()
+        && reasons.lines().allMatch(it -> it.contains(ScheduledEvent.SCHEDULED));
   }
 
   /** Without a status, the progress has whole hostnames. */
