@@ -40,6 +40,15 @@ public record GroupCapacity(AutoScalingGroups groups, MutualExclusion exclusion)
   /** Why a read that contradicts the last change is not used. */
   public static final String LAGGING = "Auto Scaling does not show the last change yet";
 
+  /**
+   * Waiting does not help: a refresh replaces no instance that is protected from scale-in, and by
+   * default fails after an hour
+   * (https://docs.aws.amazon.com/autoscaling/ec2/APIReference/API_RefreshPreferences.html).
+   */
+  private static final String REFRESHING =
+      "an instance refresh is in progress. Cancel it, and use ./apiarist upgrade to replace nodes."
+          + " To cancel it, run aws autoscaling cancel-instance-refresh --auto-scaling-group-name ";
+
   private static final Duration FIRST_PAUSE = Duration.ofMillis(350);
 
   /** How old the state in an answer of Auto Scaling is assumed to be at most. */
@@ -76,7 +85,7 @@ public record GroupCapacity(AutoScalingGroups groups, MutualExclusion exclusion)
       return Optional.of("its process " + process + " is suspended");
     }
     return groups.refreshInProgress(group.name())
-        ? Optional.of("an instance refresh is in progress")
+        ? Optional.of(REFRESHING + group.name())
         : Optional.empty();
   }
 

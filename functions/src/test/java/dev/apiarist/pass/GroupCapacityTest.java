@@ -34,6 +34,18 @@ class GroupCapacityTest {
   }
 
   @Test
+  void saysHowToCancelAnInstanceRefresh() {
+    cluster.asg.setRefreshing(cluster.web, true);
+
+    assertThat(GroupCapacity.suspension(cluster.asg, cluster.asg.view(cluster.web), "Launch"))
+        .get()
+        .asString()
+        .startsWith("an instance refresh is in progress. Cancel it, and use ./apiarist upgrade")
+        .endsWith(
+            " aws autoscaling cancel-instance-refresh --auto-scaling-group-name apiarist-demo-web");
+  }
+
+  @Test
   void ignoresAPlanDuringARequest() {
     Group planned = cluster.asg.view(cluster.web);
     capacity.request(
