@@ -204,6 +204,7 @@ public record ClusterStatus(
     Map<String, String> autoUpgrades = Map.of();
     RunningUpdates updates = RunningUpdates.NONE;
     RequestReport requests = RequestReport.NONE;
+    Optional<ControllerMemory> memory = Optional.empty();
     Map<String, String> errors = new HashMap<>();
     // Auto Scaling takes longest to answer.
     CompletableFuture<SwarmView> connection = start(clients.directory()::open);
@@ -221,6 +222,7 @@ public record ClusterStatus(
       state = swarm.state();
       if (!groups.isEmpty()) {
         StoredFacts facts = await(stored);
+        memory = Optional.of(facts.memory());
         Upgrade.running(facts.memory()).ifPresent(it -> operations.put("upgrade", it.progress()));
         Takeover.running(facts.memory()).ifPresent(it -> operations.put("takeover", it.progress()));
         ClusterObserver.Observation observation =
@@ -280,11 +282,12 @@ public record ClusterStatus(
         problems.add(noManager(failed, groups));
       }
     }
+    OutOfDateNodes outOfDate = OutOfDateNodes.of(state.nodes(), clients.usage().isPresent());
     return new ClusterStatus(
         groups,
         state,
         usage,
-        OutOfDateNodes.of(state.nodes(), clients.usage().isPresent()),
+        memory.map(outOfDate::withScheduledEvents).orElse(outOfDate),
         memoryUsed,
         instances,
         costs,

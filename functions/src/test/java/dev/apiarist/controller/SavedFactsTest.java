@@ -60,6 +60,8 @@ class SavedFactsTest {
       Json.parseObject(
           """
           {
+            "EVENTS_CHECKED": {},
+            "SCHEDULED_EVENT": {"code": "instance-stop", "notBefore": "2027-01-18T02:00:00Z"},
             "LAST_DESIRED": {"desired": 3},
             "REQUESTED_NODES": {"pool": "web", "sender": "alarm web-busy", "since": "2027-01-04T10:00:00Z",
               "last": "2027-01-04T10:05:00Z", "until": "2027-01-04T10:12:00Z"},

@@ -438,7 +438,8 @@ class GroupScaleDownTest {
     void duringAnInstanceRefresh() {
       cluster.asg.setRefreshing(cluster.web, true);
 
-      assertThat(shrink(1).shortfall()).contains("an instance refresh is in progress");
+      assertThat(shrink(1).shortfall().orElseThrow())
+          .startsWith("an instance refresh is in progress. Cancel it");
       assertThat(cluster.asg.terminations()).isEmpty();
       assertThat(cluster.journal.decisions(DecisionKind.SCALE_DOWN))
           .singleElement()

@@ -27,7 +27,12 @@ class NodeScalerGuardsTest {
     void isRefusedDuringAnInstanceRefresh() {
       bench.asg.setRefreshing(TestWebhook.name("web"), true);
 
-      assertRefused(bench.post(UP), "an instance refresh is in progress");
+      assertRefused(
+          bench.post(UP),
+          "an instance refresh is in progress. Cancel it, and use ./apiarist upgrade to replace"
+              + " nodes. To cancel it, run aws autoscaling cancel-instance-refresh"
+              + " --auto-scaling-group-name "
+              + TestWebhook.name("web"));
       assertThat(bench.desired("web")).isEqualTo(1);
     }
 

@@ -74,6 +74,58 @@ class UpgradeCommandTest {
   }
 
   @Test
+  void replacesOnlyTheNodesWithAScheduledEvent() {
+    List<InstanceId> workers = cluster.workers(3);
+    InstanceId leader =
+        first.stream().filter(it -> cluster.node(it).isLeader()).findFirst().orElseThrow();
+    schedule(leader);
+    schedule(workers.get(1));
+
+    assertThat(run())
+        .contains("web: 1 out of date: AWS has scheduled a stop of the instance for ")
+        .endsWith("\nall nodes are up to date\n");
+
+    assertThat(managers()).hasSize(3).doesNotContain(leader).filteredOn(first::contains).hasSize(2);
+    assertThat(cluster.asg.view(cluster.web).members())
+        .extracting(Group.Member::instance)
+        .hasSize(3)
+        .contains(workers.getFirst(), workers.getLast())
+        .doesNotContain(workers.get(1));
+    assertThat(run()).isEqualTo("All nodes are up to date.\n");
+  }
+
+  @Test
+  void canStillRollBackAfterReplacingANodeForItsEvent() {
+    cluster.asg.setTemplateVersion(cluster.managers, "2");
+    run();
+    schedule(managers().getFirst());
+    assertThat(run()).contains("AWS has scheduled");
+
+    assertThat(run("--back")).contains("managers: 3 out of date");
+  }
+
+  @Test
+  void anAutomaticUpgradeLeavesANodeWithAScheduledEvent() {
+    InstanceId worker = cluster.workers(1).getFirst();
+    schedule(worker);
+    cluster.asg.setTemplateVersion(cluster.managers, "2");
+    cluster.policy("{\"autoUpgrade\": \"on\"}");
+    cluster.restartController();
+
+    cluster.run(Duration.ofMinutes(40));
+
+    assertThat(managers()).doesNotContainAnyElementsOf(first);
+    assertThat(cluster.state(worker)).isEqualTo("InService");
+  }
+
+  private void schedule(InstanceId instance) {
+    cluster.instances.schedule(
+        instance, "instance-stop", cluster.clock.instant().plus(Duration.ofDays(14)));
+    cluster.clock.advance(Duration.ofHours(1));
+    cluster.nextMinute();
+  }
+
+  @Test
   void saysWhyTheUpgradeHasStopped() {
     cluster.asg.setTemplateVersion(cluster.managers, "2");
     cluster.nothingBoots = true;

@@ -103,7 +103,7 @@ public record NodeUpgrader(ClusterClients clients) {
       this.auto = auto;
       this.capacity = new UpgradeCapacity(clients, state);
       this.upgrade = Upgrade.running(state.memory());
-      this.outOfDate = includesNodeScripts() ? withNodeScripts() : OutOfDateNodes.BY_TEMPLATE;
+      this.outOfDate = requestedNodes();
       this.staying = new StayingNodes(state, outOfDate, clients.now());
     }
 
@@ -197,6 +197,15 @@ public record NodeUpgrader(ClusterClients clients) {
 
     private boolean includesNodeScripts() {
       return upgrade.filter(it -> it.request().nodeScripts()).isPresent();
+    }
+
+    private OutOfDateNodes requestedNodes() {
+      if (!includesNodeScripts()) {
+        return OutOfDateNodes.BY_TEMPLATE;
+      }
+      return isAutomatic()
+          ? withNodeScripts()
+          : withNodeScripts().withScheduledEvents(state.memory());
     }
 
     private OutOfDateNodes withNodeScripts() {

@@ -351,7 +351,8 @@ class GroupAutoscalerTest {
     assertThat(cluster.reasons())
         .first()
         .asString()
-        .endsWith("does not grow for pending tasks: an instance refresh is in progress");
+        .contains("does not grow for pending tasks: an instance refresh is in progress. Cancel it")
+        .endsWith("cancel-instance-refresh --auto-scaling-group-name apiarist-demo-cheap");
   }
 
   @Test
