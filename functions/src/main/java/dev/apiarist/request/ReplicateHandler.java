@@ -60,9 +60,7 @@ record ReplicateHandler(ManagerDirectory managers, ServiceScaler services, Reque
     String named = request.kind().word() + " " + request.id();
     if (owners.size() > 1) {
       return refused(
-          Kind.IMPOSSIBLE,
-          "Several services have a %s: give a longer ID".formatted(named),
-          inputs);
+          Kind.IMPOSSIBLE, "Several services have a %s: give a longer ID".formatted(named), inputs);
     }
     Optional<Service> service =
         owners.stream().findFirst().flatMap(id -> manager.findService(id.value()));
