@@ -24,9 +24,9 @@ route:
       routes:
         - matchers:
             - group != ""
-            # Many alerts have this label for another purpose, and must not take a step for each of its values. So the
-            # monitoring stack adds a matcher such as group =~ "web|front". Elsewhere, add it yourself if you have such alerts.
-            # {{ with env "WORKER_GROUPS" }}{{ printf "\n            - group =~ %q" . }}{{ end }}
+            # Only the cluster's groups, because many alerts have this label for another purpose.
+            # The monitoring stack fills them in. Elsewhere, write them as "web|front".
+            - group =~ "{{ env `WORKER_GROUPS` }}"
           group_by: [service, scale, type, group]
           routes:
             - receiver: scale-nodes-by-label

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * Sends a notification's request for nodes to the group that its alerts name.
  *
  * <ul>
- *   <li>A label {@code group} that names no group of the cluster is ignored, and reported.
+ *   <li>A label {@code group} that names no group of the cluster is ignored, and reported. If
+ *       Alertmanager groups by it, it is the request's own group, and so is refused.
  *   <li>Alerts that name different groups are refused.
  *   <li>Alerts that name no group ask for the default one, also beside an alert that names one.
  * </ul>
@@ -58,7 +59,9 @@ record AlertGroups(String defaultGroup, ClusterClients clients, RequestJournal j
       return write(request, differentGroups(named));
     }
     ScaleResult result = combine(split(request, known).stream().map(scaler).toList());
-    String ignored = findIgnored(request, labels.stream().filter(it -> !known.contains(it)));
+    Stream<String> unknown =
+        labels.stream().filter(it -> !known.contains(it) && !it.equals(request.group()));
+    String ignored = findIgnored(request, unknown);
     remember(request.origin().sender(), ignored);
     return ignored.isEmpty() ? result : result.and("The label " + ignored + " had no effect");
   }
@@ -89,7 +92,7 @@ record AlertGroups(String defaultGroup, ClusterClients clients, RequestJournal j
     if (known.contains(alert.group())) {
       return alert.group();
     }
-    if (alert.group().isEmpty() && !request.group().isEmpty()) {
+    if (!request.group().isEmpty()) {
       return request.group();
     }
     return request.node().isEmpty() && request.role() == Node.Role.WORKER ? defaultGroup : "";

@@ -49,7 +49,7 @@ class AlertGroupsTest {
           ''               | by=alice                    | 2 | 0
           by=0             | a=1                         | 2 | 0
           ''               | group=team                  | 2 | 0
-          group=team       | a=1                         | 2 | 0
+          group=team       | a=1                         | 1 | 0
           ''               | group=team; group=other     | 2 | 0
           ''               | group=web; a=1              | 2 | 0
           ''               | group=front by=3; a=1       | 2 | 3
@@ -134,6 +134,15 @@ class AlertGroupsTest {
 
     assertThat(bench.post(URL, plain).status()).isEqualTo(400);
     assertThat(send(Path.HTTP, URL + "&group=wbe", firing(NODES, "")).status()).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void refusesAnUnknownGroupByWhichAlertmanagerGroups(Path path) {
+    assertThat(send(path, URL, firing("scale=down type=node group=fornt", "")).summary())
+        .contains("Unknown worker group: fornt")
+        .doesNotContain("no effect");
+    assertThat(bench.desired("web")).isEqualTo(1);
   }
 
   @Test

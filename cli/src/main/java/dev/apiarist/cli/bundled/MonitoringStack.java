@@ -80,7 +80,7 @@ public record MonitoringStack() implements BundledStack {
         .orElse(settings.defaultOf(CONSTRAINT));
   }
 
-  /** Alertmanager separates the alerts of these groups. Empty text matches every group. */
+  /** Alertmanager separates the alerts of these groups. Empty text matches none. */
   private static String groupPattern(Optional<ClusterTemplate> template) {
     return String.join("|", new TreeSet<>(template.map(ClusterTemplate::groups).orElse(Set.of())));
   }
