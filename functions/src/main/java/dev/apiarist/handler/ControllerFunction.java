@@ -121,6 +121,7 @@ public record ControllerFunction(
         new ScaleRequestHandler(
             environment.optional("APIARIST_DEFAULT_WORKER_GROUP").orElse(""),
             webhook.windows(),
+            webhook.alarmRepeat(),
             services(environment.settings()),
             wiring.observer(clients),
             clients,

@@ -68,6 +68,7 @@ public final class HttpApi {
         new ScaleRequestHandler(
             settings.defaultWorkerGroup(),
             settings.webhook().windows(),
+            settings.webhook().alarmRepeat(),
             settings.services(),
             observer,
             clients,

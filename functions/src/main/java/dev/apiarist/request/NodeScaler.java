@@ -20,6 +20,7 @@ import dev.apiarist.request.ScalingPolicy.Windows;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.PauseParameter;
 import dev.apiarist.store.Subject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
 record NodeScaler(
     String defaultGroup,
     Windows windows,
+    Duration alarmRepeat,
     Snapshots snapshots,
     ClusterClients clients,
     RequestJournal journal) {
@@ -167,7 +169,8 @@ record NodeScaler(
     int from = pool.desired() - leaving.nodes().size();
     ScaleResult decided = policy.decide(pool.min(), from, pool.max(), request);
     if (!isDown(request) && decided.kind() != Kind.INVALID) {
-      RequestedNodes.store(clients.memory(), pool.name(), request.origin(), clients.now());
+      RequestedNodes.store(
+          clients.memory(), pool.name(), request.origin(), alarmRepeat, clients.now());
     }
     if (decided.size().isEmpty()) {
       return decided;

@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record RequestedNodes(
     String pool, String sender, Instant since, Instant last, Instant until) {
-  /** The default of {@code webhook.alarmRepeat}. Scripts are assumed to repeat as often. */
-  private static final Duration ALARM_INTERVAL = Duration.ofMinutes(5);
+  /** Programs are assumed to repeat as often as alarms do by default. */
+  private static final Duration CALL_INTERVAL = Duration.ofMinutes(5);
 
   /** The monitoring stack's Alertmanager repeats a notification after this time. */
   private static final Duration ALERT_INTERVAL = Duration.ofMinutes(15);
 
-  /** The highest {@code webhook.alarmRepeat}. Requests that are further apart are unrelated. */
+  /** Requests that are further apart are unrelated. */
   private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
 
   /** Alarms are checked once a minute, and a sender may have to retry. */
@@ -42,22 +42,39 @@ public record RequestedNodes(
       Kind.of("REQUESTED_NODES", Duration.ofHours(2), RequestedNodes::read, RequestedNodes::tree)
           .in("unneeded");
 
-  /** Notes a request, also one that adds nothing: at the maximum, the nodes are still wanted. */
-  static void store(ControllerMemory memory, String pool, Origin origin, Instant now) {
+  /**
+   * Notes a request, also one that adds nothing: at the maximum, the nodes are still wanted.
+   *
+   * @param alarmRepeat how often Apiarist itself repeats the request of an alarm
+   */
+  static void store(
+      ControllerMemory memory, String pool, Origin origin, Duration alarmRepeat, Instant now) {
     String subject = pool + "#" + origin.sender();
+    Duration interval =
+        switch (origin.source()) {
+          case ALARM -> alarmRepeat;
+          case ALERTMANAGER -> ALERT_INTERVAL;
+          case LABELS, REQUEST -> CALL_INTERVAL;
+        };
+    boolean isKnown = origin.source() == ScaleRequest.Source.ALARM;
     RequestedNodes first =
-        new RequestedNodes(
-            pool, origin.sender(), now, now, now.plus(usualInterval(origin)).plus(DELAY));
-    memory.renew(
-        REQUESTED, subject, memory.fetch(REQUESTED, subject).map(first::after).orElse(first));
+        new RequestedNodes(pool, origin.sender(), now, now, now.plus(interval).plus(DELAY));
+    Optional<RequestedNodes> continued =
+        memory
+            .fetch(REQUESTED, subject)
+            .map(it -> isKnown ? first.after(it) : first.atThePaceOf(it));
+    memory.renew(REQUESTED, subject, continued.orElse(first));
   }
 
-  private static Duration usualInterval(Origin origin) {
-    return origin.source() == ScaleRequest.Source.ALERTMANAGER ? ALERT_INTERVAL : ALARM_INTERVAL;
+  /** Continues an earlier request that still lasts. */
+  private RequestedNodes after(RequestedNodes earlier) {
+    return last.isBefore(earlier.until)
+        ? new RequestedNodes(pool, sender, earlier.since, last, until)
+        : this;
   }
 
   /** Continues an earlier request. A sender that repeats slowly is expected to stay as slow. */
-  private RequestedNodes after(RequestedNodes earlier) {
+  private RequestedNodes atThePaceOf(RequestedNodes earlier) {
     Duration interval = Duration.between(earlier.last, last);
     if (interval.compareTo(LONGEST_INTERVAL.plus(DELAY)) > 0) {
       return this;

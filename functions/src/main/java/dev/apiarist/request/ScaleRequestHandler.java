@@ -10,6 +10,7 @@ import dev.apiarist.request.ScaleRequest.Origin;
 import dev.apiarist.request.ScaleResult.Kind;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record ScaleRequestHandler(
     String defaultWorkerGroup,
     ScalingPolicy.Windows windows,
+    Duration alarmRepeat,
     ScalingPolicy.ServiceDefaults defaults,
     Snapshots snapshots,
     ClusterClients clients,
@@ -81,7 +83,9 @@ public record ScaleRequestHandler(
           new AlertGroups(defaultWorkerGroup, clients, journal)
               .scale(
                   scaling,
-                  new NodeScaler(defaultWorkerGroup, windows, snapshots, clients, journal)::scale);
+                  new NodeScaler(
+                          defaultWorkerGroup, windows, alarmRepeat, snapshots, clients, journal)
+                      ::scale);
       case ScaleRequest.Replicas scaling ->
           services.scale(DecisionKind.SCALE_SERVICE, scaling, inputs);
       case ScaleRequest.Replicate scaling ->

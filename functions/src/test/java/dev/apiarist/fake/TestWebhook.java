@@ -218,6 +218,7 @@ public final class TestWebhook extends TestCluster {
     return new ScaleRequestHandler(
         settings.defaultWorkerGroup(),
         settings.webhook().windows(),
+        settings.webhook().alarmRepeat(),
         settings.services(),
         new ClusterObserver(clients, CapacitySettings.DEFAULT, LABELS),
         clients,

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.json.Json;
+import dev.apiarist.request.ScaleRequest.Origin;
+import dev.apiarist.request.ScaleRequest.Source;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +76,22 @@ class RequestedNodesTest {
 
     bench.clock.advance(Duration.ofMinutes(40));
     assertThat(notes()).hasSize(1);
+  }
+
+  @Test
+  void anAlarmLastsForItsConfiguredRepeatWhateverItsLastRequestsWere() {
+    Origin alarm = new Origin(Source.ALARM, "busy", Optional.empty(), "", Optional.empty());
+    for (int minutes : List.of(0, 50)) {
+      bench.clock.advance(Duration.ofMinutes(minutes));
+      RequestedNodes.store(
+          bench.clients.memory(), "full", alarm, Duration.ofMinutes(30), bench.clock.instant());
+    }
+    Instant raised = bench.clock.instant();
+
+    assertThat(RequestedNodes.lasting(bench.clients.memory(), "full", raised))
+        .contains(
+            new RequestedNodes(
+                "full", "alarm busy", raised, raised, raised.plus(Duration.ofMinutes(32))));
   }
 
   @Test

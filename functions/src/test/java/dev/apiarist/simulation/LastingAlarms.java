@@ -3,6 +3,7 @@ package dev.apiarist.simulation;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.request.ScaleRequest;
 import dev.apiarist.request.Sender;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,8 @@ import java.util.SplittableRandom;
 
 /** CloudWatch and Alertmanager. A repeated request is no new event, so the cluster can rest. */
 final class LastingAlarms {
+  static final Duration ALARM_REPEAT = Duration.ofMinutes(5);
+
   private static final int SHARE_OF_STORIES = 20;
 
   private static final class Raised {
@@ -84,7 +87,8 @@ final class LastingAlarms {
       if (world.now >= alarm.until && raised.remove(alarm)) {
         world.disturb("end of " + alarm.event.without("at"));
       } else if (world.now >= alarm.repeatsAt) {
-        alarm.repeatsAt = world.now + (alarm.event.kind() == Kind.ALARM ? 300 : 900);
+        alarm.repeatsAt =
+            world.now + (alarm.event.kind() == Kind.ALARM ? ALARM_REPEAT.toSeconds() : 900);
         world.functions.request(request(alarm));
       }
     }

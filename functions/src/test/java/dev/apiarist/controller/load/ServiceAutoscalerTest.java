@@ -193,6 +193,7 @@ class ServiceAutoscalerTest {
     return new ScaleRequestHandler(
             "",
             ScalingPolicy.Windows.NONE,
+            Duration.ZERO,
             defaults,
             new ClusterObserver(
                 clients, CapacitySettings.DEFAULT, new TagLabelMapping(List.of(), false)),

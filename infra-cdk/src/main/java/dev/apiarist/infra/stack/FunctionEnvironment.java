@@ -37,7 +37,7 @@ record FunctionEnvironment(
 
   /** The settings for requests and capacity, which the webhook and the controller share. */
   private static final String SCALING =
-      "services webhook.coolDown webhook.stabiliseUp webhook.stabiliseDown";
+      "services webhook.coolDown webhook.stabiliseUp webhook.stabiliseDown webhook.alarmRepeat";
 
   private static final String CAPACITY =
       " labels capacity groups.*.capacity groups.*.scaling.pendingTasks groups.*.sizes";
@@ -64,7 +64,7 @@ record FunctionEnvironment(
           case CONTROLLER ->
               SCALING
                   + CAPACITY
-                  + " webhook.alarmRepeat timeouts managers.availability metrics swarm"
+                  + " timeouts managers.availability metrics swarm"
                   + " storage.volumes";
           case SETUP -> "";
           case NOTIFY -> "notify";
