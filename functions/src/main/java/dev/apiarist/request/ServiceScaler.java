@@ -285,7 +285,10 @@ public record ServiceScaler(
       return ScaleResult.changed(size.from(), to, message + reason.map(": "::concat).orElse(""));
     }
 
-    /** Revisions can be compared only within one read, so the controller's own read counts. */
+    /**
+     * Asks the {@link ReplicaChanges}. Labels ask about the controller's own read of the service,
+     * because revisions can be compared only within one read.
+     */
     private Optional<Refusal> whyNot(Service now, int to) {
       ReplicaChanges limits = Objects.requireNonNull(changes);
       Optional<String> coolDown = history.findObstacle(rules.windows(), Optional.empty());
@@ -311,7 +314,11 @@ public record ServiceScaler(
             "%s stays at %d replicas, because its labels ask for them: %s"
                 .formatted(request.service(), size.from(), why));
       }
-      return ScalingPolicy.refused(request.service(), size, why);
+      ScaleResult refused = ScalingPolicy.refused(request.service(), size, why);
+      // As with labels, the owner of a stopped service hears that work may be waiting.
+      return refusal.limit() == ReplicaChanges.Limit.SWITCHED_OFF
+          ? ScaleResult.of(ScaleResult.Kind.IMPOSSIBLE, refused.message())
+          : refused;
     }
   }
 

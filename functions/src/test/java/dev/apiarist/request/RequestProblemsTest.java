@@ -95,6 +95,15 @@ class RequestProblemsTest {
     }
 
     @Test
+    void isAProblemIfItMayNotStartAStoppedService() {
+      bench.swarm.mountVolume(bench.swarm.createService("wiki", 0, Map.of(), List.of()));
+      raise("errors", "apiarist: scale=up type=service service=wiki");
+      pass(1);
+
+      assertThat(problems()).singleElement().asString().contains("it is switched off");
+    }
+
+    @Test
     void endsWhenItsActionIsRemoved() {
       raise("busy", TYPO);
       pass(1);
