@@ -29,6 +29,7 @@ import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.node.MissingNodes;
 import dev.apiarist.node.RemovalOrder;
 import dev.apiarist.node.removal.NodeRemover;
+import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.Purchases;
 import java.net.InetAddress;
@@ -283,13 +284,21 @@ class ArchitectureTest {
     choosers.addAll(callersOf(GroupCapacity.LockedPool.class, "remove"));
     choosers.addAll(callersOf(GroupCapacity.LockedGroup.class, "remove", "removeSurplusFirst"));
     choosers.addAll(callersOf(AutoScalingGroups.class, "terminate"));
-    // These only carry out a choice, or follow one that AWS or the user has made.
-    choosers.removeAll(
-        Set.of("GroupCapacity", "NodeRemover", "TerminationHandler", "ClusterClients"));
-    Set<String> asking = callersOf(RemovalRules.class, "whyStay", "whyWait");
-    asking.addAll(callersOf(RemovalOrder.class, "choose"));
+    choosers.addAll(callersOf(ClusterClients.class, "terminate"));
+    // These only carry out a choice.
+    choosers.removeAll(Set.of("GroupCapacity", "NodeRemover", "ClusterClients"));
+    // These follow a choice of AWS or the user.
+    choosers.removeAll(Set.of("TerminationHandler", "SpotInterruptionHandler", "GroupReconciler"));
+    Set<String> askingToWait = callersOf(RemovalOrder.class, "choose");
+    Set<String> askingToStay = new TreeSet<>(askingToWait);
+    askingToWait.addAll(callersOf(RemovalRules.class, "whyWait"));
+    askingToStay.addAll(callersOf(RemovalRules.class, "whyStay", "reasonsToStay"));
 
-    assertThat(choosers).contains("WorkerChooser", "GroupScaleDown").isSubsetOf(asking);
+    assertThat(choosers).contains("WorkerChooser", "GroupScaleDown").isSubsetOf(askingToWait);
+    // A takeover follows its plan.
+    assertThat(choosers)
+        .map(it -> it.replace("NodeTakeover", "TakeoverPlan"))
+        .isSubsetOf(askingToStay);
   }
 
   /** Returns the files that call these methods, or refer to them. */

@@ -1,18 +1,16 @@
 package dev.apiarist.autoscaling;
 
-import dev.apiarist.autoscaling.forecast.GroupForecast;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.plan.CapacityPlan.CapacityIncrease;
 import dev.apiarist.autoscaling.stay.RemovalPurpose;
-import dev.apiarist.autoscaling.stay.RemovalRules;
+import dev.apiarist.autoscaling.stay.ShrinkRules;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.Activity;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
@@ -38,41 +36,9 @@ public final class Buyback {
     this.context = new PlanningContext(snapshot, SimulationRuns.DEFAULT);
   }
 
-  /** Returns why an alarm may remove no node of a pool now. */
+  /** Returns why an alarm may remove no node of a pool now, whichever it would choose. */
   public Optional<String> whyNotShrink(String pool) {
-    RemovalRules rules = new RemovalRules(context, RemovalRules.Faults.NONE);
-    return context.groups.stream()
-        .filter(it -> it.pool().equals(pool))
-        .flatMap(
-            it ->
-                rules
-                    .whyNotShrink(it, RemovalPurpose.ALARM)
-                    .or(() -> rules.doubt(it, RemovalPurpose.ALARM))
-                    .or(() -> otherBuyer(it))
-                    .stream())
-        .findFirst()
-        .or(() -> Activity.SCALE_DOWN.whyWait(context.activities).map(it -> "it " + it.why()))
-        .or(this::unknownState);
-  }
-
-  /** Upgrades, savings and repairs buy a node before the old one leaves, and it looks unneeded. */
-  private Optional<String> otherBuyer(GroupForecast group) {
-    if (context.restrictions.upgrading().contains(group.name())) {
-      return Optional.of("it has grown for an upgrade");
-    }
-    if (group.nodes().stream().map(Node::id).anyMatch(context.restrictions.replaced()::contains)) {
-      return Optional.of("one of its nodes is being replaced with a cheaper one");
-    }
-    return group.failing() > 0 && group.removable() <= 0
-        ? Optional.of("it is at its minimum, not counting nodes that fail their tasks")
-        : Optional.empty();
-  }
-
-  /** A plan cannot tell what it would buy then. */
-  private Optional<String> unknownState() {
-    return context.isStatePartlyUnknown()
-        ? Optional.of("the state of some nodes is unknown")
-        : Optional.empty();
+    return new ShrinkRules(context, RemovalPurpose.ALARM).whyNot(pool);
   }
 
   /** Returns why a plan would add more nodes without these instances than with them. */
@@ -141,7 +107,7 @@ public final class Buyback {
         swarm.networks());
   }
 
-  /** The tasks of a surge have their successors already. */
+  /** Whether a task must be placed again. The tasks of a surge have their successors already. */
   private boolean needsAnotherNode(Task task) {
     return task.isDesired()
         && context

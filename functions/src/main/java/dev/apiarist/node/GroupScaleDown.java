@@ -60,7 +60,8 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
     if (kept.isPresent()) {
       return refuse(pool, count, kept.get(), List.of());
     }
-    Choice choice = choose(pool, swarm, count, buyback);
+    RemovalPurpose purpose = isAlarm ? RemovalPurpose.ALARM : RemovalPurpose.REQUEST;
+    Choice choice = choose(pool, swarm, count, purpose, buyback);
     List<Candidate> chosen = choice.chosen();
     if (chosen.isEmpty()) {
       return refuse(pool, count, choice.limit(), choice.concerns());
@@ -75,7 +76,8 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
   /** The chosen instances, and why there are no more. */
   private record Choice(List<Candidate> chosen, String limit, List<Subject> concerns) {}
 
-  private Choice choose(Pool pool, SwarmState read, int count, Optional<Buyback> buyback) {
+  private Choice choose(
+      Pool pool, SwarmState read, int count, RemovalPurpose purpose, Optional<Buyback> buyback) {
     Instant now = clients.now();
     ControllerMemory memory = clients.memory();
     SwarmState swarm = SwarmMemory.complete(read, memory, now);
@@ -89,7 +91,7 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
     RemovalOrder order =
         RemovalOrder.of(pool.name(), chooser.candidates(), swarm, usage, use, count, now)
             .withLast(it -> isNeededByRouterUpdate(it, rules));
-    RemovalPurpose purpose = buyback.isPresent() ? RemovalPurpose.ALARM : RemovalPurpose.REQUEST;
+
     RemovalOrder.Choice choice = order.choose(rules, purpose, allowed, chooser);
     String limit =
         choice.chosen().size() >= allowed
@@ -98,7 +100,7 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
     return new Choice(choice.chosen(), limit, choice.concerns());
   }
 
-  /** A plain request does not wait for such a node, but prefers any other. */
+  /** Whether a router's update relies on it. A plain request does not wait, but prefers others. */
   private static boolean isNeededByRouterUpdate(Candidate candidate, RemovalRules rules) {
     return candidate
         .node()

@@ -42,7 +42,10 @@ final class RequestChooser implements RemovalOrder.Chooser {
     return aboveMinimum(pool);
   }
 
-  /** Nodes that are leaving count as gone. They use up a surplus before the desired capacity. */
+  /**
+   * Returns the desired capacity above the minimum. Leaving nodes count as gone, and use up a
+   * surplus before the desired capacity.
+   */
   private int aboveMinimum(Fleet group) {
     int leaving = group.leaving(nodes).size();
     long chosen = taken.stream().filter(it -> group.member(it).isPresent()).count();
@@ -59,7 +62,10 @@ final class RequestChooser implements RemovalOrder.Chooser {
         .toList();
   }
 
-  /** AWS keeps the minimum of each size, and a pool has its minimum in one of them. */
+  /**
+   * Whether a size has no node to spare. AWS keeps the minimum of each size, and one has the
+   * pool's.
+   */
   private boolean isAtMinimum(Group size) {
     return pool.hasSizes() && aboveMinimum(size) <= 0;
   }

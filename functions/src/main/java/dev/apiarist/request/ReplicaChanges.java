@@ -90,8 +90,9 @@ public record ReplicaChanges(
     }
 
     /**
-     * No request waits for a whole deployment, which keeps the replicas that it finds. A call does
-     * not wait for a long job either, because nothing would repeat the call.
+     * Returns the limits that this purpose ignores. No request waits for a whole deployment, which
+     * keeps the replicas that it finds. A call does not wait for a long job either, because nothing
+     * would repeat the call.
      */
     private Set<Limit> ignoredLimits() {
       return switch (this) {
@@ -159,7 +160,7 @@ public record ReplicaChanges(
     return new ReplicaChanges(clients, memory, rules, writes, stored, coolDown);
   }
 
-  /** Only the holder of a service's lock knows its cool-down. */
+  /** Adds a service's cool-down, which only the holder of its lock knows. */
   ReplicaChanges with(CoolDown ofService) {
     return new ReplicaChanges(clients, memory, rules, writes, pause, Optional.of(ofService));
   }
@@ -247,7 +248,9 @@ public record ReplicaChanges(
     return service.replicas().orElse(0);
   }
 
-  /** A scheduled job has no replicas between its runs, and nobody has stopped it. */
+  /**
+   * Refuses to start a service that its user has stopped. A job between its runs is not stopped.
+   */
   private Optional<String> whySwitchedOff(Service service) {
     if (!ServiceStops.isAtRisk(service) || service.isScheduled()) {
       return Optional.empty();
@@ -266,8 +269,9 @@ public record ReplicaChanges(
   }
 
   /**
-   * Swarm starts no task in a slot that still has one, so the run would fail. It does start one
-   * beside a task that it has deleted, and that may still be working.
+   * Refuses a run while the previous task exists. Swarm starts no task in a slot that still has
+   * one, so the run would fail. It does start one beside a task that it has deleted, and that may
+   * still be working.
    */
   private Optional<String> previousRun(Service job) {
     if (!job.isScheduled()) {

@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.node.removal.WorkerChooser;
 import dev.apiarist.pass.ClusterState;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** One table of nodes runs through the real callers that can remove a worker. */
 class RemovalPathsTest {
   enum Path {
+    PLAN,
     CALL,
     ALARM,
     ABOVE_MAXIMUM,
@@ -31,6 +37,7 @@ class RemovalPathsTest {
     FREE,
     PROTECTED,
     LAST_ROUTER,
+    ROUTER_UPDATE,
     UNKNOWN,
     JUST_DOWN,
     MISSING
@@ -38,9 +45,10 @@ class RemovalPathsTest {
 
   @ParameterizedTest(name = "a node that is {0} leaves for [{1}]")
   @CsvSource({
-    "FREE,        CALL ALARM ABOVE_MAXIMUM UPGRADE REPAIR",
+    "FREE,        PLAN CALL ALARM ABOVE_MAXIMUM UPGRADE REPAIR",
     "PROTECTED,   ''",
     "LAST_ROUTER, ''",
+    "ROUTER_UPDATE, CALL",
     "UNKNOWN,     CALL",
     "JUST_DOWN,   CALL ABOVE_MAXIMUM REPAIR",
     "MISSING,     ''"
@@ -61,6 +69,11 @@ class RemovalPathsTest {
     ClusterState state = new ClusterState(cluster.cluster(), new HashMap<>(), true);
     var group = cluster.asg.view(cluster.web);
     switch (path) {
+      case PLAN -> {
+        cluster.policy("{\"scaleDown\": \"on\", \"consolidateAfter\": \"30s\"}");
+        cluster.restartController();
+        cluster.run(Duration.ofSeconds(90));
+      }
       case CALL -> cluster.shrink(1);
       case ALARM -> cluster.request(pool -> cluster.scaleDown().removeWorkers(pool, 1, true));
       case ABOVE_MAXIMUM -> chooser.removeAboveMaximum(state, state.pool(group), 1);
@@ -77,6 +90,7 @@ class RemovalPathsTest {
       case PROTECTED -> label(cluster, node, LabelKeys.PROTECT, "true");
       case LAST_ROUTER ->
           label(cluster, node, LabelKeys.LAST_ROUTER, cluster.clock.instant().toString());
+      case ROUTER_UPDATE -> beginAnUpdateThatHangs(cluster);
       case UNKNOWN -> cluster.swarm.state(node.id(), Node.State.UNKNOWN);
       case JUST_DOWN -> cluster.swarm.kill(node.id());
       case MISSING -> {
@@ -86,6 +100,17 @@ class RemovalPathsTest {
             .noteAll(cluster.asg.view(), cluster.swarm.nodes());
       }
     }
+  }
+
+  private static void beginAnUpdateThatHangs(LifecycleTestCluster cluster) {
+    ServiceId router =
+        cluster.swarm.createGlobalService("router", Map.of(), List.of("node.role==worker"));
+    UpdateConfig slow = new UpdateConfig(1, Duration.ofHours(1), Duration.ofHours(1), 0);
+    cluster.swarm.change(
+        router, it -> it.hostPort(new TaskTemplate.HostPort("tcp", 80)).updateConfig(slow));
+    cluster.swarm.settle();
+    cluster.swarm.edit(router, it -> it.newRevision());
+    cluster.run(Duration.ofSeconds(5));
   }
 
   private static void label(LifecycleTestCluster cluster, Node node, String key, String value) {

@@ -18,6 +18,7 @@ import dev.apiarist.autoscaling.stay.EvictionBlockers;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.autoscaling.stay.RemovalPurpose;
 import dev.apiarist.autoscaling.stay.RemovalRules;
+import dev.apiarist.autoscaling.stay.ShrinkRules;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -72,6 +73,7 @@ public final class Consolidation {
   private final PlanningContext context;
   private final EvictionBlockers evictionBlockers;
   private final RemovalRules rules;
+  private final ShrinkRules shrinkRules;
   private final RemovalWaits waits;
   private final Predicate<GroupForecast> hasPendingTasksFor;
   private final Map<NodeId, TaskSpecRevision> nodesForPendingTasks;
@@ -132,6 +134,7 @@ public final class Consolidation {
     this.hasPendingTasksFor = hasPendingTasksFor;
     this.nodesForPendingTasks = context.nodesForPendingTasks(baseline);
     this.rules = new RemovalRules(context, RemovalRules.Faults.NONE);
+    this.shrinkRules = new ShrinkRules(context, RemovalPurpose.UNNEEDED);
     this.evictionBlockers = rules.check().evictionBlockers();
     this.waits = new RemovalWaits(context, rules, isOwnChoice);
     this.refused = refused;
@@ -307,9 +310,9 @@ public final class Consolidation {
     return candidates;
   }
 
-  /** No doubt keeps a node that was bought for a move which has failed. */
+  /** Returns the doubt that keeps a node. None keeps one that was bought for a failed move. */
   private Optional<String> doubt(GroupForecast group, Node node) {
-    Optional<String> doubt = rules.doubt(group, RemovalPurpose.UNNEEDED);
+    Optional<String> doubt = shrinkRules.doubt(group);
     return doubt.isPresent() && evictionBlockers.wasBoughtForRollback(node)
         ? Optional.empty()
         : doubt;
@@ -339,7 +342,7 @@ public final class Consolidation {
               ? "pending tasks may need them"
               : "pending tasks may need its nodes");
     }
-    return rules.whyNotShrink(group, RemovalPurpose.UNNEEDED).or(() -> minimum(group));
+    return shrinkRules.whyNot(group).or(() -> minimum(group));
   }
 
   private Optional<String> minimum(GroupForecast group) {

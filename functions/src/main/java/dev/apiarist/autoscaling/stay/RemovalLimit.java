@@ -1,7 +1,6 @@
 package dev.apiarist.autoscaling.stay;
 
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
-import java.util.Set;
 
 /** What can keep a node. A {@link RemovalPurpose} may ignore some of it. */
 public enum RemovalLimit {
@@ -27,15 +26,21 @@ public enum RemovalLimit {
   SLEEPING_JOB,
   LAST_ROUTER,
   ROUTER_UPDATE,
+
+  // ---- The limits from here on keep the capacity of a whole group.
+
   /** An alarm, an alert or a program keeps asking for more nodes in its group. */
   MORE_REQUESTED,
   /** Other nodes of its group are still joining, so somebody has just bought them. */
   JOINING,
   /** Its group may be unable to get a working node again. */
-  DOUBT;
-
-  /** These keep the capacity of a whole group. */
-  static final Set<RemovalLimit> OF_GROUPS = Set.of(MORE_REQUESTED, JOINING, DOUBT);
+  DOUBT,
+  /** Its group has a node that looks spare, because an upgrade, a saving or a repair bought it. */
+  SUCCESSOR,
+  /** An upgrade, a takeover or a relief is moving tasks. */
+  OTHER_CHANGE,
+  /** The state of some node is unknown, so no plan can tell which room is needed. */
+  UNKNOWN_NODES;
 
   static RemovalLimit of(Blocker.Kind kind) {
     return switch (kind) {

@@ -1,8 +1,12 @@
 package dev.apiarist.autoscaling.stay;
 
+import static dev.apiarist.autoscaling.stay.RemovalLimit.DOUBT;
+import static dev.apiarist.autoscaling.stay.RemovalLimit.JOINING;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.LACKED_ROOM;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.LONG_JOB;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.MISSING_NODE;
+import static dev.apiarist.autoscaling.stay.RemovalLimit.MORE_REQUESTED;
+import static dev.apiarist.autoscaling.stay.RemovalLimit.OTHER_CHANGE;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.OUTAGE;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.RECENTLY_DOWN;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.REJECTED;
@@ -10,8 +14,12 @@ import static dev.apiarist.autoscaling.stay.RemovalLimit.ROLLBACK;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.ROUTER_UPDATE;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.RUN;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.SLEEPING_JOB;
+import static dev.apiarist.autoscaling.stay.RemovalLimit.SUCCESSOR;
+import static dev.apiarist.autoscaling.stay.RemovalLimit.UNKNOWN_NODES;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.UNKNOWN_STATE;
 
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -38,24 +46,28 @@ public enum RemovalPurpose {
   /** A person or a program has asked for fewer nodes, and expects the answer now. */
   REQUEST;
 
-  /**
-   * A removal that pauses the node first waits for its runs then. One that adds nodes gives the
-   * tasks new room, and its drain waits for long jobs. A group that shrinks best loses a Down node.
-   * A manager never waits for long, because an even number of managers must not last.
-   */
+  /** Returns the limits that this purpose ignores. */
   private Set<RemovalLimit> ignoredLimits() {
     return switch (this) {
-      case UNNEEDED -> Set.of(RUN);
-      case ALARM -> Set.of();
-      case SURPLUS, FAILING_NODE -> Set.of(RUN, REJECTED, RECENTLY_DOWN, OUTAGE);
-      case DEAD_NODE -> Set.of(REJECTED, LACKED_ROOM, RECENTLY_DOWN, SLEEPING_JOB);
-      case UPGRADE -> Set.of(RUN, LONG_JOB, REJECTED, LACKED_ROOM);
+      // It pauses the node, and waits for the runs then. Plans wait for other changes node by node.
+      case UNNEEDED -> EnumSet.of(RUN, SUCCESSOR, OTHER_CHANGE);
+      case ALARM -> EnumSet.noneOf(RemovalLimit.class);
+      // The group shrinks anyway, and best loses a Down node.
+      case SURPLUS, FAILING_NODE -> groupLimitsAnd(RUN, REJECTED, RECENTLY_DOWN, OUTAGE);
+      // A repair has its own grace period.
+      case DEAD_NODE -> groupLimitsAnd(REJECTED, LACKED_ROOM, RECENTLY_DOWN, SLEEPING_JOB);
+      // New nodes give the tasks new room, and the drain waits for long jobs.
+      case UPGRADE -> groupLimitsAnd(RUN, LONG_JOB, REJECTED, LACKED_ROOM);
+      case TAKEOVER -> groupLimitsAnd(LONG_JOB, REJECTED, LACKED_ROOM);
+      case MANAGER_WITHOUT_SUCCESSOR ->
+          groupLimitsAnd(LONG_JOB, REJECTED, LACKED_ROOM, SLEEPING_JOB);
+      // An even number of managers must not last.
       case MANAGER ->
-          Set.of(RUN, LONG_JOB, REJECTED, LACKED_ROOM, MISSING_NODE, RECENTLY_DOWN, SLEEPING_JOB);
-      case MANAGER_WITHOUT_SUCCESSOR -> Set.of(LONG_JOB, REJECTED, LACKED_ROOM, SLEEPING_JOB);
-      case TAKEOVER -> Set.of(LONG_JOB, REJECTED, LACKED_ROOM);
+          groupLimitsAnd(
+              RUN, LONG_JOB, REJECTED, LACKED_ROOM, MISSING_NODE, RECENTLY_DOWN, SLEEPING_JOB);
+      // Nothing would repeat it, so it waits only for the last router.
       case REQUEST ->
-          Set.of(
+          groupLimitsAnd(
               ROLLBACK,
               REJECTED,
               LACKED_ROOM,
@@ -67,14 +79,18 @@ public enum RemovalPurpose {
     };
   }
 
-  /** Only removals that follow the load heed the limits of a whole group. */
+  private static Set<RemovalLimit> groupLimitsAnd(RemovalLimit... others) {
+    Set<RemovalLimit> limits =
+        EnumSet.of(MORE_REQUESTED, JOINING, DOUBT, SUCCESSOR, OTHER_CHANGE, UNKNOWN_NODES);
+    Collections.addAll(limits, others);
+    return limits;
+  }
+
   boolean heeds(RemovalLimit limit) {
-    if (RemovalLimit.OF_GROUPS.contains(limit)) {
-      return this == UNNEEDED || this == ALARM;
-    }
     return !ignoredLimits().contains(limit);
   }
 
+  /** Returns the reason of a limit, unless this purpose ignores it. */
   <T> Optional<T> check(RemovalLimit limit, Supplier<Optional<T>> reason) {
     return heeds(limit) ? reason.get() : Optional.empty();
   }

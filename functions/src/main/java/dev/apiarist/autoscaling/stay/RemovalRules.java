@@ -1,9 +1,6 @@
 package dev.apiarist.autoscaling.stay;
 
-import dev.apiarist.autoscaling.forecast.GroupForecast;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
-import dev.apiarist.autoscaling.forecast.PoolForecast;
-import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
@@ -12,7 +9,6 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.cluster.change.UnfinishedWork;
-import dev.apiarist.cluster.group.Group;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import java.time.Duration;
@@ -28,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * RemovalPurpose} says what it may ignore. A node must <em>stay</em> until something changes, or it
  * <em>waits</em> for something that ends by itself.
  *
- * <p>Whether the node's tasks fit elsewhere is a matter of plans. Pauses and windows are the matter
- * of the {@code Gate}, and managers also need the consent of the {@code Quorum}.
+ * <p>Whether the node's tasks fit elsewhere is a matter of plans. The {@link ShrinkRules} have the
+ * limits of whole groups. Pauses and windows are the matter of the {@code Gate}, and managers also
+ * need the consent of the {@code Quorum}.
  */
 public final class RemovalRules {
   /** A Down node may only be cut off, or reboot, for so long. */
@@ -135,30 +132,6 @@ public final class RemovalRules {
         : purpose.check(RemovalLimit.MISSING_NODE, () -> faults.whyMissing(instance));
   }
 
-  /** Returns why no node of a group may leave. The rules need a snapshot with the groups for it. */
-  public Optional<String> whyNotShrink(GroupForecast group, RemovalPurpose purpose) {
-    return purpose
-        .check(RemovalLimit.MORE_REQUESTED, () -> context.caution(group).request())
-        .or(() -> purpose.check(RemovalLimit.JOINING, () -> joiningNodes(group)));
-  }
-
-  private Optional<String> joiningNodes(GroupForecast group) {
-    int count = context.pool(group).sum(GroupForecast::arriving);
-    String verb = count == 1 ? " of it is still joining" : " of it are still joining";
-    return count > 0 ? Optional.of(ResourceText.count(count, "node") + verb) : Optional.empty();
-  }
-
-  /**
-   * Returns a doubt that keeps a group's nodes. It keeps only the capacity that the pool may have.
-   */
-  public Optional<String> doubt(GroupForecast group, RemovalPurpose purpose) {
-    PoolForecast pool = context.pool(group);
-    int working = pool.size() - pool.sum(it -> it.removals() + it.failing());
-    return working <= pool.facts().max() + Group.REPLACEMENTS
-        ? purpose.check(RemovalLimit.DOUBT, () -> context.caution(group).doubt())
-        : Optional.empty();
-  }
-
   /** Returns all that a node waits for, apart from its reasons to stay. */
   public List<Wait> waits(Node node, RemovalPurpose purpose) {
     List<Wait> waits = new ArrayList<>();
@@ -176,17 +149,6 @@ public final class RemovalRules {
   /** Returns what one limit would let a node wait for, whatever the purpose is. */
   public Optional<Wait> waitFor(RemovalLimit limit, Node node) {
     return switch (limit) {
-      case LOSS,
-          RUN,
-          ROLLBACK,
-          LONG_JOB,
-          REJECTED,
-          LACKED_ROOM,
-          MISSING_NODE,
-          MORE_REQUESTED,
-          JOINING,
-          DOUBT ->
-          Optional.empty();
       case UNKNOWN_STATE -> withoutEnd(limit, unknownState(node));
       case RECENTLY_DOWN -> withoutEnd(limit, recentFailure(node));
       case OUTAGE ->
@@ -196,6 +158,7 @@ public final class RemovalRules {
       case LAST_ROUTER -> withoutEnd(limit, LastRouter.whyKeep(node));
       case ROUTER_UPDATE ->
           withoutEnd(limit, RouterUpdate.whyKeep(node, context.observed, context.now));
+      default -> Optional.empty();
     };
   }
 
