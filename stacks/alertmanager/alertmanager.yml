@@ -20,7 +20,7 @@ route:
       matchers:
         - scale =~ "up|down"
         - type = "node"
-      # Alerts with their own group or step get their own notifications.
+      # Alerts for different groups get separate notifications. Those with the label by need a URL without a step.
       routes:
         - matchers:
             - group != ""
@@ -32,16 +32,14 @@ route:
             - receiver: scale-nodes-by-label
               matchers: &step
                 - by =~ "[1-9][0-9]*"
-              group_by: [service, scale, type, group, by]
         - receiver: scale-nodes-by-label
           matchers: *step
-          group_by: [service, scale, type, by]
     - receiver: scale-services
       matchers:
         - scale =~ "up|down"
         - type = "service"
       # The label "to" has the necessary number of replicas: a new number is a new group, which does not wait.
-      group_by: [service, scale, type, to, by]
+      group_by: [service, scale, type, to]
       group_interval: 1m
       routes:
         - matchers:

@@ -11,13 +11,18 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.load.CronLabel;
 import dev.apiarist.scheduler.SimulationRuns;
+import dev.apiarist.settings.Cron;
 import dev.apiarist.snapshot.ClusterSnapshot;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,15 +34,51 @@ import org.jspecify.annotations.Nullable;
 public final class Buyback {
   private final PlanningContext context;
   private final ClusterSnapshot snapshot;
+  private final String pool;
+  private final List<Task> runs;
   private @Nullable List<CapacityIncrease> anyway;
 
-  public Buyback(ClusterSnapshot snapshot) {
+  /** Prepares the removal of a pool's nodes. */
+  public Buyback(ClusterSnapshot snapshot, String pool) {
     this.snapshot = snapshot;
+    this.pool = pool;
+    this.runs = nextRuns(snapshot, snapshot.capacity().of(pool).consolidateAfter());
     this.context = new PlanningContext(snapshot, SimulationRuns.DEFAULT);
   }
 
-  /** Returns why an alarm may remove no node of a pool now, whichever it would choose. */
-  public Optional<String> whyNotShrink(String pool) {
+  /**
+   * Returns a pending task for each scheduled job that is due soon. Plans keep a node between such
+   * runs too, because it is never unneeded for long enough.
+   */
+  private static List<Task> nextRuns(ClusterSnapshot snapshot, Duration within) {
+    Instant now = snapshot.takenAt();
+    Predicate<Cron> isDue =
+        cron -> cron.after(now).limit(1).anyMatch(it -> !it.isAfter(now.plus(within)));
+    return snapshot.swarm().services().stream()
+        .filter(job -> !job.hasScheduledRun() && CronLabel.read(job).filter(isDue).isPresent())
+        .map(job -> pendingRun(job, now))
+        .toList();
+  }
+
+  private static Task pendingRun(Service job, Instant now) {
+    Optional<Instant> created = Optional.of(now);
+    return new Task(
+        "next run of " + job.id(),
+        1,
+        job.currentRevision(),
+        Optional.empty(),
+        Optional.empty(),
+        Task.State.PENDING,
+        Task.State.RUNNING,
+        "",
+        List.of(),
+        created,
+        created,
+        created);
+  }
+
+  /** Returns why an alarm may remove no node of the pool now, whichever it would choose. */
+  public Optional<String> whyNotShrink() {
     return new ShrinkRules(context, RemovalPurpose.ALARM).whyNot(pool);
   }
 
@@ -81,16 +122,16 @@ public final class Buyback {
     }
     return new ClusterSnapshot(
         snapshot.takenAt(),
-        withoutNodes(nodes),
+        withoutNodes(nodes, runs),
         snapshot.groups().stream().map(it -> it.without(instances)).toList(),
         snapshot.capacity(),
         snapshot.restrictions(),
         snapshot.usage());
   }
 
-  private SwarmState withoutNodes(Set<NodeId> gone) {
+  private SwarmState withoutNodes(Set<NodeId> gone, List<Task> runs) {
     SwarmState swarm = context.observed;
-    List<Task> tasks = new ArrayList<>();
+    List<Task> tasks = new ArrayList<>(runs);
     for (Task task : swarm.tasks()) {
       if (task.node().filter(gone::contains).isEmpty()) {
         tasks.add(task);

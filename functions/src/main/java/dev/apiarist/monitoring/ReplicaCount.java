@@ -29,6 +29,8 @@ enum ReplicaCount {
    */
   private static final String STARTED = "container_start_time_seconds{CONTAINERS}";
 
+  private static final String RUNNING = "apiarist_service_running{service=\"SERVICE\"}";
+
   /** Returns PromQL with the placeholders of {@link Shortcut}. */
   String expression(Service service) {
     boolean isUpdating = service.updateStatus() == Service.UpdateStatus.IN_PROGRESS;
@@ -46,10 +48,13 @@ enum ReplicaCount {
     };
   }
 
-  /** Swarm's own count overrules cAdvisor, which may not run on every node. */
+  /**
+   * Swarm's own count overrules cAdvisor, which may not run on every node. It also stands in when
+   * no container is left. Without either number, nothing is known to be missing.
+   */
   private static String tooFew() {
-    return "(count(%s) or vector(0)) < REPLICAS".formatted(STARTED)
-        + " unless on() apiarist_service_running{service=\"SERVICE\"} >= REPLICAS";
+    return "(count(%s) or max(%s)) < REPLICAS unless on() %s >= REPLICAS"
+        .formatted(STARTED, RUNNING, RUNNING);
   }
 
   /** An update may lack a task from its start to its end. Each new container restarts the wait. */

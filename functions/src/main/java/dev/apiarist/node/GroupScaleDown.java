@@ -10,6 +10,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.cluster.use.Usage;
@@ -21,7 +22,9 @@ import dev.apiarist.pass.SwarmMemory;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Subject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,23 +32,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the workers that leave for a request, instead of leaving the choice to Auto Scaling. It
- * terminates them at once, because the client expects the answer now.
+ * Chooses the workers that leave for a request, instead of leaving the choice to Auto Scaling. A
+ * plain call terminates them at once, because its client expects that. Nobody waits for an alarm,
+ * so its nodes leave like unneeded ones, and come back if their tasks do not run elsewhere.
  */
 public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
+  /** When a pool last began to remove an unneeded node. Without this, requests ask no manager. */
+  public static final Kind<Instant> SHRINKING =
+      Kind.since("SHRINKING", Duration.ofHours(2)).in("unneeded");
+
   /** The instances that leave, and why they are fewer than requested, if they are. */
-  public record Removal(List<InstanceId> leaving, Optional<String> shortfall) {}
+  public record Result(List<InstanceId> leaving, Optional<String> shortfall) {}
 
   /**
-   * Terminates {@code count} workers for a request and lowers desired capacity accordingly, but not
-   * below the group's minimum. Their termination hooks drain them.
+   * Removes {@code count} workers for a request, but not below the group's minimum. The desired
+   * capacity falls with each termination.
    *
    * @param isAlarm whether an alarm or an alert asks. It repeats its request, so it removes only
    *     nodes whose tasks fit elsewhere, and that Apiarist would not buy again
    * @throws dev.apiarist.cluster.DependencyException when the swarm or AWS fails; removals that
    *     have started continue
    */
-  public Removal removeWorkers(GroupCapacity.LockedPool locked, int count, boolean isAlarm) {
+  public Result removeWorkers(GroupCapacity.LockedPool locked, int count, boolean isAlarm) {
     Pool pool = locked.pool();
     Optional<String> obstacle = obstacle(clients, pool.sizes());
     if (obstacle.isPresent() || pool.desired() <= pool.min()) {
@@ -55,8 +63,10 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
     SwarmView view = clients.directory().open();
     SwarmState swarm = view.api().state();
     Optional<Buyback> buyback =
-        isAlarm ? Optional.of(new Buyback(snapshots.snapshotOf(swarm))) : Optional.empty();
-    Optional<String> kept = buyback.flatMap(it -> it.whyNotShrink(pool.name()));
+        isAlarm
+            ? Optional.of(new Buyback(snapshots.snapshotOf(swarm), pool.name()))
+            : Optional.empty();
+    Optional<String> kept = buyback.flatMap(Buyback::whyNotShrink);
     if (kept.isPresent()) {
       return refuse(pool, count, kept.get(), List.of());
     }
@@ -66,9 +76,9 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
     if (chosen.isEmpty()) {
       return refuse(pool, count, choice.limit(), choice.concerns());
     }
-    chosen.forEach(candidate -> terminate(locked, view, candidate));
+    chosen.forEach(candidate -> remove(locked, view, candidate, isAlarm));
     String shortfall = "%d of %d leave: %s".formatted(chosen.size(), count, choice.limit());
-    return new Removal(
+    return new Result(
         chosen.stream().map(Candidate::instance).toList(),
         chosen.size() < count ? Optional.of(shortfall) : Optional.empty());
   }
@@ -119,16 +129,33 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
         .findFirst();
   }
 
-  private Removal refuse(Pool pool, int count, String why, List<Subject> concerns) {
+  private Result refuse(Pool pool, int count, String why, List<Subject> concerns) {
     new ScaleDownJournal(clients.journals()).refuse(pool, count, why, concerns);
-    return new Removal(List.of(), Optional.of(why));
+    return new Result(List.of(), Optional.of(why));
   }
 
-  private void terminate(GroupCapacity.LockedPool locked, SwarmView view, Candidate chosen) {
+  private void remove(
+      GroupCapacity.LockedPool locked, SwarmView view, Candidate chosen, boolean isAlarm) {
     String remark = ", and it has the fewest tasks to move; not all of them fit elsewhere";
     String why = "it is chosen for scale-down: its group was asked to shrink";
     new ScaleDownJournal(clients.journals())
         .chosen(locked.pool(), chosen, chosen.fitting() ? why : why + remark);
+    if (isAlarm && chosen.tasks() > 0) {
+      beginRemoval(locked.pool(), view, chosen.node().orElseThrow());
+    } else {
+      terminate(locked, view, chosen);
+    }
+  }
+
+  /** Hands a node to the controller, which terminates it when its tasks run elsewhere. */
+  private void beginRemoval(Pool pool, SwarmView view, Node node) {
+    clients.memory().renew(SHRINKING, pool.name(), clients.now());
+    Removal removal = Removal.begin(node, Removal.Cause.UNNEEDED, clients.now());
+    view.api().changeNode(node.id(), removal.change(Map.of()));
+  }
+
+  /** Terminates an instance. Its termination hook drains it. */
+  private void terminate(GroupCapacity.LockedPool locked, SwarmView view, Candidate chosen) {
     locked.remove(chosen.instance());
     // If this fails, the next pass cordons the node, because its termination hook is pending.
     chosen

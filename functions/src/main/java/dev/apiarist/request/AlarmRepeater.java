@@ -24,6 +24,12 @@ public record AlarmRepeater(
     Duration every,
     ScaleRequestHandler requests,
     InstantSource clock) {
+  /**
+   * An alarm's event may arrive before CloudWatch lists its state. If it takes longer, the next
+   * repeat renews the request.
+   */
+  private static final Duration LIST_LAG = Duration.ofSeconds(30);
+
   /** Checks all alarms once. A defect in one is thrown after all are handled. */
   public List<ScaleResult> repeat() {
     if (!isRepeating()) {
@@ -37,13 +43,26 @@ public record AlarmRepeater(
         alarm -> repeat(alarm, now));
   }
 
-  /** Announces the alarms and alerts that cannot be carried out, and then repeats the alarms. */
+  /**
+   * Announces the alarms and alerts that cannot be carried out, ends the requests of cleared
+   * alarms, and repeats the others.
+   */
   public List<ScaleResult> reportAndRepeat(ControllerMemory memory) {
     RequestProblems problems = new RequestProblems(actions, memory, clock.instant());
     List<Alarms.ActiveAlarm> raised =
         isRepeating() || problems.needsAlarms() ? alarms.raised() : List.of();
     problems.report(raised, requests.clients().journals());
+    if (isRepeating()) {
+      LastingRequest.end(memory, it -> isCleared(it, raised), clock.instant());
+    }
     return new AlarmRepeater(() -> raised, actions, every, requests, clock).repeat();
+  }
+
+  /** Whether the alarm of a request is no longer raised, or now asks for something else. */
+  private boolean isCleared(LastingRequest request, List<Alarms.ActiveAlarm> raised) {
+    return request.sender().isListable(actions)
+        && request.last().plus(LIST_LAG).isBefore(clock.instant())
+        && raised.stream().map(Alarms.ActiveAlarm::sender).noneMatch(request.sender()::equals);
   }
 
   private boolean isRepeating() {

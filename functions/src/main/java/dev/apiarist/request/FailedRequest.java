@@ -100,10 +100,7 @@ record FailedRequest(Sender sender, String reason, Instant at, Instant due, bool
 
   private static FailedRequest read(Map<String, @Nullable Object> tree) {
     return new FailedRequest(
-        new Sender(
-            Json.textAt(tree, "", "sender"),
-            Json.textAt(tree, "", "id"),
-            Json.textAt(tree, "", "revision")),
+        Sender.read(tree),
         Json.textAt(tree, "", "reason"),
         Instant.parse(Json.textAt(tree, "", "at")),
         Instant.parse(Json.textAt(tree, "", "due")),

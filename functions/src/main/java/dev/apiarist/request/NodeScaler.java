@@ -132,14 +132,14 @@ record NodeScaler(
    */
   private Optional<ScaleResult> finishEarlier(
       LockedPool locked, Nodes request, ScalingHistory history) {
-    int desired = locked.pool().desired();
     Optional<ScalingHistory.Change> unfinished =
-        history.unfinished().filter(it -> it.isVisibleIn(desired));
+        history.unfinished().filter(it -> it.isVisibleIn(capacity(locked.pool(), it.direction())));
     if (unfinished.isEmpty()) {
       history.dropUnfinished();
       return Optional.empty();
     }
     ScalingHistory.Change change = unfinished.get();
+    int desired = capacity(locked.pool(), change.direction());
     List<String> notes = new ArrayList<>(List.of("resumed after an interruption"));
     int reached = change.to();
     if (change.direction() == ScaleRequest.Direction.DOWN && desired > change.to()) {
@@ -162,6 +162,16 @@ record NodeScaler(
         it -> journal.write(DecisionKind.SCALE_NODES, Subject.of(locked.pool()), it, Map.of()));
   }
 
+  /**
+   * Returns the capacity in which a change shows. A removal shows as soon as its node is leaving.
+   * An increase shows in the desired capacity, which includes the nodes that it takes back.
+   */
+  private int capacity(Pool pool, ScaleRequest.Direction direction) {
+    return direction == ScaleRequest.Direction.DOWN
+        ? pool.desired() - UnneededNodes.of(clients, pool).nodes().size()
+        : pool.desired();
+  }
+
   private ScaleResult decide(
       LockedPool locked, Nodes request, ScalingPolicy policy, ScalingHistory history) {
     Pool pool = locked.pool();
@@ -169,8 +179,12 @@ record NodeScaler(
     int from = pool.desired() - leaving.nodes().size();
     ScaleResult decided = policy.decide(pool.min(), from, pool.max(), request);
     if (!isDown(request) && decided.kind() != Kind.INVALID) {
-      RequestedNodes.store(
-          clients.memory(), pool.name(), request.origin(), alarmRepeat, clients.now());
+      LastingRequest.store(
+          clients.memory(),
+          LastingRequest.ofPool(pool.name()),
+          request.origin(),
+          alarmRepeat,
+          clients.now());
     }
     if (decided.size().isEmpty()) {
       return decided;
@@ -199,9 +213,7 @@ record NodeScaler(
     if (obstacle.isPresent()) {
       return refused(pool, to, obstacle.get());
     }
-    // The history compares with the desired capacity, which includes the nodes that go on leaving.
-    int included = isDown(request) ? leaving.nodes().size() : 0;
-    ScalingHistory.Change change = history.begin(from + included, to + included);
+    ScalingHistory.Change change = history.begin(from, to);
     ScaleResult result = apply(locked, from, to, request.origin().isAlarm());
     // After the increase, because only that shows a retry that this change has begun.
     leaving.takeBack(Math.max(0, to - from));
@@ -245,7 +257,7 @@ record NodeScaler(
         }
         return ScalingPolicy.nodesChanged(from, to, List.of());
       }
-      GroupScaleDown.Removal removal =
+      GroupScaleDown.Result removal =
           new GroupScaleDown(clients, snapshots).removeWorkers(locked, from - to, isAlarm);
       int leaving = removal.leaving().size();
       return leaving == 0

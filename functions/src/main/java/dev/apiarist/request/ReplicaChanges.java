@@ -57,6 +57,8 @@ public record ReplicaChanges(
     RESUMED_UPDATE,
     /** The controller would undo a step below the replicas that the labels need. */
     LABELS,
+    /** Another alarm or alert keeps asking for more replicas. */
+    MORE_REQUESTED,
     PAUSE,
     FINISHING_TASK,
     STACK_LOCK,
@@ -92,14 +94,16 @@ public record ReplicaChanges(
     /**
      * Returns the limits that this purpose ignores. No request waits for a whole deployment, which
      * keeps the replicas that it finds. A call does not wait for a long job either, because nothing
-     * would repeat the call.
+     * would repeat the call. Labels keep requested replicas for their own window.
      */
     private Set<Limit> ignoredLimits() {
       return switch (this) {
-        case LABELS -> EnumSet.of(Limit.UPDATE, Limit.LABELS);
+        case LABELS -> EnumSet.of(Limit.UPDATE, Limit.LABELS, Limit.MORE_REQUESTED);
         case MINIMUM -> EnumSet.of(Limit.COOL_DOWN);
         case ALARM -> EnumSet.of(Limit.STACK_LOCK, Limit.OLDER_MANAGERS);
-        case CALL -> EnumSet.of(Limit.STACK_LOCK, Limit.OLDER_MANAGERS, Limit.FINISHING_TASK);
+        case CALL ->
+            EnumSet.of(
+                Limit.STACK_LOCK, Limit.OLDER_MANAGERS, Limit.FINISHING_TASK, Limit.MORE_REQUESTED);
       };
     }
   }
@@ -124,7 +128,7 @@ public record ReplicaChanges(
             case BLOCK_VOLUME -> "For more, " + ScalingLabels.VOLUME_PER_REPLICA;
             case LABELS -> "For fewer replicas, change these labels";
             case OLDER_MANAGERS -> "Upgrade the managers";
-            case PAUSE, FINISHING_TASK, STACK_LOCK, COOL_DOWN -> "";
+            case MORE_REQUESTED, PAUSE, FINISHING_TASK, STACK_LOCK, COOL_DOWN -> "";
           };
       return advice.isEmpty() ? why : why + ". " + advice;
     }
@@ -220,6 +224,8 @@ public record ReplicaChanges(
               ? Optional.empty()
               : stays(limit, service, service.updateStatus().unfinishedReason());
       case LABELS -> adds ? Optional.empty() : neededByLabels(service, to);
+      case MORE_REQUESTED ->
+          adds ? Optional.empty() : stays(limit, service, requestForMore(service));
       case PAUSE ->
           adds ? Optional.empty() : stays(limit, service, Pause.refusal(pause, clients.now()));
       case FINISHING_TASK ->
@@ -317,6 +323,11 @@ public record ReplicaChanges(
             last ->
                 new Refusal(
                     Limit.LABELS, Math.min(last.needed(), replicas(service)), last.reason()));
+  }
+
+  private Optional<String> requestForMore(Service service) {
+    return LastingRequest.find(memory, LastingRequest.ofService(service.name()), clients.now())
+        .map(LastingRequest::describe);
   }
 
   /** Reads the swarm only for a service that can have such a task. */

@@ -37,7 +37,7 @@ record RequestProblems(Set<String> actions, ControllerMemory memory, Instant now
 
   /** Whether only the list of raised alarms can show that a problem has ended. */
   boolean needsAlarms() {
-    return failures().anyMatch(it -> isListable(it.sender()));
+    return failures().anyMatch(it -> it.sender().isListable(actions));
   }
 
   void report(List<ActiveAlarm> raised, JournalWriter.Factory journals) {
@@ -66,8 +66,8 @@ record RequestProblems(Set<String> actions, ControllerMemory memory, Instant now
   /** Returns whether the sender still asks for the same. Otherwise removes its failure. */
   private boolean review(FailedRequest failure, List<ActiveAlarm> raised) {
     Sender sender = failure.sender();
-    if (!isListable(sender)) {
-      return keepFor(failure, isAlarm(sender) ? SILENT_FOREIGN_ALARM : SILENT_ALERT);
+    if (!sender.isListable(actions)) {
+      return keepFor(failure, sender.isAlarm() ? SILENT_FOREIGN_ALARM : SILENT_ALERT);
     }
     Optional<ActiveAlarm> alarm =
         raised.stream()
@@ -100,20 +100,5 @@ record RequestProblems(Set<String> actions, ControllerMemory memory, Instant now
 
   private boolean hasAction(ActiveAlarm alarm) {
     return !Collections.disjoint(actions, alarm.actions());
-  }
-
-  private static boolean isAlarm(Sender sender) {
-    return sender.id().startsWith("arn:");
-  }
-
-  /** Whether it is an alarm in the cluster's account and region. */
-  private boolean isListable(Sender sender) {
-    return isAlarm(sender)
-        && actions.stream().anyMatch(it -> location(it).equals(location(sender.id())));
-  }
-
-  /** Returns the region and the account of an ARN. */
-  private static List<String> location(String arn) {
-    return Stream.of(arn.split(":", -1)).skip(3).limit(2).toList();
   }
 }

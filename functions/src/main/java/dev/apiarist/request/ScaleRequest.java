@@ -127,6 +127,11 @@ public sealed interface ScaleRequest {
     public NoChange(Origin origin, String reason) {
       this(origin, reason, origin.addTo(new LinkedHashMap<>()));
     }
+
+    /** Whether the alerts are resolved, or the alarm is not raised. */
+    boolean hasEnded() {
+      return reason.equals(RESOLVED) || origin.source() == Source.ALARM;
+    }
   }
 
   record Invalid(Origin origin, String reason, Map<String, String> inputs)
@@ -199,6 +204,11 @@ public sealed interface ScaleRequest {
 
     public boolean isSynchronous() {
       return delivery.isEmpty();
+    }
+
+    /** Whether an event happened before this time. Events can overtake each other. */
+    boolean isBefore(Instant time) {
+      return at.filter(time::isAfter).isPresent();
     }
 
     public boolean isTooOld(Instant now) {

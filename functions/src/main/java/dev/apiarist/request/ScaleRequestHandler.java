@@ -70,7 +70,37 @@ public record ScaleRequestHandler(
     }
     ScaleResult result = carryOut(request, kind, inputs);
     FailedRequest.remember(origin, result, journal);
+    if (origin.isAlarm()) {
+      followAlarm(request, result);
+    }
     return result;
+  }
+
+  /**
+   * Notes that an alarm or alert asks for more replicas, or has ended. {@link NodeScaler} notes
+   * requests for nodes. A failure is only logged, because the request has been carried out.
+   */
+  private void followAlarm(ScaleRequest request, ScaleResult result) {
+    Origin origin = request.origin();
+    try {
+      if (request instanceof ScaleRequest.Replicas it
+          && it.direction() == ScaleRequest.Direction.UP
+          && !result.service().isEmpty()) {
+        String target = LastingRequest.ofService(result.service());
+        LastingRequest.store(clients.memory(), target, origin, alarmRepeat, clients.now());
+      } else if (request instanceof ScaleRequest.NoChange it && it.hasEnded()) {
+        String id = origin.from().id();
+        LastingRequest.end(
+            clients.memory(),
+            lasting ->
+                !id.isEmpty()
+                    && lasting.sender().id().equals(id)
+                    && !origin.isBefore(lasting.last()),
+            clients.now());
+      }
+    } catch (DependencyException failed) {
+      journal.warn("unable to note the request of " + origin.sender(), failed);
+    }
   }
 
   private ScaleResult carryOut(

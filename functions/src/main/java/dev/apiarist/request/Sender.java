@@ -1,7 +1,13 @@
 package dev.apiarist.request;
 
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The alarm, alert or caller that has sent a request.
@@ -22,6 +28,31 @@ public record Sender(String phrase, String id, String revision) {
 
   public Sender {
     phrase = Excerpt.of(Excerpt.printable(phrase), MAX_PHRASE);
+  }
+
+  /** Reads it from the members of a stored fact. */
+  static Sender read(Map<String, @Nullable Object> fact) {
+    return new Sender(
+        Json.textAt(fact, "", "sender"),
+        Json.textAt(fact, "", "id"),
+        Json.textAt(fact, "", "revision"));
+  }
+
+  boolean isAlarm() {
+    return id.startsWith("arn:");
+  }
+
+  /**
+   * Whether it is an alarm that CloudWatch lists for the cluster: one in the account and region of
+   * its actions.
+   */
+  boolean isListable(Set<String> actions) {
+    return isAlarm() && actions.stream().anyMatch(it -> location(it).equals(location(id)));
+  }
+
+  /** Returns the region and the account of an ARN. */
+  private static List<String> location(String arn) {
+    return Stream.of(arn.split(":", -1)).skip(3).limit(2).toList();
   }
 
   public static Sender named(String phrase) {

@@ -140,7 +140,7 @@ public final class LifecycleTestCluster extends ControllerTestCluster {
   }
 
   /** Removes workers like a scale request. */
-  public GroupScaleDown.Removal shrink(int workers) {
+  public GroupScaleDown.Result shrink(int workers) {
     return request(group -> scaleDown().removeWorkers(group, workers, false));
   }
 

@@ -149,7 +149,7 @@ class ReconcilerTest {
     void isNeverSelectedForScaleDown() {
       cluster.asg.enterStandby(workers.getFirst());
       cluster.asg.setDesiredCapacity(cluster.web, 2);
-      GroupScaleDown.Removal removal = cluster.shrink(2);
+      GroupScaleDown.Result removal = cluster.shrink(2);
 
       assertThat(removal.leaving()).containsExactlyElementsOf(workers.subList(1, 3));
     }

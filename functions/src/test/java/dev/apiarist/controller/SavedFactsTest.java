@@ -63,8 +63,8 @@ class SavedFactsTest {
             "EVENTS_CHECKED": {},
             "SCHEDULED_EVENT": {"code": "instance-stop", "notBefore": "2027-01-18T02:00:00Z"},
             "LAST_DESIRED": {"desired": 3},
-            "REQUESTED_NODES": {"pool": "web", "sender": "alarm web-busy", "since": "2027-01-04T10:00:00Z",
-              "last": "2027-01-04T10:05:00Z", "until": "2027-01-04T10:12:00Z"},
+            "LASTING_REQUEST": {"target": "group web", "sender": "alert busy", "id": "0a1b", "revision": "", "firing": "2c3d",
+              "since": "2027-01-04T10:00:00Z", "last": "2027-01-04T10:15:00Z", "until": "2027-01-04T10:32:00Z"},
             "FAILED_REQUEST": {"sender": "alarm busy", "id": "arn:aws:cloudwatch:eu-west-1:123456789012:alarm:busy", "revision": "0a1b",
               "reason": "Unknown worker group: wbe", "at": "2027-01-02T04:00:00Z", "due": "2027-01-02T04:00:00Z", "hadAction": true},
             "IGNORED_ALERT_LABELS": {"labels": "group=team (no such group)"}

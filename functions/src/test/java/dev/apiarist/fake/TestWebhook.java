@@ -235,7 +235,7 @@ public final class TestWebhook extends TestCluster {
             0,
             requestsPerMinute,
             windows,
-            Duration.ZERO,
+            Duration.ofMinutes(5),
             prefix,
             List.copyOf(snsTopics),
             promoteHostAccess),

@@ -23,7 +23,8 @@ class ConditionTest {
   private static final String TOO_FEW =
       "("
           + COUNT
-          + " or vector(0)) < 3 unless on() apiarist_service_running{service=\"shop_web\"} >= 3";
+          + " or max(apiarist_service_running{service=\"shop_web\"})) < 3"
+          + " unless on() apiarist_service_running{service=\"shop_web\"} >= 3";
   private static final String TOO_MANY = COUNT + " > 3";
 
   private static ServiceDraft draft(String name) {

@@ -45,7 +45,7 @@ class GroupScaleDownTest {
     void keepsNodesWhoseTasksFitNowhereElse() {
       service("web", 3, ONE_PER_NODE);
 
-      GroupScaleDown.Removal removal = shrinkWhereTasksFit();
+      GroupScaleDown.Result removal = shrinkWhereTasksFit();
 
       assertThat(removal.leaving()).isEmpty();
       assertThat(removal.shortfall())
@@ -87,7 +87,7 @@ class GroupScaleDownTest {
       service("web", 2, ONE_PER_NODE);
       service("api", 3, TaskTemplate.PLAIN);
 
-      GroupScaleDown.Removal removal = shrinkWhereTasksFit(2);
+      GroupScaleDown.Result removal = shrinkWhereTasksFit(2);
 
       assertThat(removal.leaving()).hasSize(1);
       assertThat(removal.shortfall())
@@ -119,11 +119,11 @@ class GroupScaleDownTest {
       cluster.swarm.settle();
     }
 
-    private GroupScaleDown.Removal shrinkWhereTasksFit() {
+    private GroupScaleDown.Result shrinkWhereTasksFit() {
       return shrinkWhereTasksFit(1);
     }
 
-    private GroupScaleDown.Removal shrinkWhereTasksFit(int count) {
+    private GroupScaleDown.Result shrinkWhereTasksFit(int count) {
       return cluster.request(group -> cluster.scaleDown().removeWorkers(group, count, true));
     }
   }
@@ -158,7 +158,7 @@ class GroupScaleDownTest {
       cluster.swarm.createService("db", 1, Map.of(), List.of("node.labels.db==true"));
       cluster.swarm.settle();
 
-      GroupScaleDown.Removal removal = shrink(3);
+      GroupScaleDown.Result removal = shrink(3);
 
       assertThat(removal.leaving()).hasSize(2).contains(workers.get(2));
       assertThat(removal.shortfall()).get().asString().contains("db can run only here");
@@ -303,7 +303,7 @@ class GroupScaleDownTest {
     void isReportedWithTheReasonWhenNoOtherCanBeRemoved() {
       workers.forEach(GroupScaleDownTest.this::protect);
 
-      GroupScaleDown.Removal removal = shrink(1);
+      GroupScaleDown.Result removal = shrink(1);
 
       assertThat(removal.leaving()).isEmpty();
       assertThat(removal.shortfall())
@@ -474,7 +474,7 @@ class GroupScaleDownTest {
 
   @Test
   void reportsWhyFewerNodesLeaveThanRequested() {
-    GroupScaleDown.Removal removal = shrink(5);
+    GroupScaleDown.Result removal = shrink(5);
 
     assertThat(removal.leaving()).hasSize(3);
     assertThat(removal.shortfall()).contains("3 of 5 leave: the group's minimum is 0");
@@ -490,7 +490,7 @@ class GroupScaleDownTest {
         new NodeChange(Optional.empty(), Optional.empty(), Map.of(label, "true"), Set.of()));
   }
 
-  private GroupScaleDown.Removal shrink(int count) {
+  private GroupScaleDown.Result shrink(int count) {
     return cluster.shrink(count);
   }
 }

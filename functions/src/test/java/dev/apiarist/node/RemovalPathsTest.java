@@ -2,6 +2,7 @@ package dev.apiarist.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
@@ -13,6 +14,8 @@ import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.node.removal.WorkerChooser;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.scheduler.SimulationRuns;
+import dev.apiarist.snapshot.ClusterSnapshot;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -70,9 +73,7 @@ class RemovalPathsTest {
     var group = cluster.asg.view(cluster.web);
     switch (path) {
       case PLAN -> {
-        cluster.policy("{\"scaleDown\": \"on\", \"consolidateAfter\": \"30s\"}");
-        cluster.restartController();
-        cluster.run(Duration.ofSeconds(90));
+        return isDueInPlan(cluster);
       }
       case CALL -> cluster.shrink(1);
       case ALARM -> cluster.request(pool -> cluster.scaleDown().removeWorkers(pool, 1, true));
@@ -82,6 +83,13 @@ class RemovalPathsTest {
     }
     return !cluster.asg.terminations().isEmpty()
         || cluster.swarm.nodes().stream().anyMatch(Removal::isLeaving);
+  }
+
+  private static boolean isDueInPlan(LifecycleTestCluster cluster) {
+    cluster.policy("{\"scaleDown\": \"on\"}");
+    ClusterSnapshot snapshot = cluster.scaleDown().snapshots().snapshotOf(cluster.swarm.state());
+    return CapacityPlanner.plan(snapshot, SimulationRuns.DEFAULT).scaleDown().stream()
+        .anyMatch(it -> it.waits().isEmpty());
   }
 
   private static void arrange(LifecycleTestCluster cluster, Node node, Situation situation) {

@@ -71,7 +71,7 @@ class RouterUpdateTest {
     assertThat(removeForAlarm().leaving()).hasSize(1);
   }
 
-  private GroupScaleDown.Removal removeForAlarm() {
+  private GroupScaleDown.Result removeForAlarm() {
     return cluster.request(group -> cluster.scaleDown().removeWorkers(group, 1, true));
   }
 

@@ -72,7 +72,7 @@ class RunDataTest {
 
   @Test
   void keepsItsNodeFromARequest() {
-    GroupScaleDown.Removal removal = cluster.shrink(2);
+    GroupScaleDown.Result removal = cluster.shrink(2);
 
     assertThat(removal.leaving()).hasSize(1).doesNotContain(host);
     assertThat(removal.shortfall().orElseThrow()).contains("dump ran on it");

@@ -12,7 +12,7 @@ import dev.apiarist.fake.FunctionKilledError;
 import dev.apiarist.fake.Interruptions;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.fake.TestWebhook.Answer;
-import dev.apiarist.node.removal.UnneededNodes;
+import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.Locks;
 import java.time.Duration;
@@ -59,6 +59,17 @@ class NodeScalerInterruptionTest {
   @TestFactory
   List<DynamicTest> scalingDownKilledAtAnyCall() {
     return atEveryCall(bench -> send(bench, DOWN, "a"), "web desired 2");
+  }
+
+  @TestFactory
+  List<DynamicTest> handingBusyNodesToTheControllerKilledAtAnyCall() {
+    return atEveryCall(
+        NodeScalerInterruptionTest::busyCluster,
+        bench -> {
+          send(bench, DOWN, "a");
+          assertThat(bench.swarm.nodes()).filteredOn(Removal::isLeaving).hasSize(2);
+        },
+        "web desired 4");
   }
 
   @TestFactory
@@ -297,9 +308,16 @@ class NodeScalerInterruptionTest {
     return bench;
   }
 
+  private static TestWebhook busyCluster() {
+    TestWebhook bench = cluster();
+    bench.swarm.createService("app", 4, Map.of(), List.of("node.role==worker"));
+    bench.swarm.settle();
+    return bench;
+  }
+
   private static TestWebhook withLeavingNodes(int count) {
     TestWebhook bench = cluster();
-    bench.clients().memory().restart(UnneededNodes.SHRINKING, "web");
+    bench.clients().memory().restart(GroupScaleDown.SHRINKING, "web");
     bench.swarm.nodes().stream()
         .filter(node -> node.role() == Node.Role.WORKER)
         .limit(count)

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.json.Json;
+import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.request.Alarms.ActiveAlarm;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
@@ -292,9 +293,23 @@ class RequestProblemsTest {
   }
 
   @Test
+  void endsTheRequestOfAnAlarmThatIsNoLongerRaised() {
+    raise("busy", "apiarist: scale=up type=node");
+    pass(2);
+    assertThat(Notifications.status(bench)).containsKey("requestedNodes");
+
+    raised.clear();
+    pass(1);
+
+    assertThat(Notifications.status(bench)).doesNotContainKey("requestedNodes");
+  }
+
+  @Test
   void listsTheAlarmsOnceAndCallsNothingElseWhenIdle() {
     ControllerMemory memory = bench.clients.memory();
+    // Each pass has read these two lists.
     memory.subjects(FailedRequest.FAILED_REQUEST);
+    memory.subjects(GroupScaleDown.SHRINKING);
     int calls = bench.interruptions.count();
 
     repeater().reportAndRepeat(memory);

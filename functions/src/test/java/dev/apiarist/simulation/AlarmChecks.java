@@ -3,8 +3,10 @@ package dev.apiarist.simulation;
 import dev.apiarist.cluster.LabelKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Checks that alarms and plans do not undo each other, while nothing else happens. */
 final class AlarmChecks {
@@ -18,6 +20,8 @@ final class AlarmChecks {
   /** By pool, since the last event of the story. */
   private final Map<Pool, List<Change>> changes = new HashMap<>();
 
+  private final Set<Machine> chosen = new HashSet<>();
+
   AlarmChecks(World world) {
     this.world = world;
   }
@@ -26,9 +30,14 @@ final class AlarmChecks {
     note(pool, new Change(world.now, true, caller == Call.Caller.WEBHOOK));
   }
 
+  /** An alarm has begun the removal of a node. */
+  void chosen(Machine machine) {
+    chosen.add(machine);
+  }
+
   /** Upgrades and repairs replace nodes, and do not shrink their group. */
   void terminated(Machine machine) {
-    boolean isRequested = machine.cause() == Machine.Cause.REQUESTED;
+    boolean isRequested = machine.cause() == Machine.Cause.REQUESTED || chosen.contains(machine);
     boolean isUnneeded =
         machine.cause() == Machine.Cause.CHOSEN
             && !machine.isOutOfDate()

@@ -57,7 +57,13 @@ record Audit(World world) implements Call.Interceptor {
   private @Nullable Object changeNode(Call call) {
     Machine machine = world.machines.of(call.argument(NodeId.class));
     NodeChange change = call.argument(NodeChange.class);
-    world.gate.changingNode(machine, change);
+    if (call.caller() == Call.Caller.WEBHOOK
+        && change.setLabels().getOrDefault(LabelKeys.REMOVAL, "").startsWith("step=pause")) {
+      world.gate.shrank(machine);
+      world.alarmChecks.chosen(machine);
+    } else {
+      world.gate.changingNode(machine, change);
+    }
     world.doubts.changingNode(machine, change);
     boolean wasFailing = machine.hasLabel(LabelKeys.FAILING);
     if (change.role().equals(Optional.of(Node.Role.WORKER))) {

@@ -18,11 +18,13 @@ final class LastingAlarms {
   private static final class Raised {
     final Pool pool;
     final Line event;
+    final long since;
     final long until;
     long repeatsAt;
 
-    Raised(Pool pool, Line event, long until) {
+    Raised(Pool pool, Line event, long since, long until) {
       this.pool = pool;
+      this.since = since;
       this.event = event;
       this.until = until;
     }
@@ -66,7 +68,7 @@ final class LastingAlarms {
   }
 
   void raise(Pool pool, Line event, long until) {
-    raised.add(new Raised(pool, event, event.has("for") ? until : World.NEVER));
+    raised.add(new Raised(pool, event, world.now, event.has("for") ? until : World.NEVER));
   }
 
   boolean endLater() {
@@ -103,7 +105,8 @@ final class LastingAlarms {
                 ? ScaleRequest.Source.ALARM
                 : ScaleRequest.Source.ALERTMANAGER,
             name,
-            Optional.of(name + "@" + world.now),
+            // Alertmanager repeats the same notification. Apiarist numbers the repeats of an alarm.
+            Optional.of(name + "@" + (alarm.event.kind() == Kind.ALARM ? world.now : alarm.since)),
             "",
             Optional.empty(),
             Sender.named(alarm.event.kind().word() + " " + name));

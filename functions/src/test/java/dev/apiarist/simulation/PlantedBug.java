@@ -99,7 +99,7 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             Invariant.ALARM_UNDONE,
             "requests for more nodes are not stored",
             "cluster managers=1 consolidateAfter=60; group name=web min=1 max=2; alarm at=0 group=web by=1",
-            forget("REQUESTED_NODES")),
+            forget("LASTING_REQUEST")),
         plant(
             Invariant.GIVEN_AWAY,
             "a doubt is not stored",

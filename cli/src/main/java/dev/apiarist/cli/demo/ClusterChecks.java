@@ -167,17 +167,18 @@ final class ClusterChecks {
    */
   void awaitWorkerRemoval(Set<InstanceId> before, String service, int replicas) {
     until(
-        "desired capacity lowered",
-        "node chosen, desired capacity lowered (web 2 → 1)",
-        () -> desired(WEB, 1));
-    until(
-        "a node is cordoned or drained",
+        "a node is chosen, and gets no new tasks",
+        "node chosen",
         () ->
             Observation.of(
                 cluster.nodesOf(WEB).size() < 2
                     || cluster.nodesOf(WEB).stream()
                         .anyMatch(node -> node.availability() != Node.Availability.ACTIVE),
                 availability(WEB)));
+    until(
+        "desired capacity lowered",
+        "tasks moved, desired capacity lowered (web 2 → 1)",
+        () -> desired(WEB, 1));
     until(
         "its tasks run elsewhere, and it is removed from the swarm",
         "drained and removed from the swarm",

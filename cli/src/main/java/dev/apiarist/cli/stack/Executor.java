@@ -16,7 +16,7 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
-import dev.apiarist.controller.job.CronLabel;
+import dev.apiarist.cluster.load.CronLabel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -135,12 +135,24 @@ tests:
         values: 0x1 stale
       - series: container_start_time_seconds{container_label_com_docker_swarm_service_name="web",id="/b"}
         values: 0x1 stale
+      - series: apiarist_service_running{service="web"}
+        values: 2 2 0x18
     promql_expr_test:
       - expr: group by (alertname) (max_over_time(ALERTS{service="web",alertstate="firing"}[20m]))
         eval_time: 9m
         exp_samples:
           - {labels: '{alertname="web_replicas_less_than"}', value: 1}
           - {labels: '{alertname="web_replicas_running"}', value: 1}
+
+  - name: neither cAdvisor nor Apiarist reports
+    interval: 1m
+    input_series:
+      - series: up{job="other"}
+        values: 1x20
+    promql_expr_test:
+      - expr: group by (alertname) (max_over_time(ALERTS{service="web",alertstate="firing"}[20m]))
+        eval_time: 20m
+        exp_samples: []
 
   - name: a release is stuck without a task
     interval: 1m

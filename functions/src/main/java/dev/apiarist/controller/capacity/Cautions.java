@@ -7,10 +7,10 @@ import dev.apiarist.cluster.TaskFailures;
 import dev.apiarist.cluster.change.Backoff;
 import dev.apiarist.cluster.change.Caution;
 import dev.apiarist.cluster.group.Group;
-import dev.apiarist.node.removal.UnneededNodes;
+import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Doubt;
-import dev.apiarist.request.RequestedNodes;
+import dev.apiarist.request.LastingRequest;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
@@ -56,7 +56,8 @@ record Cautions(ControllerMemory memory, Instant now) {
         ShortLives.areRecent(memory, pool, now),
         attempts(IDLE_PURCHASES, pool).count(),
         now.isBefore(nextReturn),
-        RequestedNodes.lasting(memory, pool, now).map(RequestedNodes::describe));
+        LastingRequest.find(memory, LastingRequest.ofPool(pool), now)
+            .map(it -> "it keeps its nodes, because " + it.describe()));
   }
 
   /**
@@ -66,7 +67,7 @@ record Cautions(ControllerMemory memory, Instant now) {
   void notePurchase(CapacityPlan.CapacityIncrease increase, ClusterState state) {
     String pool = increase.group().pool();
     Attempts earlier = attempts(IDLE_PURCHASES, pool);
-    if (memory.get(UnneededNodes.SHRINKING, pool).filter(earlier.last()::isBefore).isEmpty()) {
+    if (memory.get(GroupScaleDown.SHRINKING, pool).filter(earlier.last()::isBefore).isEmpty()) {
       return;
     }
     List<Service> services =

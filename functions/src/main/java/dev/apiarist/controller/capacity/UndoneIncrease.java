@@ -3,7 +3,7 @@ package dev.apiarist.controller.capacity;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.pass.GroupCapacity;
-import dev.apiarist.request.RequestedNodes;
+import dev.apiarist.request.LastingRequest;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.JournalWriter;
@@ -54,10 +54,10 @@ record UndoneIncrease(ControllerMemory memory, JournalWriter journal) {
   }
 
   private Optional<String> byRequest(Group group) {
-    return RequestedNodes.latest(memory, group.pool())
+    return LastingRequest.latest(memory, LastingRequest.ofPool(group.pool()))
         .map(
             it ->
                 "%s asked for more at %s. To keep nodes, repeat the request, or %s"
-                    .formatted(it.sender(), Pause.format(it.last()), RAISE_MINIMUM));
+                    .formatted(it.sender().phrase(), Pause.format(it.last()), RAISE_MINIMUM));
   }
 }

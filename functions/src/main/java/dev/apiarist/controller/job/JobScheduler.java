@@ -4,6 +4,7 @@ import static dev.apiarist.controller.job.JobRecord.JOB;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.load.CronLabel;
 import dev.apiarist.cluster.port.EngineCompatibility;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.node.LocalDataRecorder;

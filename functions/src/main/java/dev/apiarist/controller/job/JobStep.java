@@ -4,6 +4,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.load.CronLabel;
 import dev.apiarist.controller.job.Run.State;
 import dev.apiarist.service.RolloutMonitor;
 import dev.apiarist.settings.Cron;

@@ -315,7 +315,7 @@ public record WorkerChooser(ClusterClients clients) {
     new ScaleDownJournal(clients.journals())
         .chosen(locked.group(), chosen, verb + cause.text() + details);
     if (cause == Cause.UNNEEDED) {
-      state.memory().restart(UnneededNodes.SHRINKING, locked.group().pool());
+      state.memory().restart(GroupScaleDown.SHRINKING, locked.group().pool());
       chosen
           .node()
           .filter(_ -> chosen.tasks() > 0)

@@ -63,7 +63,7 @@ class DoubtTest {
     assertThat(cluster.desired("web")).isEqualTo(2);
   }
 
-  private GroupScaleDown.Removal requestFewerNodes(boolean isAlarm) {
+  private GroupScaleDown.Result requestFewerNodes(boolean isAlarm) {
     GroupScaleDown request = new GroupScaleDown(cluster.clients(), cluster.observer());
     return cluster
         .clients()

@@ -6,7 +6,7 @@ import dev.apiarist.cluster.Hostnames;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
-import dev.apiarist.controller.job.CronLabel;
+import dev.apiarist.cluster.load.CronLabel;
 import dev.apiarist.controller.labels.IneffectiveLabels;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.Quantities;

@@ -8,14 +8,18 @@ import dev.apiarist.json.Json;
 import dev.apiarist.request.ScaleRequest.Origin;
 import dev.apiarist.request.ScaleRequest.Source;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Requests for more nodes keep a group's nodes. The stories show the same for plans. */
-class RequestedNodesTest {
+/**
+ * Requests for more keep a group's nodes, and a service's replicas. The stories show the same for
+ * plans.
+ */
+class LastingRequestTest {
   private static final String URL = "/v1/scale-nodes?type=worker&group=full";
 
   private final TestWebhook bench = TestWebhook.standard();
@@ -79,28 +83,56 @@ class RequestedNodesTest {
   }
 
   @Test
-  void anAlarmLastsForItsConfiguredRepeatWhateverItsLastRequestsWere() {
+  void anAlarmLastsForItsConfiguredRepeat() {
     Origin alarm = new Origin(Source.ALARM, "busy", Optional.empty(), "", Optional.empty());
-    for (int minutes : List.of(0, 50)) {
-      bench.clock.advance(Duration.ofMinutes(minutes));
-      RequestedNodes.store(
-          bench.clients.memory(), "full", alarm, Duration.ofMinutes(30), bench.clock.instant());
-    }
-    Instant raised = bench.clock.instant();
+    LastingRequest.store(
+        bench.clients.memory(),
+        LastingRequest.ofPool("full"),
+        alarm,
+        Duration.ofMinutes(30),
+        bench.clock.instant());
 
-    assertThat(RequestedNodes.lasting(bench.clients.memory(), "full", raised))
-        .contains(
-            new RequestedNodes(
-                "full", "alarm busy", raised, raised, raised.plus(Duration.ofMinutes(32))));
+    bench.clock.advance(Duration.ofMinutes(31));
+    assertThat(notes()).hasSize(1);
+    bench.clock.advance(Duration.ofMinutes(2));
+    assertThat(notes()).isEmpty();
   }
 
   @Test
-  void requestsThatAreOverAnHourApartAreUnrelated() {
+  void aNewPeakOrAProgramSaysNothingAboutTheInterval() {
+    for (int hour = 0; hour < 3; hour++) {
+      alert("up", "busy peak=" + hour);
+      bench.post(URL + "&scale=up");
+      bench.clock.advance(Duration.ofMinutes(18));
+      assertThat(notes()).isEmpty();
+      bench.clock.advance(Duration.ofMinutes(42));
+    }
+  }
+
+  @Test
+  void endsWithAResolvedNotification() {
     alert("up", "busy");
-    bench.clock.advance(Duration.ofMinutes(90));
-    alert("up", "busy");
+    Map<String, @Nullable Object> resolved = Notifications.firing("scale=up", "alertname=busy");
+    resolved.put("status", "resolved");
+
+    bench.post(URL, Json.write(resolved));
+
+    assertThat(notes()).isEmpty();
+  }
+
+  @Test
+  void anAlertTakesNoReplicaWhileAnotherAsksForMore() {
+    bench.service("shop", Map.of());
+    String url = "/v1/scale-service?service=shop";
+    String down = Json.write(Notifications.firing("scale=down", "alertname=idle"));
+    bench.post(url, Json.write(Notifications.firing("scale=up", "alertname=busy by=3")));
+
+    assertThat(bench.post(url, down).summary())
+        .startsWith("NOK")
+        .contains("alert busy has asked for more");
+    assertThat(bench.post(url + "&scale=down").summary()).contains("from 4 to 3");
 
     bench.clock.advance(Duration.ofMinutes(18));
-    assertThat(notes()).isEmpty();
+    assertThat(bench.post(url, down).summary()).contains("from 3 to 2");
   }
 }

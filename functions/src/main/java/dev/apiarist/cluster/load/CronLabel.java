@@ -1,4 +1,4 @@
-package dev.apiarist.controller.job;
+package dev.apiarist.cluster.load;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.settings.Cron;
