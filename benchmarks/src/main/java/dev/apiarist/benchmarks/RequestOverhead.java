@@ -24,8 +24,8 @@ import org.openjdk.jmh.annotations.State;
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class RequestOverhead {
-  /** Longer than the time in which an identical notification counts as a retry. */
-  private static final Duration INTERVAL = Duration.ofMinutes(5);
+  /** Longer than a notification counts as a retry, and than it keeps its replicas. */
+  private static final Duration INTERVAL = Duration.ofMinutes(20);
 
   private static final String PING = request("GET", "/v1/ping", "");
   private static final String SERVICE_UP =

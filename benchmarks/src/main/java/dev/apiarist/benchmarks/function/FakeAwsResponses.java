@@ -51,6 +51,11 @@ final class FakeAwsResponses {
          "note": {"S": "{\\"managers\\":\\"manager1,manager2,manager3\\"}"}}]
       """;
 
+  private static final String CAPACITY_NOTES =
+      """
+      [{"sk": {"S": "LAST_DESIRED#web"}, "note": {"S": "{\\"desired\\":1}"}}]
+      """;
+
   /** The change for which the setup function runs. */
   private static final String STACK_RESOURCE =
       """
@@ -97,7 +102,7 @@ final class FakeAwsResponses {
     return switch (operation) {
       case "GetParameters" -> parameters(body);
       case "Scan" -> items(List.of());
-      case "Query" -> items(body.contains("notes#nodes") ? notes() : List.of());
+      case "Query" -> items(notes(body));
       case "PutItem" -> put(Json.objectAt(Json.parse(body), "Item"));
       case "SendMessage" -> "{\"MessageId\":\"m\"}";
       default -> "{}";
@@ -108,7 +113,14 @@ final class FakeAwsResponses {
     return Json.write(Map.of("Items", items, "Count", items.size()));
   }
 
-  private List<?> notes() {
+  private List<?> notes(String query) {
+    if (query.contains("notes#capacity")) {
+      return Json.listAt(Json.parse(CAPACITY_NOTES));
+    }
+    return query.contains("notes#nodes") ? notesOfNodes() : List.of();
+  }
+
+  private List<?> notesOfNodes() {
     Object fixed = Json.parse(NOTES.replace("NOW", Instant.now().toString()));
     return Stream.concat(Json.listAt(fixed).stream(), updatesRecorded.stream()).toList();
   }

@@ -1,5 +1,6 @@
 package dev.apiarist.controller.capacity;
 
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.pass.GroupCapacity;
@@ -18,10 +19,11 @@ import java.util.Optional;
 record UndoneIncrease(ControllerMemory memory, JournalWriter journal) {
   private static final String RAISE_MINIMUM = "raise the group's min in apiarist.yaml";
 
-  /** Notes the desired capacity of the groups that Apiarist has not changed yet. */
+  /** Notes the desired capacity of the worker groups that Apiarist has not changed yet. */
   void observe(List<Group> groups) {
     for (Group group : groups) {
-      if (!memory.has(GroupCapacity.LAST_WRITTEN, group.shortName())) {
+      if (group.role() == Node.Role.WORKER
+          && !memory.has(GroupCapacity.LAST_WRITTEN, group.shortName())) {
         memory.put(GroupCapacity.LAST_WRITTEN, group.shortName(), group.desired());
       }
     }

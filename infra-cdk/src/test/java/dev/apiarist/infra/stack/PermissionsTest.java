@@ -318,7 +318,7 @@ class PermissionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"webhook, true", "alarms, false", "enroll, true", "controller, true"})
+    @CsvSource({"webhook, true", "alarms, true", "enroll, true", "controller, true"})
     void mayReadInstanceTypesIfItSimulatesTheScheduler(String function, boolean asks) {
       List<Statement> statements = stack.statementsOfFunction("apiarist-demo-" + function);
       assertThat(actions(statements, "ec2").contains("ec2:DescribeInstanceTypes")).isEqualTo(asks);
