@@ -22,14 +22,15 @@ import java.util.stream.Stream;
 public final class Hostnames {
   public static final Hostnames NONE = new Hostnames(Stream.empty());
 
-  /** A pattern for the constraints and commands in a text. Docker must accept them as shown. */
-  public static final String FOR_DOCKER =
+  /** A pattern for the constraints and commands in a text. Docker and AWS know no other names. */
+  public static final String VERBATIM =
       "(?i:node\\.(?:id|hostname))\\s*[=!]=\\s*[\\w.-]+"
-          + "|docker node \\w+(?: --force| --[\\w-]+ \\S+)* [\\w.-]+";
+          + "|docker node \\w+(?: --force| --[\\w-]+ \\S+)* [\\w.-]+"
+          + "|--instance-id [\\w-]+";
 
   /** A name with dots, unless it is part of an image, a URL or a label. */
   private static final Pattern LONG_NAME =
-      Pattern.compile(FOR_DOCKER + "|(?<![\\w./@=-])[\\w-]++(?:\\.[\\w-]++)++(?![/=]|:\\d)");
+      Pattern.compile(VERBATIM + "|(?<![\\w./@=-])[\\w-]++(?:\\.[\\w-]++)++(?![/=]|:\\d)");
 
   private static final Pattern ADDRESS = Pattern.compile("[\\d.]+|.*:.*");
 

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class AlarmRequestReader {
   private static final Pattern REQUEST_LINE = Pattern.compile("(?m)^[ \\t]*apiarist:(.*)$");
 
+  /** Also matches a mistyped request. */
+  private static final Pattern MEANT_AS_REQUEST = Pattern.compile("(?im)^\\s*apiarist\\s*:");
+
   /** CloudWatch writes the offset as {@code +0000}, without the colon of ISO 8601. */
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder()
@@ -108,12 +111,19 @@ public final class AlarmRequestReader {
     return new Origin(Source.ALARM, name, Optional.of(identity), identity, Optional.of(at));
   }
 
+  static boolean isMeantAsRequest(String description) {
+    return MEANT_AS_REQUEST.matcher(description).find();
+  }
+
   private static Map<String, String> fields(String description) {
     Matcher matcher = REQUEST_LINE.matcher(description);
     if (!matcher.find()) {
       throw new InvalidRequestException(
           "the alarm's description has no line that says what to do, such as"
-              + " \"apiarist: scale=up type=node group=web by=1\"");
+              + " \"apiarist: scale=up type=node group=web by=1\""
+              + (isMeantAsRequest(description)
+                  ? ". Write apiarist: in lower case, without a space"
+                  : ""));
     }
     Map<String, String> fields = RequestFields.parse(matcher.group(1));
     RequestFields.requireKnown(fields);

@@ -5,7 +5,6 @@ import dev.apiarist.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +21,6 @@ public record Sender(String phrase, String id, String revision) {
   public static final String INPUT = "sender";
 
   private static final int MAX_PHRASE = 270;
-
-  /** Also matches a mistyped request. */
-  private static final Pattern MEANT_AS_REQUEST = Pattern.compile("(?im)^\\s*apiarist\\s*:");
 
   public Sender {
     phrase = Excerpt.of(Excerpt.printable(phrase), MAX_PHRASE);
@@ -65,7 +61,8 @@ public record Sender(String phrase, String id, String revision) {
    */
   static Sender ofAlarm(String arn, String name, String description) {
     String phrase = "alarm " + name;
-    boolean isOwn = name.startsWith("apiarist-") && !MEANT_AS_REQUEST.matcher(description).find();
+    boolean isOwn =
+        name.startsWith("apiarist-") && !AlarmRequestReader.isMeantAsRequest(description);
     if (isOwn || !arn.startsWith("arn:")) {
       return named(phrase);
     }

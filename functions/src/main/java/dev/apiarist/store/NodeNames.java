@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeNames(Map<String, String> names, Hostnames hostnames) {
   /** A hostname can begin with its instance's ID, and is then one word. */
   private static final Pattern WORD =
-      Pattern.compile(Hostnames.FOR_DOCKER + "|(?i)i-[a-z0-9]+(\\.[a-z])?|[a-z0-9]+");
+      Pattern.compile(Hostnames.VERBATIM + "|(?i)i-[a-z0-9]+(\\.[a-z])?|[a-z0-9]+");
 
   /** An ID was followed by the name that has replaced it. */
   private static final Pattern REPEATED =

@@ -45,7 +45,7 @@ class RequestProblemsTest {
         textBlock =
             """
             apiarist: scale=up type=node group=wbe         | Unknown worker group: wbe
-            Apiarist: scale=up type=node group=web         | has no line that says what to do
+            Apiarist: scale=up type=node group=web         | Write apiarist: in lower case
             CPU is busy                                    | has no line that says what to do
             apiarist: scale=up type=service service=gone   | No such service: gone
             apiarist: scale=up type=node service=gone      | No such service: gone

@@ -42,6 +42,7 @@ class NodeNamesTest {
     "n6 stays, pi.lan stays",
     "i-07 is i-07.ec2.internal, i-07 is i-07",
     "docker node rm --force n1 removes n1, docker node rm --force n1 removes ip-1",
+    "--instance-id n1 removes n1, --instance-id n1 removes ip-1",
   })
   void shortensHostnamesAlikeInReportsAndNotifications(String text, String shown) {
     assertThat(NodeNames.of(LONG, Hostnames.NONE).in(text)).isEqualTo(shown);

@@ -59,18 +59,20 @@ class WarmCallsTest {
   }
 
   @Test
-  void makesOneMoreWriteForAnAlertAboutAService() {
+  void makesMoreCallsForAnAlertAboutAService() {
     assertThat(callsOf(SERVICE + "&scale=down", ALERT))
         .containsExactly(
             "UpdateItem",
             "GetParameters",
             "GET /services/service1",
+            "Query", // whether an alarm asks for more replicas
             "UpdateItem", // the planned change, in case the alert is repeated
             "PutItem",
             "GET /nodes", // the versions of the managers
             "POST /services/service1/update",
             "PutItem",
-            "UpdateItem");
+            "UpdateItem",
+            "GetItem"); // whether the alert has failed before
   }
 
   @Test
@@ -81,29 +83,37 @@ class WarmCallsTest {
             "DescribeAutoScalingGroups",
             "Query", // whether that read shows the last change
             "Query", // whether leaving nodes can be taken back
+            "GetItem", // since when the sender has asked for more
+            "PutItem", // the request, which keeps the group's nodes
             "DescribeInstanceRefreshes",
             "GetItem", // whether launches are paused after failures
             "SetDesiredCapacity",
             "PutItem", // the new capacity, for the next read
+            "PutItem", // and for the controller, to tell who has changed it
             "PutItem", // the journal
             "UpdateItem"); // releases the lock
   }
 
   @Test
-  void makesOneMoreWriteForAnAlertAboutNodes() {
+  void makesMoreCallsForAnAlertAboutNodes() {
     assertThat(callsOf(NODES, ALERT))
         .containsExactly(
             "UpdateItem",
             "DescribeAutoScalingGroups",
             "Query",
             "Query",
+            "GetItem",
+            "PutItem",
             "DescribeInstanceRefreshes",
             "GetItem",
             "UpdateItem", // the planned change, in case the alert is repeated
             "SetDesiredCapacity",
             "PutItem",
             "PutItem",
-            "UpdateItem");
+            "PutItem",
+            "UpdateItem",
+            "Query", // whether its labels had no effect before
+            "GetItem"); // whether the alert has failed before
   }
 
   /** The instances and their prices are known from the first request. */
@@ -129,6 +139,7 @@ class WarmCallsTest {
             "Query",
             "Query",
             "Query",
+            "Query", // the alerts' labels without effect
             "Query", // the peaks of use
             "Scan", // the nodes' reports
             "Query", // the curves, which are cached only once there is a history

@@ -1,5 +1,5 @@
 # From seed 6500664, bought-back: nodes are bought for tasks that fail, although ever more rarely.
-cluster seed=6500669 consolidateAfter=180 slowCalls=1
+cluster seed=6500668 consolidateAfter=180 slowCalls=1
 group name=g0 min=1 sizes
 service name=s0 replicas=2 cpu=100 memory=2500 stop=40
 service name=s1 group=g0 reschedule startFirst
