@@ -40,7 +40,7 @@ public record LastingRequest(
 
   /**
    * By target and sender. It outlasts Alertmanager's default {@code repeat_interval} of four hours,
-   * to measure that interval.
+   * to measure that interval. A request for nodes reads this list anyway.
    */
   private static final Kind<LastingRequest> LASTING =
       Kind.of("LASTING_REQUEST", Duration.ofHours(5), LastingRequest::read, LastingRequest::tree)
@@ -71,7 +71,7 @@ public record LastingRequest(
     String firing = isAlert ? origin.identity().orElse("") : "";
     LastingRequest first =
         new LastingRequest(target, origin.from(), firing, now, now, now.plus(interval).plus(DELAY));
-    memory.fetch(LASTING, first.key()).map(first::after).orElse(first).save(memory);
+    memory.get(LASTING, first.key()).map(first::after).orElse(first).save(memory);
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.apiarist.pass.Purchases.Refusal;
 import dev.apiarist.request.ScaleRequest.Nodes;
 import dev.apiarist.request.ScaleResult.Kind;
 import dev.apiarist.request.ScalingPolicy.Windows;
+import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.PauseParameter;
 import dev.apiarist.store.Subject;
@@ -152,7 +153,7 @@ record NodeScaler(
       }
       locked.read();
     } else if (change.direction() == ScaleRequest.Direction.UP) {
-      UnneededNodes leaving = UnneededNodes.of(clients, locked.pool());
+      UnneededNodes leaving = UnneededNodes.of(clients, clients.memory(), locked.pool());
       leaving.takeBack(Math.max(0, change.to() - desired + leaving.nodes().size()));
     }
     ScaleResult result = ScalingPolicy.nodesChanged(change.from(), reached, notes);
@@ -168,23 +169,20 @@ record NodeScaler(
    */
   private int capacity(Pool pool, ScaleRequest.Direction direction) {
     return direction == ScaleRequest.Direction.DOWN
-        ? pool.desired() - UnneededNodes.of(clients, pool).nodes().size()
+        ? pool.desired() - UnneededNodes.of(clients, clients.memory(), pool).nodes().size()
         : pool.desired();
   }
 
   private ScaleResult decide(
       LockedPool locked, Nodes request, ScalingPolicy policy, ScalingHistory history) {
     Pool pool = locked.pool();
-    UnneededNodes leaving = UnneededNodes.of(clients, pool);
+    ControllerMemory memory = clients.memory();
+    UnneededNodes leaving = UnneededNodes.of(clients, memory, pool);
     int from = pool.desired() - leaving.nodes().size();
     ScaleResult decided = policy.decide(pool.min(), from, pool.max(), request);
     if (!isDown(request) && decided.kind() != Kind.INVALID) {
       LastingRequest.store(
-          clients.memory(),
-          LastingRequest.ofPool(pool.name()),
-          request.origin(),
-          alarmRepeat,
-          clients.now());
+          memory, LastingRequest.ofPool(pool.name()), request.origin(), alarmRepeat, clients.now());
     }
     if (decided.size().isEmpty()) {
       return decided;

@@ -13,7 +13,7 @@ import java.util.Map;
  * users and alerts wait for its response.
  */
 enum BenchmarkTarget {
-  WEBHOOK("dev.apiarist.handler.WebhookFunction", 10, 10, "SetDesiredCapacity"),
+  WEBHOOK("dev.apiarist.handler.WebhookFunction", 10, 12, "SetDesiredCapacity"),
   ENROLL("dev.apiarist.handler.EnrollFunction", 16, 13, "GET /swarm"),
   CONTROLLER("dev.apiarist.handler.ControllerFunction", 16, 27, "GET /nodes"),
   SETUP("dev.apiarist.handler.SetupFunction", 16, 3, "PUT /cloudformation"),

@@ -82,8 +82,7 @@ class WarmCallsTest {
             "UpdateItem", // takes the group's lock
             "DescribeAutoScalingGroups",
             "Query", // whether that read shows the last change
-            "Query", // whether leaving nodes can be taken back
-            "GetItem", // since when the sender has asked for more
+            "Query", // whether leaving nodes can be taken back, and earlier requests
             "PutItem", // the request, which keeps the group's nodes
             "DescribeInstanceRefreshes",
             "GetItem", // whether launches are paused after failures
@@ -102,7 +101,6 @@ class WarmCallsTest {
             "DescribeAutoScalingGroups",
             "Query",
             "Query",
-            "GetItem",
             "PutItem",
             "DescribeInstanceRefreshes",
             "GetItem",
