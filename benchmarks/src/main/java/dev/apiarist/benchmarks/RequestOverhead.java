@@ -24,8 +24,8 @@ import org.openjdk.jmh.annotations.State;
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class RequestOverhead {
-  /** Longer than a notification counts as a retry, and than it keeps its replicas. */
-  private static final Duration INTERVAL = Duration.ofMinutes(20);
+  /** Longer than Apiarist remembers a notification, so that each one is a new request. */
+  private static final Duration INTERVAL = Duration.ofHours(6);
 
   private static final String PING = request("GET", "/v1/ping", "");
   private static final String SERVICE_UP =

@@ -231,7 +231,7 @@ class NodeScalerTest {
             List.of("AutoScalingGroups.groups", "LeaseStore.notes", "LeaseStore.notes"));
     if (scale.equals("up")) {
       // It notes that the nodes are still wanted.
-      calls.addAll(List.of("LeaseStore.note", "LeaseStore.putNote"));
+      calls.add("LeaseStore.putNote");
     }
     calls.add("Journal.record");
     assertThat(full.interruptions.calls())
