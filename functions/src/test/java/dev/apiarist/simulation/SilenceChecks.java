@@ -60,6 +60,12 @@ final class SilenceChecks {
       world.machines.present.forEach(this::watch);
       world.machines.pools().forEach(this::watch);
     }
+    // A report may show a short dip that falls between two of the looks above.
+    if (world.now % Uses.INTERVAL == 0 && world.story.cluster().has("relieve")) {
+      world.machines.present.stream()
+          .filter(it -> !isSeenHot(it))
+          .forEach(it -> seenAt.remove(new Harm(Type.HOT, it.names())));
+    }
   }
 
   private void watch(Workload workload) {

@@ -24,7 +24,9 @@ final class Uses {
   /** What a node uses without tasks. */
   static final Resources IDLE = Resources.ofMilliAndMib(50, 400);
 
-  private static final int INTERVAL = 30;
+  /** How often nodes report. */
+  static final int INTERVAL = 30;
+
   private static final long DISK_MIB = 30 << 10;
   private static final int FULL_DISK = 95;
 
