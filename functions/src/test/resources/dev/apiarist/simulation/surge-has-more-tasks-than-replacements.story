@@ -1,5 +1,5 @@
-# Seed 6201340: the surge must not end early if that removes more than the replacements of drained tasks.
-cluster seed=6201340 consolidateAfter=180 slowCalls=3 lostEvents=100 lateEvents=60
+# From seed 6201340: the surge must not end early if that removes more than the replacements of drained tasks.
+cluster seed=6201345 consolidateAfter=180 slowCalls=3 lostEvents=100 lateEvents=60
 group name=g0 min=3 type=4x8 sizes spot advise headroom=2 boot=20
 group name=g1 min=1 advise headroom=3
 service name=s0 replicas=9 cpu=500 memory=128 start=45 stop=10
