@@ -11,10 +11,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Gives the {@link RemovalRules} what the controller remembers about missing and Down nodes. */
-public record NodeFaults(ControllerMemory memory, List<Group> groups, List<Node> nodes)
-    implements RemovalRules.Faults {
+public final class NodeFaults implements RemovalRules.Faults {
+  private final ControllerMemory memory;
+  private final List<Group> groups;
+  private final List<Node> nodes;
+  private @Nullable DownTimes downTimes;
+
+  NodeFaults(ControllerMemory memory, List<Group> groups, List<Node> nodes) {
+    this.memory = memory;
+    this.groups = groups;
+    this.nodes = nodes;
+  }
+
   /** Returns the rules for the swarm as this pass has read it. */
   public static RemovalRules rules(ClusterState state, Instant now) {
     return rules(state, state.swarmState(), now);
@@ -37,7 +48,10 @@ public record NodeFaults(ControllerMemory memory, List<Group> groups, List<Node>
     if (time.compareTo(DownTimes.OUTAGE_TIMEOUT) >= 0) {
       return Optional.empty();
     }
-    return DownTimes.observe(groups, nodes, memory)
+    if (downTimes == null) {
+      downTimes = DownTimes.observe(groups, nodes, memory);
+    }
+    return downTimes
         .outage(time)
         .map(it -> it + ", so the network or the managers may be at fault");
   }
