@@ -33,7 +33,7 @@ public record Demo(Checkout checkout, Terminal terminal, Docker docker, InstantS
   }
 
   /**
-   * Scales a cluster with alerts from Prometheus in the swarm: steps 2 to 5.
+   * Scales a cluster with alerts from Prometheus in the swarm: steps 2 to 6.
    *
    * @throws RuntimeException when a step fails
    */
@@ -43,9 +43,10 @@ public record Demo(Checkout checkout, Terminal terminal, Docker docker, InstantS
         new MonitoringSteps(
             cluster, new DemoActions(checkout, local, docker), new Monitoring(cluster), checks);
     steps.deployMonitoring();
-    steps.scaleUpUnderLoad();
+    steps.addSecondWorker();
     steps.scaleDownWithoutLoad();
-    summarise("5. What happened", checks);
+    steps.scaleUpUnderLoad();
+    summarise("6. What happened", checks);
   }
 
   private void summarise(String heading, ClusterChecks checks) {

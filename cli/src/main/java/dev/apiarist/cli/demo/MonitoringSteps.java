@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Steps 2 to 4 of the monitoring demo. They change only the number of pending jobs and check that
- * Prometheus, Alertmanager and Apiarist scale the cluster.
+ * Steps 2 to 5 of the monitoring demo. They change the number of pending jobs and check that
+ * Prometheus, Alertmanager and Apiarist scale the cluster. It shrinks first, because a group keeps
+ * its nodes for 17 minutes after an alert for more.
  */
 record MonitoringSteps(
     ClusterProbe cluster, DemoActions actions, Monitoring monitoring, ClusterChecks checks) {
@@ -36,20 +37,53 @@ record MonitoringSteps(
     checks.until("the queue runs", () -> checks.replicas(QUEUE, 1));
     checks.until("hello runs", () -> checks.replicas(HELLO, HELLO_REPLICAS));
     checks.until("Prometheus scrapes node-exporter on every worker", this::allNodesScraped);
-    checks.until("Prometheus scrapes the queue, which is empty", this::noJobs);
+    checks.until("Prometheus scrapes the queue, which is empty", () -> pendingJobs(0));
     checks.until("Prometheus scrapes the groups from the webhook", () -> desiredCapacity("1"));
   }
 
+  void addSecondWorker() {
+    checks.heading("3. One job is pending, and a CloudWatch alarm adds a worker");
+    monitoring.setPendingJobs(1);
+    checks.until("Prometheus counts the job", () -> pendingJobs(1));
+    checks.begin("alarm scale=up");
+    DemoAlarm alarm = actions.raiseAlarm();
+    awaitRaisedCapacity();
+    alarm.end();
+    awaitSecondWorker();
+  }
+
+  void scaleDownWithoutLoad() {
+    checks.heading("4. No jobs are pending");
+    Set<InstanceId> before = cluster.inService(ClusterChecks.WEB);
+    checks.begin("no jobs are pending");
+    monitoring.setPendingJobs(0);
+    checks.until("the rule fires in Prometheus", "rule fires", () -> inPrometheus(IDLE, "firing"));
+    checks.awaitWorkerRemoval(before, HELLO, HELLO_REPLICAS);
+    checks.until("Prometheus no longer scrapes the removed node", this::allNodesScraped);
+    awaitResolved(IDLE);
+    checks.until("no node is down, every service has all its replicas", checks::healthy);
+  }
+
   void scaleUpUnderLoad() {
-    checks.heading("3. Six jobs are pending, and the alerting rule allows three for each node");
+    checks.heading("5. Six jobs are pending, and the alerting rule allows three for each node");
     checks.begin("six jobs are pending");
     monitoring.setPendingJobs(JOBS);
     checks.until("the rule fires in Prometheus", "rule fires", () -> inPrometheus(BUSY, "firing"));
     checks.until("Alertmanager has the alert", () -> inAlertmanager(BUSY, true));
+    awaitRaisedCapacity();
+    awaitSecondWorker();
+    awaitResolved(BUSY);
+    checks.until("Prometheus has the new desired capacity", () -> desiredCapacity("2"));
+  }
+
+  private void awaitRaisedCapacity() {
     checks.until(
         "desired capacity raised",
         "desired capacity raised (web 1 → 2)",
         () -> checks.desired(ClusterChecks.WEB, 2));
+  }
+
+  private void awaitSecondWorker() {
     checks.until(
         "the node is ready and labelled, the instance is in service",
         "in service (launch hook completed)",
@@ -63,20 +97,6 @@ record MonitoringSteps(
         "hello is spread evenly over both nodes",
         "hello spread evenly",
         () -> checks.balanced(HELLO, 2, HELLO_REPLICAS / 2));
-    awaitResolved(BUSY);
-    checks.until("Prometheus has the new desired capacity", () -> desiredCapacity("2"));
-  }
-
-  void scaleDownWithoutLoad() {
-    checks.heading("4. No jobs are pending");
-    Set<InstanceId> before = cluster.inService(ClusterChecks.WEB);
-    checks.begin("no jobs are pending");
-    monitoring.setPendingJobs(0);
-    checks.until("the rule fires in Prometheus", "rule fires", () -> inPrometheus(IDLE, "firing"));
-    checks.awaitWorkerRemoval(before, HELLO, HELLO_REPLICAS);
-    checks.until("Prometheus no longer scrapes the removed node", this::allNodesScraped);
-    awaitResolved(IDLE);
-    checks.until("no node is down, every service has all its replicas", checks::healthy);
   }
 
   private void awaitResolved(String alert) {
@@ -95,9 +115,9 @@ record MonitoringSteps(
         scraped.equals(workers), scraped.size() + " of " + workers.size() + " nodes scraped");
   }
 
-  private Observation noJobs() {
+  private Observation pendingJobs(int expected) {
     String jobs = monitoring.pendingJobs().orElse("unknown");
-    return Observation.of(jobs.equals("0"), "pending jobs: " + jobs);
+    return Observation.of(jobs.equals(Integer.toString(expected)), "pending jobs: " + jobs);
   }
 
   private Observation desiredCapacity(String expected) {
