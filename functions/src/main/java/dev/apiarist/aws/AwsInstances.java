@@ -99,7 +99,8 @@ final class AwsInstances implements Instances {
   }
 
   /**
-   * EC2 lists an ended event for up to a week, and marks only its description
+   * Whether an event is completed or cancelled. EC2 lists it for up to a week, and marks only its
+   * description
    * (https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_InstanceStatusEvent.html,
    * https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/monitoring-instances-status-check_sched.html).
    */

@@ -58,7 +58,10 @@ record AlertRule(
     return (service.name() + "_" + name).replace("-", "");
   }
 
-  /** With {@code reschedule}, an alert also waits for a count of replicas after {@code unless}. */
+  /**
+   * Returns the wait without {@code alertFor}. With {@code reschedule}, a count of replicas waits
+   * even after {@code unless}.
+   */
   private static String defaultDuration(Service service, String suffix) {
     return service.isOn("reschedule", false)
             && required(service, "alertIf" + suffix).contains("@replicas_")

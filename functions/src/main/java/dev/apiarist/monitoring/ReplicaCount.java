@@ -49,8 +49,9 @@ enum ReplicaCount {
   }
 
   /**
-   * Swarm's own count overrules cAdvisor, which may not run on every node. It also stands in when
-   * no container is left. Without either number, nothing is known to be missing.
+   * Returns the condition for missing containers. Swarm's own count overrules cAdvisor, which may
+   * not run on every node. It also stands in when no container is left. Without either number,
+   * nothing is known to be missing.
    */
   private static String tooFew() {
     return "(count(%s) or max(%s)) < REPLICAS unless on() %s >= REPLICAS"

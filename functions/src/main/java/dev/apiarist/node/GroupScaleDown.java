@@ -33,8 +33,8 @@ import java.util.Set;
 
 /**
  * Chooses the workers that leave for a request, instead of leaving the choice to Auto Scaling. A
- * plain call terminates them at once, because its client expects that. Nobody waits for an alarm,
- * so its nodes leave like unneeded ones, and come back if their tasks do not run elsewhere.
+ * plain call terminates them at once, because its client expects that. The nodes of an alarm leave
+ * like unneeded ones, and come back if their tasks do not run elsewhere.
  */
 public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
   /** When a pool last began to remove an unneeded node. Without this, requests ask no manager. */

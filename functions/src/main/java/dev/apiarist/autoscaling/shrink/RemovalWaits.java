@@ -156,7 +156,7 @@ final class RemovalWaits {
         .filter(_ -> delay.isPositive() && until.isAfter(time));
   }
 
-  /** Returns the first wait of the {@link RemovalRules} that is not over by then. */
+  /** Returns the first wait of the {@link RemovalRules} that lasts beyond this time. */
   private Optional<Gate.Wait> ofRules(Candidate candidate, Instant time) {
     return rules.waits(candidate.node(), RemovalPurpose.UNNEEDED).stream()
         .filter(it -> it.until().map(time::isBefore).orElse(true))

@@ -42,7 +42,7 @@ record UndoneIncrease(ControllerMemory memory, JournalWriter journal) {
                     Map.of("desired", group.desired())));
   }
 
-  /** A deployment that raises the minimum raises the desired capacity too. */
+  /** Describes an increase that Apiarist has not made, unless a higher minimum explains it. */
   private Optional<String> byHand(Group group) {
     return memory
         .get(GroupCapacity.LAST_WRITTEN, group.shortName())

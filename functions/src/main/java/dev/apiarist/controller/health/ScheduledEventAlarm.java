@@ -73,7 +73,7 @@ public record ScheduledEventAlarm(ClusterClients clients, ClusterState state) {
     return NodeFaults.rules(state, clients.now()).reasonsToStay(node, RemovalPurpose.UPGRADE);
   }
 
-  /** Global services come last, because they also run on other nodes. */
+  /** Lists the services on a node. Global ones come last, because they also run on other nodes. */
   private String services(Optional<Node> node) {
     List<String> names =
         state.services().stream()
