@@ -10,6 +10,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.ImagesToPull;
 import dev.apiarist.cluster.group.TagLabelMapping;
 import dev.apiarist.cluster.port.IdentityProof;
 import dev.apiarist.cluster.port.SwarmClient;
@@ -343,11 +344,14 @@ public final class EnrollHandler {
     if (swarm.services().stream().noneMatch(Service::isImageInEcr)) {
       return new EnrollResponse.Text("");
     }
-    List<Group> groups = List.of(instance.group());
-    return new EnrollResponse.Text(
-        observer.observe(swarm, groups).imagesFor(instance.group()).stream()
-            .map(image -> image + "\n")
-            .collect(Collectors.joining()));
+    ImagesToPull images =
+        observer.observe(swarm, List.of(instance.group())).imagesFor(instance.group());
+    Map<String, String> headers = new TreeMap<>();
+    if (!instance.warm()) { // no task waits for an instance that enters a warm pool
+      images.awaited().ifPresent(count -> headers.put("apiarist-awaited", Integer.toString(count)));
+    }
+    String lines = images.all().stream().map(image -> image + "\n").collect(Collectors.joining());
+    return new EnrollResponse.Text("text/plain", headers, lines);
   }
 
   /**

@@ -114,11 +114,7 @@ start_engine
 check_engine
 step_done engine
 if [[ $role == worker && $(swarm_state) == inactive ]]; then
-  # After a minute the node joins, and the rest is pulled in the background.
-  pull_time=$((timeout < 240 ? timeout / 4 + 1 : 60))
-  [[ -z $warm ]] || pull_time=$((timeout / 2)) # it is stopped soon after it asks to join
-  read -r -d '' -t "$pull_time" problems < <(pull_images) || :
-  warning+=$problems
+  wait_for_images
   step_done images
 fi
 install_loader_service

@@ -2,7 +2,8 @@
 # Installs the node's programs and their units. A part of the node script.
 : "${root?}" "${role?}" "${enroll?}" "${region?}" "${imds?}" "${log_group?}" "${roles?}" "${socket?}" "${volume_driver?}"
 
-# install_loader_service: runs this loader at every later boot.
+# install_loader_service: runs this loader at every later boot. KillMode lets pulls continue after it, when an instance leaves
+# its warm pool.
 install_loader_service() {
   [[ -f $0 ]] || return 0
   write_file /usr/local/sbin/apiarist-loader 700 "$(cat "$0")"
@@ -13,6 +14,7 @@ Wants=network-online.target
 After=network-online.target docker.service
 [Service]
 Type=oneshot
+KillMode=process
 ExecStart=/usr/local/sbin/apiarist-loader
 [Install]
 WantedBy=multi-user.target

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Pulls images before a worker joins. A part of the node script.
-: "${run?}" "${region?}" "${socket?}"
+: "${run?}" "${region?}" "${socket?}" "${timeout?}" "${warm?}"
 
 # report <problem>: logs a problem, and prints it for the caller of pull_images.
 report() {
@@ -20,23 +20,42 @@ get_login() {
   [[ -n $registry ]] || report "got no login to Amazon ECR: $(field __type "$answer")"
 }
 
-# pull_images: pulls the images that services may start here. Prints the problems with the account's
-# registry. Images in other private registries need the login that their service stores.
+# pull_image <image>: reports a problem only with the account's registry. Images in other private registries need the login that
+# their service stores.
+pull_image() {
+  local image=$1 reply problem
+  [[ ${image##*/} == *[:@]* ]] || image+=:latest # without a tag, the engine pulls all tags
+  log "pulling $image"
+  reply=$({ [[ $image != "$registry"/* ]] || printf 'header = "X-Registry-Auth: %s"\n' "$login"; } |
+    curl -sS -K - --noproxy '*' --unix-socket "$socket" -G -X POST --data-urlencode "fromImage=$image" \
+      -w '\n%{http_code}' http://engine/images/create 2>&1 | tail -n 3) || :
+  [[ $reply != *$'\n200' || $reply == *'"errorDetail"'* ]] || return 0
+  problem="could not pull $image: $(printf '%s' "$reply" | printable)"
+  if [[ $image == "$registry"/* ]]; then report "$problem"; else log "$problem"; fi
+}
+
+# pull_images: pulls the images that services may start here, and prints the problems. If tasks are pending, enroll says how many of
+# the first images they need, and a NUL character follows those.
 pull_images() {
-  local run=$run/images image registry='' login='' reply problem
+  local run=$run/images image registry='' login='' awaited pulled=0
   trap '' PIPE # the caller stops reading when the node joins
   mkdir -p "$run"
   [[ $(request_once images) == *200 ]] || return 0
+  awaited=$(header apiarist-awaited)
   mv -f "$run/response" "$run/list"
   if grep -q "\.dkr\.ecr\.$region\.amazonaws\.com/" "$run/list"; then get_login; fi
   while read -r image; do
-    [[ ${image##*/} == *[:@]* ]] || image+=:latest # without a tag, the engine pulls all tags
-    log "pulling $image"
-    reply=$({ [[ $image != "$registry"/* ]] || printf 'header = "X-Registry-Auth: %s"\n' "$login"; } |
-      curl -sS -K - --noproxy '*' --unix-socket "$socket" -G -X POST --data-urlencode "fromImage=$image" \
-        -w '\n%{http_code}' http://engine/images/create 2>&1 | tail -n 3) || :
-    [[ $reply != *$'\n200' || $reply == *'"errorDetail"'* ]] || continue
-    problem="could not pull $image: $(printf '%s' "$reply" | printable)"
-    if [[ $image == "$registry"/* ]]; then report "$problem"; else log "$problem"; fi
+    [[ $pulled != "$awaited" ]] || printf '\0' 2>/dev/null || :
+    pull_image "$image"
+    pulled=$((pulled + 1))
   done <"$run/list"
+}
+
+# wait_for_images: returns when the pending tasks have their images, or else when all images are pulled, but after a minute at the
+# latest. The other pulls continue in the background.
+wait_for_images() {
+  local problems limit=$((timeout < 240 ? timeout / 4 + 1 : 60))
+  [[ -z $warm ]] || limit=$((timeout / 2)) # it is stopped soon after it asks to join
+  read -r -d '' -t "$limit" problems < <(pull_images) || :
+  warning+=$problems
 }

@@ -85,18 +85,62 @@ class EnrollHandlerTest {
   class Images {
     private static final String ECR = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/";
 
-    @Test
-    void areThoseOfServicesThatFitWithPendingTasksFirst() {
+    private Instance worker;
+
+    @BeforeEach
+    void launchAWorker() {
       cluster.join(cluster.launch("managers", Node.Role.MANAGER, 1).getFirst(), Node.Role.MANAGER);
-      Instance worker = cluster.launch("web", Node.Role.WORKER, 1).getFirst();
+      worker = cluster.launch("web", Node.Role.WORKER, 1).getFirst();
       addService("idle", 0, "node.labels.apiarist.group==web");
       addService("elsewhere", 1, "node.labels.apiarist.group==database");
+    }
+
+    @Test
+    void areThoseOfServicesThatFitWithPendingTasksFirst() {
       addService("pending", 1, "node.role==worker");
       cluster.swarm.createService("public", 1, Map.of(), List.of());
-      cluster.swarm.tick();
 
-      assertThat(cluster.ask(worker, Node.Role.WORKER, "images"))
-          .isEqualTo(new EnrollResponse.Text(ECR + "pending\n" + ECR + "idle\n"));
+      assertThat(images()).isEqualTo(awaited(1, ECR + "pending\n" + ECR + "idle\n"));
+    }
+
+    @Test
+    void areNotAwaitedByTasksThatCannotRunOnTheNode() {
+      assertThat(images()).isEqualTo(new EnrollResponse.Text(ECR + "idle\n"));
+    }
+
+    @Test
+    void doNotDelayPendingTasksWithAnImageOfAnotherRegistry() {
+      cluster.swarm.createService("public", 1, Map.of(), List.of("node.role==worker"));
+
+      assertThat(images()).isEqualTo(awaited(0, ECR + "idle\n"));
+    }
+
+    @Test
+    void countOnceIfServicesShareThem() {
+      addService("pending", 1, "node.role==worker");
+      ServiceId twin =
+          cluster.swarm.createService("twin", 1, Map.of(), List.of("node.role==worker"));
+      cluster.swarm.change(twin, it -> it.image(ECR + "pending"));
+
+      assertThat(images()).isEqualTo(awaited(1, ECR + "pending\n" + ECR + "idle\n"));
+    }
+
+    @Test
+    void areNotAwaitedInAWarmPool() {
+      addService("pending", 1, "node.role==worker");
+      GroupName spare = cluster.asg.create("spare", Node.Role.WORKER, 0, 1, Map.of());
+      worker = cluster.instances.get(cluster.asg.launchIntoWarmPool(spare));
+
+      assertThat(images()).isEqualTo(new EnrollResponse.Text(ECR + "pending\n"));
+    }
+
+    private EnrollResponse images() {
+      cluster.swarm.tick();
+      return cluster.ask(worker, Node.Role.WORKER, "images");
+    }
+
+    private static EnrollResponse awaited(int count, String lines) {
+      return new EnrollResponse.Text("text/plain", Map.of("apiarist-awaited", "" + count), lines);
     }
 
     private void addService(String name, int replicas, String constraint) {

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +50,8 @@ final class FakeEngine implements AutoCloseable {
   private int requestsUntilJoined = -1;
   private String version = "25.0.8";
 
-  /** Pulls end when this is complete. */
-  CompletableFuture<Boolean> registry = CompletableFuture.completedFuture(true);
+  /** The pull of each of these images ends when its future is complete. */
+  final Map<String, CompletableFuture<Boolean>> slowPulls = new ConcurrentHashMap<>();
 
   /**
    * The calls that change the swarm, as {@code POST /path}, and those that pull images, as {@code
@@ -144,7 +145,7 @@ final class FakeEngine implements AutoCloseable {
         header.find()
             ? new String(Base64.getUrlDecoder().decode(header.group(1)), StandardCharsets.UTF_8)
             : "";
-    registry.join();
+    slowPulls.getOrDefault(image, CompletableFuture.completedFuture(true)).join();
     synchronized (cluster) {
       calls.add(("pull " + image + " " + login).strip());
     }

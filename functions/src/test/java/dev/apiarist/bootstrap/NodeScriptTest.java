@@ -251,6 +251,7 @@ class NodeScriptTest {
       assertThat(machine.file("etc/systemd/system/apiarist.service"))
           .contains(
               "After=network-online.target docker.service",
+              "KillMode=process",
               "ExecStart=/usr/local/sbin/apiarist-loader");
       assertThat(machine.file("usr/local/sbin/apiarist-loader"))
           .isEqualTo(machine.userData().strip());
@@ -859,6 +860,8 @@ class NodeScriptTest {
     private static final String API = Machine.REGISTRY + "/api:1";
     private static final String PULL_API =
         "pull " + API + " {\"username\":\"AWS\",\"password\":\"pass???word\"}";
+    private static final String URGENT = Machine.REGISTRY + "/urgent:1";
+    private static final String PULL_URGENT = PULL_API.replace(API, URGENT);
     private static final String JOIN = "POST /swarm/join";
 
     private Machine worker;
@@ -908,22 +911,61 @@ class NodeScriptTest {
 
     @Test
     void arePulledInTheBackgroundIfTheyTakeTooLong() throws Exception {
-      worker.engine.registry = new CompletableFuture<>();
+      CompletableFuture<Boolean> pull = delayApi();
       worker.shortTimeout();
 
       assertBoots(worker);
 
       assertThat(worker.engine.calls).containsExactly(JOIN);
-      worker.engine.registry.complete(true);
-      for (int i = 0; i < 1200 && worker.engine.calls.size() < 2; i++) {
+      assertPullsApiLater(pull);
+    }
+
+    @Test
+    void arePulledInTheBackgroundOnceThePendingTasksHaveTheirs() throws Exception {
+      addPendingService(URGENT);
+      CompletableFuture<Boolean> pull = delayApi();
+
+      assertBoots(worker);
+
+      assertThat(worker.engine.calls).containsExactly(PULL_URGENT, JOIN);
+      assertThat(problems()).singleElement().asString().contains("could not pull " + URGENT);
+      assertPullsApiLater(pull);
+    }
+
+    @Test
+    void doNotDelayPendingTasksWithAPublicImage() throws Exception {
+      addPendingService("haproxy");
+      CompletableFuture<Boolean> pull = delayApi();
+
+      assertBoots(worker);
+
+      assertThat(worker.engine.calls).containsExactly(JOIN);
+      assertPullsApiLater(pull);
+    }
+
+    private CompletableFuture<Boolean> delayApi() {
+      return worker.engine.slowPulls.computeIfAbsent(API, _ -> new CompletableFuture<>());
+    }
+
+    private void assertPullsApiLater(CompletableFuture<Boolean> pull) throws InterruptedException {
+      int calls = worker.engine.calls.size();
+      pull.complete(true);
+      for (int i = 0; i < 1200 && worker.engine.calls.size() == calls; i++) {
         Thread.sleep(50);
       }
-      assertThat(worker.engine.calls).containsExactly(JOIN, PULL_API);
+      assertThat(worker.engine.calls).endsWith(JOIN, PULL_API);
     }
 
     private void addService(String name, String image) {
-      ServiceId id = cluster.swarm.createService(name, 1, Map.of(), List.of());
+      ServiceId id = cluster.swarm.createService(name, 0, Map.of(), List.of());
       cluster.swarm.change(id, it -> it.image(image));
+    }
+
+    private void addPendingService(String image) {
+      ServiceId id =
+          cluster.swarm.createService("urgent", 1, Map.of(), List.of("node.role==worker"));
+      cluster.swarm.change(id, it -> it.image(image));
+      cluster.swarm.tick();
     }
 
     private List<String> problems() {

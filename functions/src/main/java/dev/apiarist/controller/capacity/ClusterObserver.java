@@ -16,6 +16,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.change.ScalingRestrictions;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.ImagesToPull;
 import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.cluster.group.TagLabelMapping;
@@ -146,11 +147,12 @@ public final class ClusterObserver implements Snapshots {
     }
 
     /** Returns the images that the next node of a group may need, the most urgent ones first. */
-    public List<String> imagesFor(Group group) {
+    public ImagesToPull imagesFor(Group group) {
       return snapshot.groups().stream()
           .filter(described -> described.name().equals(group.name()))
-          .flatMap(described -> NodeImages.of(snapshot, described).stream())
-          .toList();
+          .findFirst()
+          .map(described -> NodeImages.of(snapshot, described))
+          .orElse(ImagesToPull.NONE);
     }
   }
 
