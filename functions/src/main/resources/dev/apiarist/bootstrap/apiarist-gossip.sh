@@ -9,25 +9,31 @@ port=7947
 setting="\"network-diagnostic-port\":$port,"
 answered='' # missing nodes that need no further call, for example because they gossip under another address
 
-get() { curl -s -f -m 20 --noproxy '*' --unix-socket "$root/run/docker.sock" "http://engine$1"; }
+ask_engine() { timeout 20 docker -H "unix://$root/run/docker.sock" "$@" 2>/dev/null; }
 
-# ingress_network: prints the ID of the network that every node has. Users can give it another name.
-ingress_network() {
-  get /networks | grep -oE '"Id":"[a-z0-9]+"|"Ingress":true' | grep -m 1 -B 1 Ingress | sed -n 's/"Id":"\(.*\)"/\1/p' | grep . || echo ingress
+# inspect_all network|node <template>: prints a line for each object.
+inspect_all() {
+  local ids
+  mapfile -t ids < <(ask_engine "$1" ls -q)
+  ((${#ids[@]})) && ask_engine "$1" inspect --format "$2" "${ids[@]}"
 }
 
-# members: prints a line for each node, except for managers that a recovery has left out of Raft. One that runs and cannot rejoin
-# is cut off, and would tell its peers that the workers have failed. Node.isManagerOutsideRaft makes the same test.
-members() {
-  get /nodes | sed 's/"Spec":{/\n/g' | sed '/"ManagerStatus":{/b; /"Role":"manager","Availability"/d'
+# peers: prints the addresses in this engine's gossip, or fails. Every node has the ingress network, but users can rename it.
+peers() {
+  local template='{{if .Ingress}}peers: {{range .Peers}}{{.IP}} {{end}}{{end}}'
+  ask_engine network inspect --format "$template" ingress | grep ^peers: || inspect_all network "$template" | grep ^peers:
 }
+
+# members: prints the state and address of each node, except for managers that a recovery has left out of Raft. One that runs and
+# cannot rejoin is cut off, and would tell its peers that the workers have failed. Node.isManagerOutsideRaft makes the same test.
+members() { inspect_all node '{{if or .ManagerStatus (eq .Spec.Role "worker")}}{{.Status.State}} {{.Status.Addr}}{{end}}'; }
 
 # missing: prints the addresses of the nodes that may be running, and are no peers of this engine.
 missing() {
-  local peers
-  peers=$(get "/networks/$(ingress_network)") || return 0
-  members | grep -oE '"Status":\{"State":"(ready|unknown)"[^}]*"Addr":"[1-9][0-9.]*' | while read -r node; do
-    [[ $peers == *"\"IP\":\"${node##*\"}\""* ]] || printf '%s\n' "${node##*\"}"
+  local known address
+  known=$(peers) || return 0
+  members | grep -E '^(ready|unknown) [1-9][0-9.]*$' | while read -r _ address; do
+    [[ $known == *" $address "* ]] || printf '%s\n' "$address"
   done
 }
 

@@ -53,6 +53,9 @@ final class FakeEngine implements AutoCloseable {
   /** The pull of each of these images ends when its future is complete. */
   final Map<String, CompletableFuture<Boolean>> slowPulls = new ConcurrentHashMap<>();
 
+  /** The JSON that the engine returns for further paths, which have no API version. */
+  final Map<String, String> documents = new ConcurrentHashMap<>();
+
   /**
    * The calls that change the swarm, as {@code POST /path}, and those that pull images, as {@code
    * pull image login}.
@@ -124,6 +127,10 @@ final class FakeEngine implements AutoCloseable {
     }
     if (line[1].startsWith("/images/create?fromImage=")) {
       return pull(URLDecoder.decode(line[1].substring(25), StandardCharsets.UTF_8), request);
+    }
+    String document = documents.get(line[1].replaceFirst("^/v[0-9.]+", ""));
+    if (document != null) {
+      return response(200, document);
     }
     synchronized (cluster) {
       return switch (line[0] + " " + line[1]) {

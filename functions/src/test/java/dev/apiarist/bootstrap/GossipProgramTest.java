@@ -3,6 +3,7 @@ package dev.apiarist.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Node;
+import dev.apiarist.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,22 +14,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code apiarist-gossip}. {@code SwarmRestoreTest} shows its effect on real engines. */
+/**
+ * Runs {@code apiarist-gossip} with Docker's client. The fake engine's JSON has another order than
+ * Docker's. {@code SwarmRestoreTest} shows the program's effect on real engines.
+ */
 @Tag("slow")
 class GossipProgramTest {
   private static final String PROGRAM = "usr/local/sbin/apiarist-gossip";
   private static final String SETTINGS = "etc/docker/daemon.json";
 
-  /** Takes two looks. Only 10.0.0.1 is a peer, and 10.0.0.3 has other keys. */
-  private static final String ENGINE =
+  /** Takes two looks. 10.0.0.3 has other keys. */
+  private static final String LOOKS =
       """
       kill() { echo "$1" >>calls; }
       request_once() { echo "$*" >>calls; }
       curl() {
         case ${!#} in
-        */networks) echo '[{"Id":"n1","Ingress":false},{"Id":"n2","Ingress":true},{"Id":"n3"}]' ;;
-        */networks/n2) echo '{"Peers":[{"Name":"a","IP":"10.0.0.1"}]}' ;;
-        */nodes) echo '[NODES]' ;;
         *=10.0.0.3) echo FAIL ;;
         *) grep -q diagnostic-port etc/docker/daemon.json && echo "${!#}" >>calls && echo OK ;;
         esac
@@ -47,6 +48,19 @@ class GossipProgramTest {
     cluster = new BootTestCluster(directory);
     machine = cluster.launch("managers", Node.Role.MANAGER, 1, Map.of()).getFirst();
     assertThat(machine.boot().status()).isZero();
+    machine.program("docker", "exec " + Machine.find("docker") + " \"$@\"");
+    networks(
+        """
+        {"Peers":[{"IP":"10.0.0.1","Name":"a"},{"IP":"10.0.0.111"}],"Ingress":true,"Id":"n2"}""");
+  }
+
+  private void networks(String second) {
+    String first = "{\"Peers\":[{\"IP\":\"10.0.0.11\"}],\"Ingress\":false,\"Id\":\"n1\"}";
+    machine.engine.documents.putAll(
+        Map.of(
+            "/networks", "[" + first + "," + second + "]",
+            "/networks/n1", first,
+            "/networks/n2", second));
   }
 
   private static String worker(String state, String address) {
@@ -55,15 +69,18 @@ class GossipProgramTest {
 
   private static String node(String role, String state, String address, String more) {
     return """
-        {"Spec":{"Labels":{"Role":"manager"},"Role":"%s","Availability":"active"},\
-        "Status":{"State":"%s","Message":"m","Addr":"%s"}%s}"""
-        .formatted(role, state, address, more);
+        {"Status":{"Addr":"%1$s","Message":"m","State":"%2$s"}%3$s,"ID":"%1$s",\
+        "Spec":{"Availability":"active","Role":"%4$s","Labels":{"Role":"manager"}}}"""
+        .formatted(address, state, more, role);
   }
 
   private List<String> calls(String... nodes) throws IOException {
     String settings = machine.file(SETTINGS);
-    String engine = ENGINE.replace("NODES", String.join(",", nodes));
-    machine.write("test", machine.file(PROGRAM).replace("keep_connected\n", engine));
+    machine.engine.documents.put("/nodes", "[" + String.join(",", nodes) + "]");
+    for (String node : nodes) {
+      machine.engine.documents.put("/nodes/" + Json.textAt(Json.parse(node), "", "ID"), node);
+    }
+    machine.write("test", machine.file(PROGRAM).replace("keep_connected\n", LOOKS));
     assertThat(machine.run("test").status()).isZero();
     assertThat(machine.file(SETTINGS)).isEqualTo(settings);
     return machine.lines("calls");
@@ -78,6 +95,13 @@ class GossipProgramTest {
                 worker("ready", "0.0.0.0")))
         .isEmpty();
     assertThat(Commands.run(machine.root, "shellcheck", PROGRAM).output()).isEmpty();
+  }
+
+  @Test
+  void callsNobodyWithoutAnIngressNetwork() throws IOException {
+    networks("{\"Id\":\"n2\"}");
+
+    assertThat(calls(worker("ready", "10.0.0.2"))).isEmpty();
   }
 
   @Test
