@@ -12,7 +12,7 @@ import java.util.Optional;
  * restart whenever a node passes.
  */
 final class FilterPipeline {
-  private static final int PASSES = -1;
+  static final int PASSES = StaticFilters.PASSES;
 
   private final SimulationState state;
   private final IndexedRequirements requirements;
@@ -47,16 +47,40 @@ final class FilterPipeline {
     return filter == PASSES ? Optional.empty() : Optional.of(SchedulerFilter.atPosition(filter));
   }
 
-  /** Returns the position of the first filter that refuses a node, or {@link #PASSES}. */
-  private int findRefusingFilter(int node) {
+  /** Sets the counts to those after a check of every node, if none of them is eligible. */
+  void countRefusals(EligibleNodes none) {
+    System.arraycopy(none.refusals(), 0, refusals, 0, refusals.length);
+    hasRefusals = true;
+  }
+
+  /** Sets the counts to those after a check of every node, from a position in the run's order. */
+  void countRefusals(int start) {
+    Arrays.fill(refusals, 0);
+    for (int i = 0; i < state.nodes.length; i++) {
+      passes(state.nodes[(start + i) % state.nodes.length]);
+    }
+  }
+
+  /**
+   * Applies only the first filters, which tasks with the same {@link EligibleNodes.Needs} share.
+   *
+   * @return the position of the first one that refuses the node, or {@link #PASSES}
+   */
+  int findSharedRefusal(int node) {
     if (!state.base.isSchedulable[node]) {
       return SchedulerFilter.READY.position();
     }
     if (requirements.hasReservation && !state.resources.hasResourcesFor(node, requirements)) {
       return SchedulerFilter.RESOURCE.position();
     }
-    if (staticRefusals[node] != StaticFilters.PASSES) {
-      return staticRefusals[node];
+    return staticRefusals[node];
+  }
+
+  /** Returns the position of the first filter that refuses a node, or {@link #PASSES}. */
+  private int findRefusingFilter(int node) {
+    int shared = findSharedRefusal(node);
+    if (shared != PASSES) {
+      return shared;
     }
     if (!state.resources.hasFreePorts(node, requirements)) {
       return SchedulerFilter.HOST_PORT.position();

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -192,7 +193,11 @@ public final class Scenario {
     List<IndexedRequirements> requirements = revisions.stream().map(index::requirements).toList();
     SimulationState state = new SimulationState(buildBase(), new SplittableRandom(0));
     Map<NodeId, TaskSpecRevision> nodes = new LinkedHashMap<>();
+    Set<Object> checked = new HashSet<>();
     for (IndexedRequirements task : requirements) {
+      if (!checked.add(filterKey(task.revision))) {
+        continue;
+      }
       FilterPipeline pipeline = new FilterPipeline(state, task);
       for (int node : state.base.presentNodes) {
         NodeId id = state.base.node(node).id();
@@ -202,6 +207,11 @@ public final class Scenario {
       }
     }
     return nodes;
+  }
+
+  /** Revisions with equal keys have the same {@link #nodesFor}. */
+  static Object filterKey(TaskSpecRevision revision) {
+    return revision.template().maxReplicas() == 0 ? revision.template() : revision;
   }
 
   /**

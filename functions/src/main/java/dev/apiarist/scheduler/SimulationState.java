@@ -1,6 +1,7 @@
 package dev.apiarist.scheduler;
 
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.TaskTemplate;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,9 +35,12 @@ final class SimulationState {
 
   private @Nullable ServiceId countedService;
   private List<Integer> countedNodes = List.of();
-  private int fewestTasks;
 
-  private int nodesWithFewestTasks;
+  /** The index of each node in {@link #nodes}; negative for a removed node. */
+  private final int[] positions;
+
+  private final List<Integer> changedPositions = new ArrayList<>();
+  private final Map<EligibleNodes.Needs, EligibleNodes> eligibleNodes = new HashMap<>();
 
   SimulationState(SimulationBase base, SplittableRandom random) {
     this.base = base;
@@ -46,6 +50,11 @@ final class SimulationState {
     this.counts = new int[base.nodeCount()];
     this.nodes = base.presentNodes.clone();
     shuffle(nodes);
+    this.positions = new int[base.nodeCount()];
+    Arrays.fill(positions, -1);
+    for (int position = 0; position < nodes.length; position++) {
+      positions[nodes[position]] = position;
+    }
   }
 
   /** Returns the numbers from 0 to {@code end - 1} in a random order. */
@@ -88,18 +97,26 @@ final class SimulationState {
     return nodes.length == 0 ? 0 : random.nextInt(nodes.length);
   }
 
-  int fewestTasks() {
-    if (nodesWithFewestTasks <= 0) {
-      fewestTasks = Integer.MAX_VALUE;
-      for (int node : nodes) {
-        int tasks = resources.activeTasks[node];
-        if (tasks <= fewestTasks) {
-          nodesWithFewestTasks = tasks == fewestTasks ? nodesWithFewestTasks + 1 : 1;
-          fewestTasks = tasks;
-        }
-      }
+  /** The result is valid until the tasks of a node change. */
+  EligibleNodes eligibleNodes(IndexedRequirements requirements) {
+    TaskTemplate template = requirements.template();
+    EligibleNodes eligible =
+        eligibleNodes.computeIfAbsent(
+            new EligibleNodes.Needs(template.reservation(), template.requirements()),
+            _ -> new EligibleNodes(this, requirements));
+    eligible.update();
+    return eligible;
+  }
+
+  /** Returns the node's index in {@link #nodes} for each change of tasks, the oldest first. */
+  List<Integer> changedPositions() {
+    return changedPositions;
+  }
+
+  private void recordChange(int node) {
+    if (positions[node] >= 0) {
+      changedPositions.add(positions[node]);
     }
-    return fewestTasks;
   }
 
   /** The task still holds its resources. */
@@ -107,13 +124,17 @@ final class SimulationState {
     resources.activeTasks[node]--;
     activeTasksPerNode(requirements)[node]--;
     countedNodes.remove(Integer.valueOf(node));
-    nodesWithFewestTasks = 0;
+    recordChange(node);
+  }
+
+  /** Frees the resources of a task that was stopped. */
+  void endTask(IndexedRequirements requirements, int node) {
+    resources.release(node, requirements);
+    recordChange(node);
   }
 
   void placeTask(IndexedRequirements requirements, int node) {
-    if (resources.activeTasks[node] == fewestTasks) {
-      nodesWithFewestTasks--;
-    }
+    recordChange(node);
     resources.addTask(node, requirements, true);
     activeNodes(requirements.revision.service()).add(node);
     if (requirements.revision.service().equals(countedService)) {

@@ -61,55 +61,56 @@ final class TaskGroupScheduler {
       bestNodes[leaf.leaf] = new NodeHeap(Math.min(remaining, leaf.nodeCount), this::isBetter);
     }
     int start = state.pickStart();
-    consider(state.nodes, start, state.nodes.length);
-    consider(state.nodes, 0, start);
-  }
-
-  private void consider(int[] nodes, int from, int to) {
-    if (tree.root.isLeaf() && failures.length == 0) {
-      considerByTaskCount(nodes, from, to);
+    if (tree.root.isLeaf() && failures.length == 0 && requirements.mounts.isEmpty()) {
+      pickByTaskCount(start);
       return;
     }
-    for (int at = from; at < to; at++) {
-      consider(nodes[at]);
+    for (int at = start; at < state.nodes.length; at++) {
+      consider(state.nodes[at]);
+    }
+    for (int at = 0; at < start; at++) {
+      consider(state.nodes[at]);
     }
   }
 
   /**
-   * A fast path for {@link #consider(int)} when only the number of tasks matters. Simulations of
-   * large swarms spend most of their time here.
+   * Has the same result as {@link #consider} for every node, when only the number of tasks matters.
+   * It visits only eligible nodes, and stops when no other node can be better.
    */
-  private void considerByTaskCount(int[] nodes, int from, int to) {
-    int[] total = state.resources.activeTasks;
-    int at = from;
-    for (; at < to && !bestNodes[0].isFull(); at++) {
-      if (pipeline.passes(nodes[at])) {
-        bestNodes[0].add(nodes[at]);
-      }
+  private void pickByTaskCount(int start) {
+    EligibleNodes eligible = state.eligibleNodes(requirements);
+    if (eligible.isEmpty()) {
+      pipeline.countRefusals(eligible);
+      return;
     }
-    while (at < to) {
-      int worst = bestNodes[0].worst();
-      int tasks = activeTasks[worst];
-      int all = total[worst];
-      if (tasks == 0 && all == state.fewestTasks()) {
-        return; // No other node is better.
-      }
-      while (at < to
-          && (activeTasks[nodes[at]] > tasks
-              || (activeTasks[nodes[at]] == tasks && total[nodes[at]] >= all))) {
-        at++;
-      }
-      if (at < to && pipeline.passes(nodes[at])) {
-        bestNodes[0].replaceWorst(nodes[at]);
-      }
-      at++;
+    considerByTaskCount(eligible, start, state.nodes.length);
+    considerByTaskCount(eligible, 0, start);
+    if (bestNodes[0].nodeCount() < remaining) {
+      // Only now can a task stay pending. Its message also counts the nodes that were skipped.
+      pipeline.countRefusals(start);
     }
+  }
+
+  private void considerByTaskCount(EligibleNodes eligible, int from, int to) {
+    NodeHeap heap = bestNodes[0];
+    int at = eligible.next(from);
+    while (at < to && !(heap.isFull() && isAmongBest(heap.worst(), eligible))) {
+      offer(state.nodes[at], heap);
+      at = eligible.next(at + 1);
+    }
+  }
+
+  private boolean isAmongBest(int node, EligibleNodes eligible) {
+    return activeTasks[node] == 0 && state.resources.activeTasks[node] == eligible.fewestTasks();
   }
 
   private void consider(int node) {
     int leaf = tree.leafOf[node];
     tasksPerLeaf[leaf] += activeTasks[node];
-    NodeHeap heap = bestNodes[leaf];
+    offer(node, bestNodes[leaf]);
+  }
+
+  private void offer(int node, NodeHeap heap) {
     if (!heap.isFull()) {
       if (pipeline.passes(node)) {
         heap.add(node);

@@ -77,7 +77,7 @@ final class UpdateRun {
     if (startsFirst) {
       state.stopTask(task, node);
     }
-    state.resources.release(node, task);
+    state.endTask(task, node);
     return hasNode || (!startsFirst && place(task, placed));
   }
 

@@ -24,10 +24,17 @@ final class RandomSwarm {
   private static final List<String> ZONES = List.of("a", "b", "c");
 
   private final Random random;
+  private final List<TaskTemplate.SpreadPreference> usualPreferences;
   private final SchedulerTestCluster cluster = new SchedulerTestCluster();
 
   RandomSwarm(long seed) {
-    random = new Random(seed);
+    this(seed, List.of());
+  }
+
+  /** Gives these preferences to the services that would have none. */
+  RandomSwarm(long seed, List<TaskTemplate.SpreadPreference> usualPreferences) {
+    this.random = new Random(seed);
+    this.usualPreferences = usualPreferences;
   }
 
   SchedulerTestCluster make() {
@@ -84,7 +91,7 @@ final class RandomSwarm {
         random.nextInt(4) == 0 ? 1 + random.nextInt(3) : 0,
         random.nextInt(3) == 0
             ? List.of(new TaskTemplate.SpreadPreference(false, "zone"))
-            : List.of(),
+            : usualPreferences,
         List.of(),
         List.of());
   }
