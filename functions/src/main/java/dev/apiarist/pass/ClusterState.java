@@ -6,7 +6,6 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.Activity;
@@ -92,7 +91,6 @@ public final class ClusterState {
   private @Nullable Map<NodeId, List<UnfinishedWork>> work;
   private @Nullable List<Service> services;
   private @Nullable Map<String, Instant> stackLocks;
-  private @Nullable Map<ServiceId, List<Task>> tasksByService;
   private @Nullable ClusterSnapshot takeoverSnapshot;
   private Duration readDuration = Duration.ZERO;
   private Map<String, Long> pendingTasks = Map.of();
@@ -509,10 +507,7 @@ public final class ClusterState {
   }
 
   public List<Task> tasksOf(Service service) {
-    if (tasksByService == null) {
-      tasksByService = tasks().stream().collect(Collectors.groupingBy(Task::service));
-    }
-    return tasksByService.getOrDefault(service.id(), List.of());
+    return swarmState().tasksOf(service.id());
   }
 
   public boolean isMember(InstanceId instance) {

@@ -1,7 +1,6 @@
 package dev.apiarist.scheduler;
 
 import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Predicts whether a write to a node could stop a task that would not come back.
@@ -29,16 +27,11 @@ public final class NodeRecheck {
   private static final Duration TIME_TO_START = Duration.ofMinutes(5);
 
   private final SwarmState swarm;
-  private final Map<NodeId, List<Task>> tasks;
   private final List<Service> updating;
   private final List<Service> stalled;
 
   public NodeRecheck(SwarmState swarm) {
     this.swarm = swarm;
-    this.tasks =
-        swarm.tasks().stream()
-            .filter(task -> task.isActive() && task.node().isPresent())
-            .collect(Collectors.groupingBy(task -> task.node().orElseThrow()));
     this.updating = swarm.services().stream().filter(Service::isUpdating).toList();
     this.stalled = updating.stream().filter(this::isStalled).toList();
   }
@@ -96,7 +89,7 @@ public final class NodeRecheck {
   }
 
   private List<Task> tasksOn(Node node) {
-    return tasks.getOrDefault(node.id(), List.of());
+    return swarm.tasksOn(node.id()).stream().filter(Task::isActive).toList();
   }
 
   /**
@@ -124,7 +117,10 @@ public final class NodeRecheck {
 
   /** An update that waits for a task never pauses, and that task may never run. */
   private boolean isStalled(Service service) {
-    List<Task> updated = swarm.only(it -> it.revision().equals(service.currentRevision())).tasks();
+    List<Task> updated =
+        swarm.tasksOf(service.id()).stream()
+            .filter(it -> it.revision().equals(service.currentRevision()))
+            .toList();
     return service.updateStatus() == Service.UpdateStatus.PAUSED
         || updated.stream().noneMatch(Task::isRunning)
         || updated.stream().anyMatch(it -> it.isActive() && it.hasNoSuitableNode());

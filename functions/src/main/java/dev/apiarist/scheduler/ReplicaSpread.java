@@ -3,16 +3,16 @@ package dev.apiarist.scheduler;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskSpecRevision;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,30 +22,38 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaSpread {
   private final SwarmState swarm;
   private final Instant now;
-  private final Map<NodeId, String> zones = new HashMap<>();
-  private final Map<ServiceId, List<Task>> running;
+  private final Places nodePlaces = new Places(NodeId::value);
+  private final Places zonePlaces = new Places(this::zoneOf);
   private @Nullable Scenario scenario;
+
+  /**
+   * Nodes or zones.
+   *
+   * @param withRoom the first node with room in up to two places, by {@link Scenario#filterKey}
+   */
+  private record Places(Function<NodeId, String> of, Map<Object, List<NodeId>> withRoom) {
+    Places(Function<NodeId, String> of) {
+      this(of, new HashMap<>());
+    }
+  }
 
   public ReplicaSpread(SwarmState swarm, Instant now) {
     this.swarm = swarm;
     this.now = now;
-    this.running =
-        swarm.tasks().stream()
-            .filter(Task::isRunning)
-            .collect(Collectors.groupingBy(Task::service));
-    for (Node node : swarm.nodes()) {
-      zones.put(node.id(), node.zone());
-    }
   }
 
   /** Returns another node with room, if all replicas share a node. */
   public Optional<NodeId> roomOnOtherNode(Service service) {
-    return roomElsewhere(service, NodeId::value);
+    return roomElsewhere(service, nodePlaces);
   }
 
   /** Returns a node with room in another zone, if all replicas share a zone. */
   public Optional<NodeId> roomInOtherZone(Service service) {
-    return roomElsewhere(service, node -> zones.getOrDefault(node, ""));
+    return roomElsewhere(service, zonePlaces);
+  }
+
+  private String zoneOf(NodeId node) {
+    return swarm.node(node).map(Node::zone).orElse("");
   }
 
   /** Whether there are several tasks, and all have the same node. */
@@ -62,18 +70,32 @@ public final class ReplicaSpread {
         : Optional.empty();
   }
 
-  private Optional<NodeId> roomElsewhere(Service service, Function<NodeId, String> place) {
-    List<Task> tasks = running.getOrDefault(service.id(), List.of());
-    Optional<String> shared = sharedPlace(tasks, place);
+  private Optional<NodeId> roomElsewhere(Service service, Places places) {
+    List<Task> tasks = swarm.tasksOf(service.id()).stream().filter(Task::isRunning).toList();
+    Optional<String> shared = sharedPlace(tasks, places.of);
     if (shared.isEmpty() || !couldSpread(service, tasks.size())) {
       return Optional.empty();
     }
+    TaskSpecRevision revision = service.currentRevision();
+    return places
+        .withRoom
+        .computeIfAbsent(Scenario.filterKey(revision), _ -> roomInTwoPlaces(revision, places))
+        .stream()
+        .filter(node -> !places.of.apply(node).equals(shared.get()))
+        .findFirst();
+  }
+
+  /** Two are enough, because the replicas share at most one of them. */
+  private List<NodeId> roomInTwoPlaces(TaskSpecRevision revision, Places places) {
     if (scenario == null) {
       scenario = Scenario.of(swarm, now).withoutPendingTasks();
     }
-    return scenario.nodesFor(List.of(service.currentRevision())).keySet().stream()
-        .filter(node -> !place.apply(node).isEmpty() && !place.apply(node).equals(shared.get()))
-        .findFirst();
+    Map<String, NodeId> first = new LinkedHashMap<>();
+    for (NodeId node : scenario.nodesFor(List.of(revision)).keySet()) {
+      first.putIfAbsent(places.of.apply(node), node);
+    }
+    first.remove("");
+    return first.values().stream().limit(2).toList();
   }
 
   private static boolean couldSpread(Service service, int tasks) {

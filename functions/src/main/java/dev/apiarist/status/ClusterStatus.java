@@ -1,7 +1,5 @@
 package dev.apiarist.status;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.autoscaling.ConfirmedPlan;
 import dev.apiarist.autoscaling.plan.CapacityPlan;
@@ -121,11 +119,10 @@ public record ClusterStatus(
    * others has done its work, or sleeps, unless it is a problem.
    */
   public Set<ServiceId> incomplete() {
-    Map<ServiceId, List<Task>> tasks = swarm.tasks().stream().collect(groupingBy(Task::service));
     return swarm.services().stream()
         .filter(
             service -> {
-              List<Task> own = tasks.getOrDefault(service.id(), List.of());
+              List<Task> own = swarm.tasksOf(service.id());
               return own.stream().filter(Task::isRunning).count()
                       < IncompleteServices.countDesired(service, own)
                   && (own.stream()
@@ -144,8 +141,7 @@ public record ClusterStatus(
     return (service.isJob() || service.replicas().orElse(0) > 0)
         && service.mayFinish()
         && !service.isScheduled()
-        && swarm.tasks().stream()
-            .filter(task -> task.service().equals(service.id()))
+        && swarm.tasksOf(service.id()).stream()
             .noneMatch(task -> task.isActive() && !task.hasEnded())
         && !hasProblemWithTasks(service);
   }

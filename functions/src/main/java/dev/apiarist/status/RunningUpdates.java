@@ -45,8 +45,7 @@ public record RunningUpdates(
         .sorted(Comparator.comparing(Service::name))
         .map(
             service -> {
-              List<Task> tasks =
-                  swarm.tasks().stream().filter(it -> it.service().equals(service.id())).toList();
+              List<Task> tasks = swarm.tasksOf(service.id());
               ServiceUpdate seen = ServiceUpdate.of(service, tasks, now);
               return memory
                   .map(it -> UpdateRecorder.complete(service, seen, it))

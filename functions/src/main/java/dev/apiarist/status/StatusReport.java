@@ -286,25 +286,19 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
         "at", rollback.at().truncatedTo(ChronoUnit.SECONDS).toString());
   }
 
-  private static long running(Service service, List<Task> tasks) {
-    return tasks.stream()
-        .filter(task -> task.service().equals(service.id()))
-        .filter(Task::isAtWork)
-        .count();
-  }
-
   private Map<String, @Nullable Object> service(
       Service service, boolean incomplete, ClusterStatus cluster, Instant now) {
+    List<Task> tasks = cluster.swarm().tasksOf(service.id());
     Map<String, @Nullable Object> shown =
         Json.object(
             "service", service.name(),
             "mode", service.mode().name().toLowerCase(Locale.ROOT),
-            "running", running(service, cluster.swarm().tasks()),
+            "running", tasks.stream().filter(Task::isAtWork).count(),
             "desired", service.replicas().isPresent() ? service.replicas().getAsInt() : null,
             "incomplete", incomplete,
             "finished", cluster.hasFinished(service));
-    cluster.swarm().tasks().stream()
-        .filter(task -> service.maySleep() && !incomplete && task.service().equals(service.id()))
+    tasks.stream()
+        .filter(_ -> service.maySleep() && !incomplete)
         .flatMap(task -> task.wakesAt().stream())
         .min(Instant::compareTo)
         .or(() -> CronLabel.read(service).flatMap(it -> it.after(now).findFirst()))

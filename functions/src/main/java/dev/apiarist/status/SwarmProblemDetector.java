@@ -58,7 +58,7 @@ record SwarmProblemDetector(
   }
 
   Optional<Node> node(NodeId id) {
-    return state().nodes().stream().filter(node -> node.id().equals(id)).findFirst();
+    return state().node(id);
   }
 
   void add(String subject, String what, String action) {

@@ -40,7 +40,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -677,19 +676,27 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
 
   private static <T> Object rewrite(Object value, Class<T> type, UnaryOperator<T> change) {
     return switch (value) {
-      case List<?> list -> list.stream().map(it -> rewrite(it, type, change)).toList();
+      case List<?> list -> rewriteAll(list, type, change);
       case Optional<?> optional -> optional.map(it -> rewrite(it, type, change));
-      case SwarmState state -> copy(state, (_, part) -> rewrite(part, type, change));
+      case SwarmState state ->
+          new SwarmState(
+              rewriteAll(state.nodes(), type, change),
+              rewriteAll(state.services(), type, change),
+              rewriteAll(state.tasks(), type, change),
+              rewriteAll(state.volumes(), type, change),
+              state.unreadable(),
+              rewriteAll(state.networks(), type, change));
       default -> type.isInstance(value) ? change.apply(type.cast(value)) : value;
     };
   }
 
-  private static <T extends Record> T with(T record, String component, Object value) {
-    return copy(record, (name, old) -> name.equals(component) ? value : old);
+  @SuppressWarnings("unchecked") // A change keeps the type.
+  private static <E, T> List<E> rewriteAll(List<E> list, Class<T> type, UnaryOperator<T> change) {
+    return list.stream().map(it -> (E) rewrite(it, type, change)).toList();
   }
 
   /** Copies any record, so that the bugs need no change when it gets another component. */
-  private static <T extends Record> T copy(T record, BiFunction<String, Object, Object> change) {
+  private static <T extends Record> T with(T record, String name, Object value) {
     @SuppressWarnings("unchecked") // Records are final.
     Class<T> type = (Class<T>) record.getClass();
     try {
@@ -697,7 +704,8 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
       List<Object> values = new ArrayList<>();
       for (RecordComponent component : type.getRecordComponents()) {
         types.add(component.getType());
-        values.add(change.apply(component.getName(), component.getAccessor().invoke(record)));
+        values.add(
+            component.getName().equals(name) ? value : component.getAccessor().invoke(record));
       }
       return type.getConstructor(types.toArray(Class<?>[]::new)).newInstance(values.toArray());
     } catch (ReflectiveOperationException failed) {

@@ -53,9 +53,9 @@ final class Releases {
             .tasks()
             .filter(it -> it.holdsResources() && it.isActive() && !it.isAsleep())
             .collect(Collectors.groupingBy(Task::service));
+    Map<String, JsonValue> updates = reports.status.index("updates", "service");
     return reports.services.values().stream()
-        .filter(
-            it -> !it.isUpdating() && !reports.status.find("updates", "service", it.name()).has())
+        .filter(it -> !it.isUpdating() && !updates.containsKey(it.name()))
         .flatMap(it -> start(it, tasks.getOrDefault(it.id(), List.of()), reports.now).stream());
   }
 

@@ -3,6 +3,7 @@ package dev.apiarist.cli.view;
 import static dev.apiarist.cli.view.Format.or;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 
 import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.plan.CapacityPlanJson;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,8 @@ public final class Reports {
   private final Map<String, Group> groups = new LinkedHashMap<>();
 
   private final JsonValue json;
+  private final Map<String, JsonValue> statusOfService;
+  private final Set<String> pendingServices;
   private final Map<String, List<Task>> tasksOfNode;
 
   private Reports(JsonValue json, Optional<ClusterSnapshot> snapshot, String failure) {
@@ -78,6 +82,7 @@ public final class Reports {
     status = json.at("status");
     plan = json.at("plan", "plan");
     statusOfNode = status.index("nodes", "node");
+    statusOfService = status.index("services", "service");
     refusalOfNode = plan.index("refused", "node");
     // A saved snapshot has no status.
     use = status.has("use") ? status.at("use") : json.at("use");
@@ -97,6 +102,7 @@ public final class Reports {
         tasks()
             .filter(Task::holdsResources)
             .collect(groupingBy(it -> it.node().orElseThrow().value()));
+    pendingServices = plan.each("pending").map(it -> service(it.text("service"))).collect(toSet());
     names = names();
   }
 
@@ -239,8 +245,12 @@ public final class Reports {
     return or(known == null ? inspect("services", id).text("Spec", "Name") : known.name(), id);
   }
 
+  JsonValue statusOfService(String name) {
+    return statusOfService.getOrDefault(name, JsonValue.NONE);
+  }
+
   boolean isPending(String service) {
-    return plan.each("pending").anyMatch(it -> service(it.text("service")).equals(service));
+    return pendingServices.contains(service);
   }
 
   /** Returns the pools of the snapshot that are worth showing. */
@@ -289,7 +299,7 @@ public final class Reports {
   }
 
   boolean isService(String name) {
-    return status.find("services", "service", name).has()
+    return statusOfService(name).has()
         || services.values().stream().anyMatch(it -> it.name().equals(name));
   }
 

@@ -78,7 +78,7 @@ record ServiceView(
   /** Without a snapshot, only the status knows the service. */
   private static ServiceView read(
       Reports reports, String name, Optional<Service> service, Map<ServiceId, List<Task>> all) {
-    JsonValue status = reports.status.find("services", "service", name);
+    JsonValue status = reports.statusOfService(name);
     List<Task> history = service.map(it -> all.get(it.id())).orElse(List.of());
     List<Task> active =
         history.stream().filter(it -> it.holdsResources() && it.isActive()).toList();

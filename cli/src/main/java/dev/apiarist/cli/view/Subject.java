@@ -176,7 +176,7 @@ public record Subject(
     for (ServiceView it : cluster.services) {
       if (isInStack(it.name(), name) && !copies.contains(it.name())) {
         services.add(new Member(it.name(), it.name(), 0, ""));
-        JsonValue status = cluster.reports.status.find("services", "service", it.name());
+        JsonValue status = cluster.reports.statusOfService(it.name());
         String why = status.text("scaling");
         says.add(
             new Note(

@@ -152,8 +152,7 @@ public final class LeavingNodes {
    * after its creation, it may only wait for the room of a task that is stopping.
    */
   public static boolean mayBeStuck(Task task, SwarmState swarm, Instant at) {
-    return swarm.services().stream()
-        .filter(it -> it.id().equals(task.service()))
+    return swarm.service(task.service()).stream()
         .filter(
             it ->
                 it.updateStatus() != Service.UpdateStatus.IN_PROGRESS

@@ -58,10 +58,7 @@ public record NodeObstacles(PlanningContext context, TaskSpecRevision revision) 
     if (!keepsData()) {
       return false;
     }
-    List<Task> tasks =
-        context.observed.tasks().stream()
-            .filter(task -> task.service().equals(revision.service()))
-            .toList();
+    List<Task> tasks = context.observed.tasksOf(revision.service());
     Set<Long> pending =
         tasks.stream().filter(Task::isPending).map(Task::slot).collect(Collectors.toSet());
     return tasks.stream()

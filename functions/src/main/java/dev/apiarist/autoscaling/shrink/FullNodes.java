@@ -10,7 +10,6 @@ import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.settings.UsePolicy;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -73,9 +72,7 @@ public final class FullNodes {
   }
 
   private static List<Task> tasksOn(SwarmState swarm, Node node) {
-    return swarm.tasks().stream()
-        .filter(it -> it.isActive() && !it.hasEnded() && it.node().equals(Optional.of(node.id())))
-        .toList();
+    return swarm.tasksOn(node.id()).stream().filter(it -> it.isActive() && !it.hasEnded()).toList();
   }
 
   /** Saving a node is not worth a service's data, or a task that stays down. */

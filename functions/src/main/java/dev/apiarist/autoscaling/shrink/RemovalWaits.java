@@ -7,6 +7,7 @@ import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.change.Activity;
 import dev.apiarist.cluster.change.FinishingTasks;
@@ -183,8 +184,8 @@ final class RemovalWaits {
   private boolean changesNeeds(Service service) {
     TaskTemplate next = service.currentRevision().template();
     return !service.isGlobal()
-        && context.swarm.tasks().stream()
-            .filter(it -> it.isDesired() && it.service().equals(service.id()))
+        && context.swarm.tasksOf(service.id()).stream()
+            .filter(Task::isDesired)
             .map(it -> it.revision().template())
             .anyMatch(
                 it ->

@@ -27,8 +27,7 @@ public record FinishingTasks(SwarmState swarm, Instant now) {
     if (service.mode() != Service.Mode.REPLICATED || !service.currentRevision().stopsSlowly()) {
       return Optional.empty();
     }
-    List<Task> tasks =
-        swarm.tasks().stream().filter(it -> it.service().equals(service.id())).toList();
+    List<Task> tasks = swarm.tasksOf(service.id());
     Set<Long> slotsInUse =
         tasks.stream().filter(Task::isActive).map(Task::slot).collect(Collectors.toSet());
     return tasks.stream()
@@ -46,7 +45,6 @@ public record FinishingTasks(SwarmState swarm, Instant now) {
   }
 
   private boolean isOnLiveNode(Task task) {
-    return swarm.nodes().stream()
-        .anyMatch(it -> it.state() != Node.State.DOWN && task.node().equals(Optional.of(it.id())));
+    return task.node().flatMap(swarm::node).filter(it -> it.state() != Node.State.DOWN).isPresent();
   }
 }

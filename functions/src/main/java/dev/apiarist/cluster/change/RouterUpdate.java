@@ -45,7 +45,7 @@ public final class RouterUpdate {
 
   private static boolean hasLateTask(Service router, SwarmState swarm) {
     List<Task> outdated = outdatedTasksOf(router, swarm);
-    return tasksOf(router, swarm).stream().anyMatch(it -> it.isDesired() && !it.isRunning())
+    return swarm.tasksOf(router.id()).stream().anyMatch(it -> it.isDesired() && !it.isRunning())
         || swarm.nodes().stream()
             .anyMatch(it -> LastRouter.awaitsActivation(it) && runsOneOf(it, outdated));
   }
@@ -53,7 +53,7 @@ public final class RouterUpdate {
   /** Returns why the removal of a node must not begin yet. */
   public static Optional<String> whyKeep(Node node, SwarmState swarm, Instant now) {
     return unfinished(swarm, now)
-        .filter(it -> node.isReady() && affects(node, tasksOf(it, swarm)))
+        .filter(it -> node.isReady() && affects(node, swarm.tasksOf(it.id())))
         .findFirst()
         .map(it -> it.name() + " is being updated");
   }
@@ -81,12 +81,8 @@ public final class RouterUpdate {
             .anyMatch(it -> it.isActive() && it.node().equals(Optional.of(leaving.id())));
   }
 
-  private static List<Task> tasksOf(Service router, SwarmState swarm) {
-    return swarm.tasks().stream().filter(it -> it.service().equals(router.id())).toList();
-  }
-
   private static List<Task> outdatedTasksOf(Service router, SwarmState swarm) {
-    return tasksOf(router, swarm).stream()
+    return swarm.tasksOf(router.id()).stream()
         .filter(it -> it.isActive() && !it.revision().equals(router.currentRevision()))
         .toList();
   }

@@ -69,11 +69,7 @@ public record UnfinishedWork(Task task, String service, Instant until) {
   }
 
   private static String name(ServiceId id, SwarmState swarm) {
-    return swarm.services().stream()
-        .filter(it -> it.id().equals(id))
-        .map(Service::name)
-        .findFirst()
-        .orElse(id.value());
+    return swarm.service(id).map(Service::name).orElse(id.value());
   }
 
   /** Whether the task is stopping, and may need more than a moment for that. */

@@ -163,8 +163,8 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
 
   private static List<Service> servicesOn(ClusterState state, Node node) {
     List<ServiceId> ids =
-        state.tasks().stream()
-            .filter(it -> it.isDesired() && it.node().equals(Optional.of(node.id())))
+        state.swarmState().tasksOn(node.id()).stream()
+            .filter(Task::isDesired)
             .map(Task::service)
             .toList();
     return state.services().stream().filter(it -> ids.contains(it.id())).toList();
