@@ -8,10 +8,11 @@ import dev.apiarist.cluster.group.ScheduledEvent;
 import dev.apiarist.pass.ScheduledEvents;
 import dev.apiarist.store.ControllerMemory;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -23,38 +24,67 @@ import java.util.stream.Collectors;
  * template is. So the script's version comes from the node. An instance without a node is not out
  * of date because of its script.
  *
- * @param oldScripts the instances whose node script is too old
- * @param unprotected the instances with any earlier node script
- * @param unmeasured the instances that lack the program
+ * @param outdatedScripts what the node script of each such instance lacks
  * @param events the instances that AWS is going to replace
  */
 public record OutOfDateNodes(
-    Set<InstanceId> oldScripts,
-    Set<InstanceId> unprotected,
-    Set<InstanceId> unmeasured,
-    Map<InstanceId, ScheduledEvent> events) {
+    Map<InstanceId, String> outdatedScripts, Map<InstanceId, ScheduledEvent> events) {
   /**
    * The version of the node script. Raise it only for a change that running nodes need, because the
-   * next upgrade replaces them all. Nodes without the label have version 1: their volume driver
-   * cannot format encrypted volumes, and their firewall ignores {@code swarm.dataPort}. Version 2
-   * lacks what docs/bootstrap.md describes.
+   * next upgrade replaces them all. {@link #whyOutdated} says what each earlier version lacks.
    */
-  public static final int SCRIPT_VERSION = 3;
+  public static final int SCRIPT_VERSION = 4;
 
   /** The oldest version with which all features of the functions work. */
   private static final int OLDEST_SUFFICIENT_VERSION = 2;
 
   /** Compares launch templates only. */
-  public static final OutOfDateNodes BY_TEMPLATE =
-      new OutOfDateNodes(Set.of(), Set.of(), Set.of(), Map.of());
+  public static final OutOfDateNodes BY_TEMPLATE = new OutOfDateNodes(Map.of(), Map.of());
 
   public static OutOfDateNodes of(List<Node> nodes, boolean measuresUsage) {
-    return new OutOfDateNodes(
-        withOldScripts(nodes),
-        instances(nodes, node -> node.scriptVersion() < SCRIPT_VERSION),
-        instances(
-            nodes, node -> measuresUsage && !node.engineLabels().containsKey(LabelKeys.USAGE)),
-        Map.of());
+    Map<InstanceId, String> reasons = new HashMap<>();
+    for (Node node : nodes) {
+      boundInstance(node)
+          .ifPresent(id -> whyOutdated(node, measuresUsage).ifPresent(why -> reasons.put(id, why)));
+    }
+    return new OutOfDateNodes(reasons, Map.of());
+  }
+
+  /**
+   * Returns the most important thing that a node's script lacks. Nodes without the label have
+   * version 1: their volume driver cannot format encrypted volumes, and their firewall ignores
+   * {@code swarm.dataPort}. Apiarist 0.5 and 0.6 both label their nodes with version 3.
+   */
+  private static Optional<String> whyOutdated(Node node, boolean measuresUsage) {
+    int version = node.scriptVersion();
+    if (version < OLDEST_SUFFICIENT_VERSION) {
+      return Optional.of("the node script is too old for this version of Apiarist");
+    }
+    if (version == 2) {
+      return Optional.of(
+          "new nodes get grace periods at a reboot, higher kernel limits and protection from a"
+              + " full disk, and workers by default a memory reserve");
+    }
+    if (measuresUsage && !node.engineLabels().containsKey(LabelKeys.USAGE)) {
+      return Optional.of("the node lacks the program that reports its use");
+    }
+    if (version == 3) {
+      return Optional.of(whyVersion3IsOutdated(node, measuresUsage));
+    }
+    return Optional.empty();
+  }
+
+  /** Names only what applies to the node's role, and to the cluster's settings. */
+  private static String whyVersion3IsOutdated(Node node, boolean measuresUsage) {
+    List<String> facts = new ArrayList<>(List.of("the node script is from Apiarist 0.5 or 0.6"));
+    if (measuresUsage) {
+      facts.add("new nodes wake the controller within seconds when a scaled service's load rises");
+      facts.add("nodes of 0.5 do not report how full block volumes are");
+    }
+    if (node.role() == Node.Role.MANAGER) {
+      facts.add("managers of 0.5 do not reconnect the gossip");
+    }
+    return String.join("; ", facts);
   }
 
   /**
@@ -62,19 +92,18 @@ public record OutOfDateNodes(
    * autoUpgrade} only permits applying a deployment.
    */
   public OutOfDateNodes withScheduledEvents(ControllerMemory memory) {
-    return new OutOfDateNodes(
-        oldScripts, unprotected, unmeasured, new ScheduledEvents(memory).all());
+    return new OutOfDateNodes(outdatedScripts, new ScheduledEvents(memory).all());
   }
 
   public static Set<InstanceId> withOldScripts(List<Node> nodes) {
-    return instances(nodes, node -> node.scriptVersion() < OLDEST_SUFFICIENT_VERSION);
+    return nodes.stream()
+        .filter(node -> node.scriptVersion() < OLDEST_SUFFICIENT_VERSION)
+        .flatMap(node -> boundInstance(node).stream())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
-  private static Set<InstanceId> instances(List<Node> nodes, Predicate<Node> filter) {
-    return nodes.stream()
-        .filter(filter)
-        .flatMap(node -> node.claimedInstance().filter(node::isBoundTo).stream())
-        .collect(Collectors.toUnmodifiableSet());
+  private static Optional<InstanceId> boundInstance(Node node) {
+    return node.claimedInstance().filter(node::isBoundTo);
   }
 
   public boolean contains(Group.Member member) {
@@ -87,15 +116,7 @@ public record OutOfDateNodes(
     if (member.isOutOfDate()) {
       reasons.add("new nodes get another launch template, for example with a newer image");
     }
-    if (oldScripts.contains(member.instance())) {
-      reasons.add("the node script is too old for this version of Apiarist");
-    } else if (unprotected.contains(member.instance())) {
-      reasons.add(
-          "new nodes get grace periods at a reboot, higher kernel limits and protection from a"
-              + " full disk, and workers by default a memory reserve");
-    } else if (unmeasured.contains(member.instance())) {
-      reasons.add("the node lacks the program that reports its use");
-    }
+    Optional.ofNullable(outdatedScripts.get(member.instance())).ifPresent(reasons::add);
     ScheduledEvent event = events.get(member.instance());
     if (event != null) {
       reasons.add(event.describe());

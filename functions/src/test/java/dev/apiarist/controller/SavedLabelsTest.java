@@ -191,8 +191,13 @@ class SavedLabelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V3, 2", "V4, 2", "V5, 3", "V6, 3"})
-    void ofAnEngineThatReportsItsUse(SavedFormats version, String script) {
+    @CsvSource({
+      "V3, 2, grace periods",
+      "V4, 2, grace periods",
+      "V5, 3, how full block volumes are",
+      "V6, 3, wake the controller"
+    })
+    void ofAnEngineThatReportsItsUse(SavedFormats version, String script, String reason) {
       Map<String, String> saved =
           Json.textsAt(version.json("engine-labels.json")).stream()
               .map(label -> label.split("=", 2))
@@ -206,7 +211,10 @@ class SavedLabelsTest {
       Node node = cluster.swarm.node(new NodeId("n1"));
 
       assertThat(node.instance()).contains(new InstanceId("i-000000000000001a1"));
-      assertThat(OutOfDateNodes.of(List.of(node), true).unmeasured()).isEmpty();
+      assertThat(OutOfDateNodes.of(List.of(node), true).outdatedScripts().values())
+          .singleElement()
+          .asString()
+          .contains(reason);
       assertThat(saved).containsEntry(LabelKeys.NODE_SCRIPT, script);
     }
   }

@@ -103,6 +103,14 @@ record Account(AwsAccess aws, Consumer<Finding> warnings) {
         });
   }
 
+  /** Returns the version of an existing stack's node script; 0 for a stack of 0.6 or earlier. */
+  Optional<Integer> nodeScriptVersion(String cluster) {
+    return read(
+        "whether the nodes become out of date",
+        () ->
+            Integer.parseInt(aws.stack(cluster).outputs().getOrDefault("NodeScriptVersion", "0")));
+  }
+
   /** Returns how many concurrent Lambda runs no function has reserved. */
   Optional<Long> unreservedConcurrency() {
     return read("the account's Lambda concurrency", new AccountLimits(aws)::unreservedConcurrency);

@@ -222,6 +222,9 @@ public final class CdkCommand implements Callable<Integer> {
       IntSupplier command) {
     String cluster = file.config().cluster().value();
     boolean isCreation = deployed.stream().noneMatch(it -> it.is("AWS::Logs::LogGroup", ""));
+    if (!isCreation) {
+      NewNodeScript.warning(file.config(), account).ifPresent(this::say);
+    }
     // The CDK's bar redraws its last lines, and would erase others.
     Consumer<String> progress =
         arguments.value("--progress").orElse("").equals("bar") ? _ -> {} : this::say;

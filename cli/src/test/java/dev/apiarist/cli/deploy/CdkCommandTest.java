@@ -9,6 +9,7 @@ import dev.apiarist.infra.ApiaristApp;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.cloudformation.CloudAssembly;
+import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -320,6 +321,61 @@ class CdkCommandTest {
 
     assertThat(started).hasSize(1);
     assertThat(started.getFirst()).endsWith("--out", "o", "--artifact", "a.zip");
+  }
+
+  @Nested
+  class ANewNodeScript {
+    private String beforeTheCdk = "";
+
+    private void deployOver(String output, String value, String autoUpgrade) throws Exception {
+      account.add("AWS::Logs::LogGroup", "Logs", "logs", "CREATE_COMPLETE");
+      account.server.answer(
+          "DescribeStacks",
+          """
+          {"Stacks": [{"Outputs": [{"OutputKey": "%s", "OutputValue": "%s"}]}]}"""
+              .formatted(output, value));
+      deploy(autoUpgrade);
+    }
+
+    private void deploy(String autoUpgrade) throws Exception {
+      Files.writeString(
+          Path.of(config),
+          BEES.replace("groups:", "capacity: {autoUpgrade: %s}, groups:".formatted(autoUpgrade)));
+      cdkCommand =
+          () -> {
+            beforeTheCdk = errors.toString();
+            return 0;
+          };
+      assertThat(run("eu-west-1", "deploy", "--config", config, "--skip-preflight")).isZero();
+    }
+
+    @Test
+    void isAnnouncedBeforeAnAutomaticUpgradeReplacesEveryNode() throws Exception {
+      deployOver("Version", "0.6.0", "on");
+
+      assertThat(beforeTheCdk).contains("will replace every node", "capacity.autoUpgrade: off");
+    }
+
+    @Test
+    void needsACommandWithoutAutomaticUpgrades() throws Exception {
+      deployOver("Version", "0.6.0", "off");
+
+      assertThat(beforeTheCdk).contains("./apiarist upgrade bees").doesNotContain("will replace");
+    }
+
+    @Test
+    void isNotAnnouncedAgain() throws Exception {
+      deployOver("NodeScriptVersion", "" + OutOfDateNodes.SCRIPT_VERSION, "on");
+
+      assertThat(errors.toString()).doesNotContain("out of date");
+    }
+
+    @Test
+    void doesNotConcernANewCluster() throws Exception {
+      deploy("on");
+
+      assertThat(errors.toString()).doesNotContain("out of date");
+    }
   }
 
   @Nested

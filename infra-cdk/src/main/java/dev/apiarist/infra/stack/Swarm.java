@@ -7,6 +7,7 @@ import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.infra.config.IngressConfig;
 import dev.apiarist.infra.config.MachineImage.Pipeline;
+import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.settings.Section;
 import java.util.List;
 import java.util.Objects;
@@ -313,6 +314,10 @@ public final class Swarm extends Construct {
     output("LifecycleQueueUrl", "The former name of EventQueueUrl", events.getQueueUrl());
     output("VpcId", "The VPC", network.vpc().getVpcId());
     output("Version", "The version of Apiarist", Version.current());
+    output(
+        "NodeScriptVersion",
+        "Nodes with an earlier node script are out of date",
+        Integer.toString(OutOfDateNodes.SCRIPT_VERSION));
   }
 
   /** Adds outputs for load balancers, databases and resource policies outside the stack. */

@@ -110,6 +110,7 @@ class StackTest {
             "WebhookDeadLetterQueueUrl",
             "DeadLetterQueueUrl",
             "VpcId",
+            "NodeScriptVersion",
             "PrivateSubnetIds",
             "PublicSubnetIds",
             "ManagerSecurityGroupId",
