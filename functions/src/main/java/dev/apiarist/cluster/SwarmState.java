@@ -24,6 +24,7 @@ public final class SwarmState {
   private final List<OverlayNetwork> networks;
   private final Index<NodeId, Node> nodesById;
   private final Index<ServiceId, Service> servicesById;
+  private final Index<Service.Mode, Service> servicesByMode;
   private final Index<ServiceId, Task> tasksByService;
   private final Index<Optional<NodeId>, Task> tasksByNode;
 
@@ -42,6 +43,7 @@ public final class SwarmState {
     this.networks = List.copyOf(networks);
     this.nodesById = new Index<>(this.nodes, Node::id);
     this.servicesById = new Index<>(this.services, Service::id);
+    this.servicesByMode = new Index<>(this.services, Service::mode);
     this.tasksByService = new Index<>(this.tasks, Task::service);
     this.tasksByNode = new Index<>(this.tasks, Task::node);
   }
@@ -62,6 +64,10 @@ public final class SwarmState {
 
   public List<Service> services() {
     return services;
+  }
+
+  public List<Service> services(Service.Mode mode) {
+    return servicesByMode.all(mode);
   }
 
   /** Returns the requested tasks. Some may have ended. */

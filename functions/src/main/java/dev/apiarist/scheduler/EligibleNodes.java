@@ -2,6 +2,7 @@ package dev.apiarist.scheduler;
 
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.TaskTemplate;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
@@ -18,10 +19,9 @@ final class EligibleNodes {
   private final int[] refusals = new int[SchedulerFilter.ALL.size()];
   private final BitSet eligible;
 
-  /** The eligible nodes with {@link #fewestTasks}. Empty until they have been searched. */
-  private final BitSet emptiest = new BitSet();
+  /** The eligible nodes, by their number of active tasks. */
+  private final List<BitSet> byTasks = new ArrayList<>();
 
-  private int fewestTasks;
   private int knownChanges;
 
   /** All that the shared filters read of a task. */
@@ -34,7 +34,7 @@ final class EligibleNodes {
     this.eligible = new BitSet(state.nodes.length);
     this.knownChanges = state.changedPositions().size();
     for (int position = 0; position < refusingFilters.length; position++) {
-      check(position);
+      add(position);
     }
   }
 
@@ -46,21 +46,26 @@ final class EligibleNodes {
       if (!eligible.get(position)) {
         refusals[refusingFilters[position]]--;
       }
-      check(position);
-      emptiest.clear(position);
-      if (eligible.get(position) && !emptiest.isEmpty()) {
-        compareWithEmptiest(position);
-      }
+      eligible.clear(position);
+      byTasks.forEach(it -> it.clear(position));
+      add(position);
     }
   }
 
-  private void check(int position) {
-    int filter = pipeline.findSharedRefusal(state.nodes[position]);
+  private void add(int position) {
+    int node = state.nodes[position];
+    int filter = pipeline.findSharedRefusal(node);
     refusingFilters[position] = (byte) filter;
-    eligible.set(position, filter == FilterPipeline.PASSES);
     if (filter != FilterPipeline.PASSES) {
       refusals[filter]++;
+      return;
     }
+    int tasks = state.resources.activeTasks[node];
+    while (byTasks.size() <= tasks) {
+      byTasks.add(new BitSet());
+    }
+    byTasks.get(tasks).set(position);
+    eligible.set(position);
   }
 
   boolean isEmpty() {
@@ -69,34 +74,25 @@ final class EligibleNodes {
 
   /** Returns the first position of an eligible node from this one on, or the number of nodes. */
   int next(int position) {
-    int next = eligible.nextSetBit(position);
+    return next(eligible, position);
+  }
+
+  /** Like {@link #next(int)}, for the nodes that have fewer active tasks than these. */
+  int nextWithFewer(int tasks, int position) {
+    int next = state.nodes.length;
+    for (int fewer = 0; fewer < Math.min(tasks, byTasks.size()); fewer++) {
+      next = Math.min(next, next(byTasks.get(fewer), position));
+    }
+    return next;
+  }
+
+  private int next(BitSet positions, int from) {
+    int next = positions.nextSetBit(from);
     return next < 0 ? state.nodes.length : next;
   }
 
   /** Returns how many nodes each filter refuses. Callers must not change the array. */
   int[] refusals() {
     return refusals;
-  }
-
-  /** Returns the lowest number of active tasks on an eligible node. There must be such a node. */
-  int fewestTasks() {
-    if (emptiest.isEmpty()) {
-      fewestTasks = Integer.MAX_VALUE;
-      for (int position = next(0); position < state.nodes.length; position = next(position + 1)) {
-        compareWithEmptiest(position);
-      }
-    }
-    return fewestTasks;
-  }
-
-  private void compareWithEmptiest(int position) {
-    int tasks = state.resources.activeTasks[state.nodes[position]];
-    if (tasks < fewestTasks) {
-      fewestTasks = tasks;
-      emptiest.clear();
-    }
-    if (tasks == fewestTasks) {
-      emptiest.set(position);
-    }
   }
 }

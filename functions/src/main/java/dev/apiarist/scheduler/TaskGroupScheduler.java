@@ -75,7 +75,7 @@ final class TaskGroupScheduler {
 
   /**
    * Has the same result as {@link #consider} for every node, when only the number of tasks matters.
-   * It visits only eligible nodes, and stops when no other node can be better.
+   * It visits only the eligible nodes that can be better than those it has found.
    */
   private void pickByTaskCount(int start) {
     EligibleNodes eligible = state.eligibleNodes(requirements);
@@ -92,16 +92,17 @@ final class TaskGroupScheduler {
   }
 
   private void considerByTaskCount(EligibleNodes eligible, int from, int to) {
-    NodeHeap heap = bestNodes[0];
-    int at = eligible.next(from);
-    while (at < to && !(heap.isFull() && isAmongBest(heap.worst(), eligible))) {
-      offer(state.nodes[at], heap);
-      at = eligible.next(at + 1);
+    for (int at = next(eligible, from); at < to; at = next(eligible, at + 1)) {
+      offer(state.nodes[at], bestNodes[0]);
     }
   }
 
-  private boolean isAmongBest(int node, EligibleNodes eligible) {
-    return activeTasks[node] == 0 && state.resources.activeTasks[node] == eligible.fewestTasks();
+  /** Only a node with fewer tasks is better than one that has no task of the service. */
+  private int next(EligibleNodes eligible, int position) {
+    NodeHeap heap = bestNodes[0];
+    return heap.isFull() && activeTasks[heap.worst()] == 0
+        ? eligible.nextWithFewer(state.resources.activeTasks[heap.worst()], position)
+        : eligible.next(position);
   }
 
   private void consider(int node) {

@@ -14,9 +14,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Says for how long nodes have been Down, and when Apiarist replaces them. */
-record DownNodes(ClusterSnapshot snapshot, ControllerMemory memory) {
+final class DownNodes {
+  private final ClusterSnapshot snapshot;
+  private final ControllerMemory memory;
+  private @Nullable DownTimes times;
+
+  DownNodes(ClusterSnapshot snapshot, ControllerMemory memory) {
+    this.snapshot = snapshot;
+    this.memory = memory;
+  }
+
+  ClusterSnapshot snapshot() {
+    return snapshot;
+  }
+
   /** Returns the nodes of the matching members of all groups. */
   List<Node> nodesOf(Predicate<Group.Member> matches) {
     Set<NodeId> ids =
@@ -41,8 +55,9 @@ record DownNodes(ClusterSnapshot snapshot, ControllerMemory memory) {
         left.isPositive()
             ? "none of them before " + snapshot.takenAt().plus(left).truncatedTo(ChronoUnit.SECONDS)
             : "at most one of each group at a time";
-    return DownTimes.of(nodesOf(_ -> true), this::downTime)
-        .outage(down)
-        .map(it -> it + ", so Apiarist replaces " + wait);
+    if (times == null) {
+      times = DownTimes.of(nodesOf(_ -> true), this::downTime);
+    }
+    return times.outage(down).map(it -> it + ", so Apiarist replaces " + wait);
   }
 }

@@ -385,6 +385,10 @@ record ServiceProblemDetector(
    * longer than one of them. A task that starts to fail would be a problem only now and then.
    */
   private boolean mayEndAgain(Task running, List<Task> ended) {
+    List<Task> replaced = ended.stream().filter(task -> hasSamePlace(running, task)).toList();
+    if (replaced.isEmpty()) {
+      return false;
+    }
     boolean hasReturned =
         running
             .node()
@@ -392,8 +396,7 @@ record ServiceProblemDetector(
             .flatMap(it -> Rollback.inForce(it, swarm.state().services(), swarm.now()))
             .isPresent();
     List<Duration> before =
-        ended.stream()
-            .filter(task -> hasSamePlace(running, task))
+        replaced.stream()
             .filter(task -> task.revision().equals(running.revision()))
             // It has got further than a rejected task, and has worked on a node that came back.
             .filter(task -> task.state() != Task.State.REJECTED)

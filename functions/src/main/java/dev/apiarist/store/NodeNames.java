@@ -128,6 +128,9 @@ public record NodeNames(Map<String, String> names, Hostnames hostnames) {
     Set<String> needed =
         new HashSet<>(hostnames.neededFor(text + " " + used.values(), names.values()));
     used.values().forEach(needed::remove);
+    if (needed.isEmpty()) {
+      return used;
+    }
     names.forEach(
         (id, host) -> {
           if (needed.remove(host)) {

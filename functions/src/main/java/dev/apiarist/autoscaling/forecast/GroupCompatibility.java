@@ -63,6 +63,7 @@ public final class GroupCompatibility {
   private final Scenario empty;
   private final Map<TaskSpecRevision, Map<String, Fit>> known = new HashMap<>();
   private final Map<TaskTemplate, Map<String, Fit>> simulated = new HashMap<>();
+  private final Map<TaskSpecRevision, List<GroupForecast>> compatible = new HashMap<>();
   private final Map<TaskSpecRevision, Boolean> leftData = new HashMap<>();
   private final Map<String, Long> globalTasksLeftOut = new HashMap<>();
 
@@ -108,6 +109,10 @@ public final class GroupCompatibility {
    * a task whose volume is on another node.
    */
   public List<GroupForecast> compatibleGroups(TaskSpecRevision revision) {
+    return compatible.computeIfAbsent(revision, this::findCompatibleGroups);
+  }
+
+  private List<GroupForecast> findCompatibleGroups(TaskSpecRevision revision) {
     return withRoomForGlobalServices(
         groups.stream()
             .filter(group -> !group.hasManagers())

@@ -200,8 +200,9 @@ public final class PendingTaskPlanner {
         refuse(left, revision.service(), why);
       }
     }
+    Optional<String> group = groupFor(revision, help);
     for (String task : taskResult.taskIds()) {
-      tasks.add(new PendingTask(task, revision.service(), help, groupFor(revision, help), reasons));
+      tasks.add(new PendingTask(task, revision.service(), help, group, reasons));
     }
   }
 

@@ -224,6 +224,8 @@ public final class Consolidation {
     Predicate<Node> isReplaced = it -> context.restrictions.replaced().contains(it.id());
     boolean isReplacing =
         context.swarm.nodes().stream().filter(Node::isSchedulable).anyMatch(isReplaced);
+    Set<NodeId> withJobs =
+        all.stream().filter(this::hasJobs).map(it -> it.node().id()).collect(Collectors.toSet());
     // Auto Scaling launches instances in a zone that has fewer than the others:
     // https://docs.aws.amazon.com/autoscaling/ec2/userguide/auto-scaling-benefits.html
     return Comparator.comparing(
@@ -231,7 +233,7 @@ public final class Consolidation {
         .thenComparing(it -> !isReplaced.test(it.node()))
         // Apiarist's own choice must not change with each run.
         .thenComparing(it -> !isOwnChoice && !it.runs().isEmpty())
-        .thenComparing(this::hasJobs)
+        .thenComparing(it -> withJobs.contains(it.node().id()))
         .thenComparingInt(it -> it.group().policy().priority())
         .thenComparing(this::wasUnneededBefore, Comparator.reverseOrder())
         .thenComparingDouble(it -> isReplacing ? -it.group().price().orElse(0.0) : 0)

@@ -59,8 +59,7 @@ public final class FullNodes {
    */
   public static Set<ServiceId> globalUpdates(SwarmState swarm, Node node) {
     List<Task> here = tasksOn(swarm, node);
-    return swarm.services().stream()
-        .filter(it -> it.mode() == Service.Mode.GLOBAL)
+    return swarm.services(Service.Mode.GLOBAL).stream()
         .filter(it -> here.stream().anyMatch(task -> isOld(task, it)))
         .map(Service::id)
         .collect(Collectors.toSet());

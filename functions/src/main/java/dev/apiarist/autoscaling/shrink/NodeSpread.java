@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -94,15 +95,7 @@ final class NodeSpread {
         candidate.moves().keySet().stream().flatMap(it -> context.service(it).stream()).toList()) {
       for (SpreadPreference spread : service.currentRevision().template().preferences()) {
         String value = spread.value(candidate.node());
-        Set<String> others =
-            staying(context.swarm.nodes(), added)
-                .filter(node -> Constraint.areMet(node, service.constraints()))
-                .map(spread::value)
-                .collect(Collectors.toSet());
-        // With a value for each replica, the service is spread as well as before.
-        if (!value.isEmpty()
-            && !others.contains(value)
-            && others.size() < service.replicas().orElse(0)) {
+        if (!value.isEmpty() && losesValue(service, spread, value, added)) {
           return Optional.of(
               "%s spreads over %s, and it is the last node with %s"
                   .formatted(context.name(service.id()), spread.label(), value));
@@ -110,6 +103,16 @@ final class NodeSpread {
       }
     }
     return Optional.empty();
+  }
+
+  /** With another value for each replica, a service is spread as well as before. */
+  private boolean losesValue(
+      Service service, SpreadPreference spread, String value, List<Node> added) {
+    List<Node> nodes = context.swarm.nodes();
+    Predicate<Node> admits = node -> Constraint.areMet(node, service.constraints());
+    return staying(nodes, added).filter(node -> spread.value(node).equals(value)).noneMatch(admits)
+        && staying(nodes, added).filter(admits).map(spread::value).distinct().count()
+            < service.replicas().orElse(0);
   }
 
   private Stream<Node> staying(List<Node> nodes, List<Node> added) {

@@ -34,7 +34,7 @@ public final class RouterUpdate {
   }
 
   private static Stream<Service> recentlyUpdated(SwarmState swarm, Instant now) {
-    return swarm.services().stream()
+    return swarm.services(Service.Mode.GLOBAL).stream()
         .filter(RouterUpdate::isRouter)
         .filter(it -> it.updateStartedAt().filter(now.minus(LONGEST)::isBefore).isPresent());
   }

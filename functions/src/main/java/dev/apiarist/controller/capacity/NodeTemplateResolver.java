@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Platform;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.group.CostCeiling;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.cluster.group.TagLabelMapping;
 import dev.apiarist.cluster.port.Instances;
@@ -74,7 +75,26 @@ public record NodeTemplateResolver(
 
   /** Adds the nodes and the template of each group, and stores new properties of their nodes. */
   List<Group> groups(List<Group> groups, List<Node> nodes, ControllerMemory memory) {
-    return groups.stream().map(group -> describe(group, groups, nodes, memory)).toList();
+    Map<GroupName, List<Node>> own = nodesByGroup(groups, nodes);
+    return groups.stream()
+        .map(group -> describe(group, groups, own.getOrDefault(group.name(), List.of()), memory))
+        .toList();
+  }
+
+  private static Map<GroupName, List<Node>> nodesByGroup(List<Group> groups, List<Node> nodes) {
+    Map<InstanceId, List<GroupName>> owners = new HashMap<>();
+    for (Group group : groups) {
+      for (Group.Member member : group.members()) {
+        owners.computeIfAbsent(member.instance(), _ -> new ArrayList<>()).add(group.name());
+      }
+    }
+    Map<GroupName, List<Node>> own = new HashMap<>();
+    for (Node node : nodes) {
+      for (GroupName group : node.instance().map(owners::get).orElse(List.of())) {
+        own.computeIfAbsent(group, _ -> new ArrayList<>()).add(node);
+      }
+    }
+    return own;
   }
 
   public Group describe(
