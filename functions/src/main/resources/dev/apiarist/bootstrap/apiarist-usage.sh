@@ -4,6 +4,7 @@
 : "${root?}"
 . ./lib.sh
 . ./disk.sh
+. ./watch.sh
 
 export LC_ALL=C
 table=@USAGE_TABLE@
@@ -17,17 +18,32 @@ kills=()             # "<container> <uptime>", the newest last
 last_kill=-1         # its time in the kernel's log
 offset=0             # the seconds that AWS's clock is ahead of the node's
 
-# read_container <folder>: sets $cpu to the microseconds that it has used, $memory to the bytes that the kernel cannot reclaim
-# or has swapped out, and $cache to those of recently used files. Fails if the container has ended.
+# read_uptime: sets $now to the hundredths of a second since the boot.
+read_uptime() {
+  read -r now _ <"$root/proc/uptime"
+  now=$((10#${now/./}))
+}
+
+# read_cpu <folder>: sets $cpu to the microseconds that a container has used. Fails if the container has ended.
+read_cpu() {
+  if [[ $1 == "$cgroups"/memory/* ]]; then
+    read -r cpu <"$cgroups/cpuacct/${1#"$cgroups/memory/"}/cpuacct.usage" && cpu=$((cpu / 1000))
+  else
+    read -r _ cpu <"$1/cpu.stat"
+  fi
+}
+
+# read_container <folder>: sets $cpu, $memory to the bytes that the kernel cannot reclaim or has swapped out, and $cache to those
+# of recently used files. Fails if the container has ended.
 # https://docs.kernel.org/admin-guide/cgroup-v2.html#memory-interface-files
 read_container() {
   local lines swap=0
+  read_cpu "$1" || return
   if [[ -e $1/memory.current ]]; then
-    read -r _ cpu <"$1/cpu.stat" && read -r memory <"$1/memory.current" || return
+    read -r memory <"$1/memory.current" || return
     [[ ! -e $1/memory.swap.current ]] || read -r swap <"$1/memory.swap.current"
   else
-    read -r cpu <"$cgroups/cpuacct/${1#"$cgroups/memory/"}/cpuacct.usage" && read -r memory <"$1/memory.usage_in_bytes" || return
-    cpu=$((cpu / 1000))
+    read -r memory <"$1/memory.usage_in_bytes" || return
   fi
   read -r -d '' lines <"$1/memory.stat"
   # With cgroup v1 the last pair is the total with child groups.
@@ -68,12 +84,12 @@ list_kills() {
 
 # list_volumes: adds the block volumes to $report. Their folder for containers exists only while they are mounted.
 list_volumes() {
-  local blocks inodes size folder folders=("$root"/var/lib/apiarist/volumes/*/apiarist-data)
-  [[ ${folders[0]} != *'*'* ]] || return 0
+  local blocks inodes size folder mounted=("$root"/var/lib/apiarist/volumes/*/apiarist-data)
+  [[ ${mounted[0]} != *'*'* ]] || return 0
   while IFS=' %' read -r blocks inodes size folder; do
     folder=${folder%/*}
     [[ ! $blocks$inodes$size =~ ^[0-9]+$ ]] || report+=";volume ${folder##*/} $blocks $inodes $size"
-  done < <(df --block-size=1M --output=pcent,ipcent,size,file "${folders[@]}" 2>/dev/null)
+  done < <(df --block-size=1M --output=pcent,ipcent,size,file "${mounted[@]}" 2>/dev/null)
 }
 
 # measure: sets $report to the use since the last call. Times are hundredths of a second.
@@ -81,15 +97,15 @@ measure() {
   local now elapsed folder id cpu memory cache top=$cgroups maximum=memory.max all_cpu=0 all_memory=0
   local disk lines total available limit user nice system irq softirq steal
   local -A counters=()
-  read -r now _ <"$root/proc/uptime"
-  now=$((10#${now/./})) report=''
+  read_uptime
+  report='' measured=$EPOCHSECONDS at='' folders=()
   elapsed=$((now > ${before[time]:-0} ? now - ${before[time]:-0} : 1))
   [[ -e $cgroups/cgroup.controllers ]] || top+=/memory maximum=memory.limit_in_bytes
   # The names of the systemd driver and of the cgroupfs driver.
   for folder in "$top"/{*,*/*}/{docker-*.scope,????????????????????????????????????????????????????????????????}; do
     read_container "$folder" || continue
     id=${folder##*[/-]} id=${id:0:12}
-    counters[$id]=$cpu
+    counters[$id]=$cpu folders[$id]=$folder
     ((cpu >= ${before[$id]:-cpu + 1})) || continue # it is new, or was restarted
     cpu=$(((cpu - ${before[$id]}) * 10 / elapsed / ${percent:-100}))
     report+=";$id $cpu $((memory >> 20)) $((cache >> 20))"
@@ -130,10 +146,10 @@ post() {
   [[ $answer == *$'\n200' ]]
 }
 
-# send: replaces this instance's item. Its key is the value of aws:userid, and its role may write no other.
+# send <rises>: replaces this instance's item, and sets $answer to the old one. Its key is the value of aws:userid, and its role
+# may write no other.
 # The variables AWS_ENDPOINT_URL_* select a different cloud, such as an emulator.
 send() {
-  local now
   # New credentials appear at least five minutes before the old ones expire.
   if ((SECONDS >= ${renewal:-0})); then
     answer='the metadata service gave no credentials'
@@ -145,26 +161,33 @@ send() {
       [[ $answer =~ \<UserId\>([A-Za-z0-9:-]+)\< ]] || return
     key=${BASH_REMATCH[1]}
   fi
-  now=$((EPOCHSECONDS + offset))
-  printf '{"TableName":"%s","Item":{"pk":{"S":"%s"},"at":{"N":"%s"},"expiresAt":{"N":"%s"},"use":{"S":"%s"}}}' \
-    "$table" "$key" "$now" $((now + 3600)) "$report" >"$run/request"
+  at=${at:-$((measured + offset))} # an early report repeats the last regular one, with its time
+  printf '{"TableName":"%s","ReturnValues":"ALL_OLD","Item":{"pk":{"S":"%s"},"at":{"N":"%s"},"expiresAt":{"N":"%s"},%s}}' \
+    "$table" "$key" "$at" $((at + 3600)) "\"use\":{\"S\":\"$report$1\"},\"thresholds\":{\"S\":\"$thresholds\"}" >"$run/request"
   post dynamodb "${AWS_ENDPOINT_URL_DYNAMODB:-https://dynamodb.${token_service#sts.}}" --data-binary "@$run/request" \
     -H 'content-type: application/x-amz-json-1.0' -H 'x-amz-target: DynamoDB_20120810.PutItem'
 }
 
-# report_usage: drops a report that it cannot send, and logs only the first of several failures.
+# send_report <rises>: sends $report, and takes new thresholds from the response. Logs only the first of several failures.
+send_report() {
+  if send "$1"; then
+    [[ -z ${failing:-} ]] || log 'reporting again'
+    failing=''
+    adopt_thresholds "$answer"
+  else
+    [[ -n ${failing:-} ]] || log "could not report: $(printf '%s' "${answer##*$'\r\n\r\n'}" | printable)"
+    failing=yes renewal=0 key='' # the instance may have another role
+    return 1
+  fi
+}
+
+# report_usage: drops a report that it cannot send.
 report_usage() {
-  local failing=''
   measure
-  while sleep "$interval"; do
+  while watch_for "$interval"; do
     measure
-    if send; then
-      [[ -z $failing ]] || log 'reporting again'
-      failing=''
-    else
-      [[ -n $failing ]] || log "could not report: $(printf '%s' "${answer##*$'\r\n\r\n'}" | printable)"
-      failing=yes renewal=0 key='' # the instance may have another role
-    fi
+    find_rises
+    send_report "$rises" || :
   done
 }
 
