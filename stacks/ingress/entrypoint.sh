@@ -25,11 +25,12 @@ for secret in "$(dirname "$ROUTES_TOKEN_FILE")"/dfp_users_*; do
 done >"$users"
 
 # Replaces routes.cfg if there are new routes and HAProxy accepts them. Their entity tag is a part of their hash. The
-# request also carries the header $report with counters, if there is one.
-report=
+# request also carries the headers $report and $recent with counters, if there are any.
+report='' recent=''
 pull() {
   tag="$(sha256sum routes.cfg 2>/dev/null | cut -c 1-32)"
   if ! timeout 10 wget -q -O new.cfg --header "If-None-Match: \"$tag\"" ${report:+--header "$report"} \
+    ${recent:+--header "$recent"} \
     --header "Authorization: Bearer $(cat "$ROUTES_TOKEN_FILE")" "$WEBHOOK_URL/v1/routes?format=haproxy" 2>errors; then
     grep -v ' 304 ' errors >&2
     return 1
@@ -47,9 +48,12 @@ sample() {
   [ -z "$counters" ] || echo "$(cut -d ' ' -f 1 /proc/uptime) $counters"
 }
 
-# header NAME SAMPLE SAMPLE prints a report, if both samples exist.
+# header NAME SAMPLE... prints a report, if all samples exist.
 header() {
-  [ -z "$2" ] || [ -z "$3" ] || echo "$1: $(cat /proc/sys/kernel/hostname) $2 $3"
+  name=$1
+  shift
+  for each; do [ -n "$each" ] || return 0; done
+  echo "$name: $(cat /proc/sys/kernel/hostname) $*"
 }
 
 addresses() { timeout 2 getent ahostsv4 "$1" 2>/dev/null | sed -n 's/[[:space:]]*STREAM.*//p'; }
@@ -118,15 +122,18 @@ cp routes.cfg haproxy.cfg
 haproxy -W -db -f "$users" -f haproxy.cfg &
 proxy=$!
 trap leave TERM USR1 # HAProxy's images set USR1 as their stop signal
-turn=0 requests='' responses=''
+turn=0 requests='' responses='' second='' third='' newest=''
 while kill -0 "$proxy"; do
   sleep 5 &
   wait $!
   watch_routers
+  first=$second second=$third third=$newest
+  newest=$(sample '# count' 8) # stot
+  recent=$(header X-Apiarist-Recent "$first" "$second" "$third" "$newest")
   case $((turn % 6)) in
     0)
       earlier=$requests
-      requests=$(sample '# count' 8) # stot
+      requests=$newest
       report=$(header X-Apiarist-Requests "$earlier" "$requests")
       ;;
     1)
@@ -139,7 +146,7 @@ while kill -0 "$proxy"; do
   esac
   turn=$((turn + 1))
   if pull; then
-    turn=0 requests='' responses='' # a reload resets the counters
+    turn=0 requests='' responses='' newest='' # a reload resets the counters
     cp routes.cfg haproxy.cfg
     kill -USR2 "$proxy"
   fi

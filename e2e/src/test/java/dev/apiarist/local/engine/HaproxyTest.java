@@ -78,6 +78,7 @@ class HaproxyTest {
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final List<RequestCounters> requests = new CopyOnWriteArrayList<>();
   private final List<ResponseCounters> responses = new CopyOnWriteArrayList<>();
+  private final List<String> recent = new CopyOnWriteArrayList<>();
   private final List<HttpServer> servers = new ArrayList<>();
   private final List<Service> services = new ArrayList<>();
   private final Map<String, Integer> ports = new HashMap<>();
@@ -529,6 +530,32 @@ class HaproxyTest {
   }
 
   @Test
+  @Tag(SHORT_PAUSES)
+  void sendsTheLastFourSamplesOfOneProcessWithEachPull() throws IOException {
+    int before = pulls.get();
+    assertThat(Polling.until(LIMIT, () -> pulls.get() > before + 5)).isTrue();
+    assertThat(recent).as("without a counted service").isEmpty();
+    service("shop", Map.of("com.df.servicePath", "/shop", "com.df.requests", "9/s"));
+    assertThat(Polling.until(LIMIT, () -> !recent.isEmpty())).isTrue();
+
+    assertThat(curl(port, "/shop")).endsWith("200");
+    assertThat(Polling.until(LIMIT, () -> recentCounts().contains("1111"))).isTrue();
+    service("late", Map.of("com.df.servicePath", "/late"));
+    assertThat(Polling.until(LIMIT, () -> recentCounts().getLast().endsWith("0"))).isTrue();
+
+    assertThat(recent).allMatch(it -> it.matches("0123456789ab( [0-9.]+ shop=[01],){4}"));
+    assertThat(recentCounts())
+        .containsSequence("0000", "0001", "0011", "0111", "1111")
+        .as("after the reload")
+        .containsSequence("1111", "0000");
+  }
+
+  /** Returns the four counters of each header, as one text. */
+  private List<String> recentCounts() {
+    return recent.stream().map(it -> it.replaceAll("[^=,]*=|,", "")).toList();
+  }
+
+  @Test
   void followsTheLabelsForRedirectsAndRepetitions() throws IOException {
     service(
         "shop",
@@ -748,6 +775,7 @@ class HaproxyTest {
     report(exchange, ResponseCounters.HEADER)
         .flatMap(header -> ResponseCounters.read(header, routes))
         .ifPresent(responses::add);
+    report(exchange, "X-Apiarist-Recent").ifPresent(recent::add);
     String tag = "\"" + RequestFingerprint.of(routes) + "\"";
     if (!"Bearer secret".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       send(exchange, 401, "");
