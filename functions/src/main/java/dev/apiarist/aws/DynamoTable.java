@@ -74,8 +74,7 @@ record DynamoTable(SdkClients sdk, String table) {
     return conditional("UpdateItem", () -> client().updateItem(request).attributes());
   }
 
-  private static Updated conditional(
-      String operation, Supplier<Map<String, AttributeValue>> change) {
+  static Updated conditional(String operation, Supplier<Map<String, AttributeValue>> change) {
     return call(
         operation,
         () -> {

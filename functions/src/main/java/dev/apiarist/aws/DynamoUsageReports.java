@@ -3,6 +3,7 @@ package dev.apiarist.aws;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.use.Disk;
+import dev.apiarist.cluster.use.LoadWatch;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.cluster.use.VolumeSpace;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ScanRequest;
 import software.amazon.awssdk.services.dynamodb.model.ScanResponse;
+import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
 /**
  * Reads the table that {@code apiarist-usage.sh} writes. An item has these attributes:
@@ -28,7 +30,10 @@ import software.amazon.awssdk.services.dynamodb.model.ScanResponse;
  *       <cache>} for each container and {@code ;<container> killed} for each kill. CPU is in
  *       thousandths, and memory in MiB. The disk is {@code ;disk <percent> <free MiB> <percent of
  *       inodes>}. Each mounted block volume is {@code ;volume <name> <percent> <percent of inodes>
- *       <size in MiB>}.
+ *       <size in MiB>}. A container above its threshold also has {@code ;rise <container> <CPU>}.
+ *   <li>{@code thresholds}: those that the node has. Nodes of earlier versions leave it out.
+ *   <li>{@code newThresholds}: written by the controller. The node's next report replaces the item,
+ *       and gets them in its answer.
  * </ul>
  *
  * <p>Entries of another form are skipped, so that later versions can add some.
@@ -50,10 +55,35 @@ record DynamoUsageReports(SdkClients sdk, String table) implements UsageReports 
   private static final Pattern VOLUME =
       Pattern.compile(";volume ([\\w.-]+) (100|[0-9]{1,2}) (100|[0-9]{1,2}) ([0-9]{1,8})(?=;|$)");
 
+  private static final Pattern RISE = Pattern.compile(";rise ([0-9a-f]{12}) ([0-9]{1,8})(?=;|$)");
+
   @Override
   public Map<InstanceId, Report> read() {
+    return scan(ScanRequest.builder().tableName(table));
+  }
+
+  @Override
+  public Map<InstanceId, Report> readLatest() {
+    return scan(ScanRequest.builder().tableName(table).consistentRead(true));
+  }
+
+  @Override
+  public void setThresholds(String key, String thresholds) {
+    UpdateItemRequest request =
+        UpdateItemRequest.builder()
+            .tableName(table)
+            .key(Map.of("pk", AttributeValue.fromS(key)))
+            .updateExpression("SET newThresholds = :thresholds")
+            .conditionExpression("attribute_exists(pk)")
+            .expressionAttributeValues(Map.of(":thresholds", AttributeValue.fromS(thresholds)))
+            .build();
+    DynamoTable.Updated _ =
+        DynamoTable.conditional(
+            "UpdateItem", () -> sdk.dynamoDb().updateItem(request).attributes());
+  }
+
+  private Map<InstanceId, Report> scan(ScanRequest.Builder request) {
     Map<InstanceId, Report> reports = new HashMap<>();
-    ScanRequest.Builder request = ScanRequest.builder().tableName(table);
     ScanResponse page;
     do {
       ScanRequest next = request.build();
@@ -70,7 +100,7 @@ record DynamoUsageReports(SdkClients sdk, String table) implements UsageReports 
     String use = attribute(item, "use").map(AttributeValue::s).orElse("");
     if (key.matches() && SECONDS.matcher(at).matches() && use.length() <= LONGEST) {
       // An instance that got another role has two items.
-      parse(Instant.ofEpochSecond(Long.parseLong(at)), use)
+      parse(Instant.ofEpochSecond(Long.parseLong(at)), use, watch(item, key.group(), use))
           .ifPresent(
               report ->
                   reports.merge(
@@ -84,7 +114,17 @@ record DynamoUsageReports(SdkClients sdk, String table) implements UsageReports 
     return Optional.ofNullable(item.get(name));
   }
 
-  private static Optional<Report> parse(Instant at, String use) {
+  private static Optional<LoadWatch> watch(
+      Map<String, AttributeValue> item, String key, String use) {
+    Map<String, Long> rises = new HashMap<>();
+    RISE.matcher(use).results().forEach(it -> rises.put(it.group(1), Long.valueOf(it.group(2))));
+    return attribute(item, "newThresholds")
+        .or(() -> attribute(item, "thresholds"))
+        .map(AttributeValue::s)
+        .map(it -> new LoadWatch(key, it, rises));
+  }
+
+  private static Optional<Report> parse(Instant at, String use, Optional<LoadWatch> watch) {
     String[] entries = use.split(";", -1);
     Matcher node = NODE.matcher(entries[0]);
     if (!node.matches()) {
@@ -112,7 +152,8 @@ record DynamoUsageReports(SdkClients sdk, String table) implements UsageReports 
             containers,
             killed,
             disk(use),
-            volumes(use)));
+            volumes(use),
+            watch));
   }
 
   private static Optional<Disk> disk(String use) {

@@ -23,6 +23,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.node.NodeLabels;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ControllerTrigger;
+import dev.apiarist.pass.LoadWakes;
 import dev.apiarist.pass.PendingLifecycleAction;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.ServiceRole;
@@ -169,6 +170,7 @@ public final class EnrollHandler {
       case "failed" ->
           ifIdentified(caller, instance -> recordFailure(instance, request.text("reason")));
       case "wake" -> wake();
+      case "load" -> wakeForLoad(caller);
       case "backup" -> backup(caller, request);
       case "gossip" -> ifAuthorized(caller, it -> noteGossip(it, request));
       case "restored" -> ifAuthorized(caller, new RestoreCleanup(clients)::run);
@@ -179,7 +181,7 @@ public final class EnrollHandler {
           new EnrollResponse.Refused(
               Refusal.MALFORMED,
               "phase must be configure, certificate, images, join, initialised, joined, leave,"
-                  + " wake, backup, gossip, restored, volume, stopping, roles or failed");
+                  + " wake, load, backup, gossip, restored, volume, stopping, roles or failed");
     };
   }
 
@@ -205,6 +207,17 @@ public final class EnrollHandler {
   private EnrollResponse wake() {
     controller.wake();
     return new EnrollResponse.Accepted();
+  }
+
+  /** Checks only the IAM role too. The figures are in the node's own report. */
+  private EnrollResponse wakeForLoad(CallerIdentity caller) {
+    LoadWakes.Sender sender =
+        caller.role() == Node.Role.MANAGER ? LoadWakes.Sender.MANAGER : LoadWakes.Sender.WORKER;
+    return new LoadWakes(clients.leases(), clients.clock(), controller::wake)
+        .send(sender, List.of(Subject.of(caller.instance())))
+        .<EnrollResponse>map(
+            wait -> new EnrollResponse.Wait(wait, "a worker has just woken the controller"))
+        .orElseGet(EnrollResponse.Accepted::new);
   }
 
   private EnrollResponse noteGossip(JoiningInstance manager, EnrollRequest request) {

@@ -1,6 +1,7 @@
 package dev.apiarist.cluster;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -36,6 +37,12 @@ public record TaskSpecRevision(
   public TaskSpecRevision withReservation(Resources other) {
     return new TaskSpecRevision(
         service, number, template.withReservation(other), stopGracePeriod, sleep, networks, image);
+  }
+
+  public TaskSpecRevision withMoreConstraints(List<String> more) {
+    TaskTemplate other =
+        template.withRequirements(template.requirements().withMoreConstraints(more));
+    return new TaskSpecRevision(service, number, other, stopGracePeriod, sleep, networks, image);
   }
 
   /** Whether its tasks may finish a long job after they were asked to stop. */

@@ -167,6 +167,12 @@ public record TaskTemplate(
       return needed;
     }
 
+    NodeRequirements withMoreConstraints(List<String> more) {
+      List<String> all = new ArrayList<>(constraints);
+      all.addAll(more);
+      return new NodeRequirements(all, platforms, volumeDrivers, networkDrivers, logDriver);
+    }
+
     public static NodeRequirements constraints(String... constraints) {
       return new NodeRequirements(
           List.of(constraints), List.of(), Set.of(), Set.of(), Optional.empty());

@@ -69,7 +69,7 @@ public final class Reconciler {
     this.journalWriter = clients.journalWriter(DecisionKind.CONTROLLER);
     this.phases =
         new Phases(clients)
-            .list(policy, ingress, metrics, services, capacity, alarms, registryLogin);
+            .list(policy, settings, ingress, metrics, services, capacity, alarms, registryLogin);
   }
 
   /** No step starts after {@code until}. Fails if Auto Scaling refuses to list the groups. */

@@ -96,10 +96,11 @@ record Wiring(EnvironmentVariables environment, InstantSource clock, AwsClients 
   }
 
   ControllerTrigger controllerTrigger() {
-    return new ControllerTrigger(
-        aws.controllerLease(table()),
-        aws.messages(environment.text("APIARIST_EVENTS_QUEUE_URL")),
-        clock);
+    return new ControllerTrigger(aws.controllerLease(table()), controllerQueue(), clock);
+  }
+
+  ControllerTrigger.Queue controllerQueue() {
+    return aws.messages(environment.text("APIARIST_EVENTS_QUEUE_URL"));
   }
 
   private String table() {

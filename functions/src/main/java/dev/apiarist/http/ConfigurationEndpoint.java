@@ -5,9 +5,12 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.controller.load.RouterRates;
 import dev.apiarist.controller.load.RouterResponses;
+import dev.apiarist.controller.load.RouterThresholds;
 import dev.apiarist.json.Json;
+import dev.apiarist.pass.LoadWakes;
 import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.request.RequestFingerprint;
+import dev.apiarist.routing.RecentRequests;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.routing.ResponseCounters;
 import dev.apiarist.store.ControllerMemory;
@@ -40,10 +43,13 @@ final class ConfigurationEndpoint {
   private final JournalWriter.Factory journals;
   private final LeaseStore leases;
   private final InstantSource clock;
+  private final LoadWakes wakes;
   private @Nullable ControllerMemory cached;
   private Instant cachedUntil = Instant.MIN;
 
-  ConfigurationEndpoint(JournalWriter.Factory journals, LeaseStore leases, InstantSource clock) {
+  ConfigurationEndpoint(
+      JournalWriter.Factory journals, LeaseStore leases, InstantSource clock, LoadWakes wakes) {
+    this.wakes = wakes;
     this.journals = journals;
     this.leases = leases;
     this.clock = clock;
@@ -112,6 +118,10 @@ final class ConfigurationEndpoint {
           .header(ResponseCounters.HEADER)
           .flatMap(header -> ResponseCounters.read(header, routes))
           .ifPresent(report -> RouterResponses.store(report, memory, clock.instant()));
+      request
+          .header(RecentRequests.HEADER)
+          .flatMap(header -> RecentRequests.read(header, routes))
+          .ifPresent(recent -> RouterThresholds.check(recent, memory, wakes, clock.instant()));
     } catch (DependencyException failed) {
       // The router needs its routes anyway, and the controller notices a missing report.
     }

@@ -3,6 +3,8 @@ package dev.apiarist.http;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ControllerTrigger;
+import dev.apiarist.pass.LoadWakes;
 import dev.apiarist.request.EventRequestReader;
 import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.request.RequestJournal;
@@ -49,6 +51,7 @@ public final class HttpApi {
    * @param sns sends GET requests to SNS, for messages that a topic delivers by HTTPS; follows no
    *     redirects, and fails with a {@code DependencyException}
    * @param observer reads the cluster state for plans and metrics
+   * @param controller starts the controller when a router reports a rise of load
    * @param log receives JSON lines: metrics, and failures that do not affect the response
    */
   public HttpApi(
@@ -56,6 +59,7 @@ public final class HttpApi {
       ClusterClients clients,
       Function<URI, String> sns,
       ClusterObserver observer,
+      ControllerTrigger.Queue controller,
       Consumer<String> log) {
     RequestJournal journal = new RequestJournal(settings.cluster(), clients, log);
     this.settings = settings;
@@ -91,7 +95,11 @@ public final class HttpApi {
     this.metrics =
         new MetricsEndpoint(clients.groups(), clients.directory(), clients.journal(), observer);
     this.configurations =
-        new ConfigurationEndpoint(clients.journals(), clients.leases(), clients.clock());
+        new ConfigurationEndpoint(
+            clients.journals(),
+            clients.leases(),
+            clients.clock(),
+            new LoadWakes(clients.leases(), clients.clock(), controller::start));
   }
 
   /** Handles each request of an event that AWS invokes the function with. */

@@ -21,6 +21,7 @@ import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.cluster.port.InstanceDescriptions;
 import dev.apiarist.cluster.port.SwarmClient;
+import dev.apiarist.cluster.use.LoadWatch;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.cluster.use.VolumeSpace;
 import dev.apiarist.pass.ManagerDirectory.SwarmView;
@@ -99,6 +100,8 @@ public final class ClusterState {
   private Function<Group, Optional<NodeTemplate>> nextNode = Group::template;
   private Usage usage = Usage.NONE;
   private Map<InstanceId, Map<String, VolumeSpace>> mountedVolumes = Map.of();
+  private LoadWakes.Received loadWakes = LoadWakes.Received.NONE;
+  private Map<InstanceId, LoadWatch> loadWatches = Map.of();
   private boolean managersChanged;
   private CapacitySettings settings = CapacitySettings.DEFAULT;
   private boolean nodesTrusted;
@@ -425,6 +428,24 @@ public final class ClusterState {
 
   public void mountedVolumes(Map<InstanceId, Map<String, VolumeSpace>> reported) {
     mountedVolumes = reported;
+  }
+
+  /** Returns the wakes for a rise of load that this pass answers. */
+  public LoadWakes.Received loadWakes() {
+    return loadWakes;
+  }
+
+  public void takeLoadWakes() {
+    loadWakes = LoadWakes.take(memory);
+  }
+
+  /** Returns what the nodes watch; nothing unless this pass has read their reports. */
+  public Map<InstanceId, LoadWatch> loadWatches() {
+    return loadWatches;
+  }
+
+  public void loadWatches(Map<InstanceId, LoadWatch> reported) {
+    loadWatches = reported;
   }
 
   public UsePolicy usePolicy() {

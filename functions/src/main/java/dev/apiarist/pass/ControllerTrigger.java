@@ -22,10 +22,15 @@ public record ControllerTrigger(ControllerLease lease, Queue events, InstantSour
   }
 
   public void start() {
-    events.send(BODY);
+    events.start();
   }
 
   public interface Queue {
     void send(String body);
+
+    /** Starts a controller, which wakes the running one if there is one. It needs no lease. */
+    default void start() {
+      send(BODY);
+    }
   }
 }

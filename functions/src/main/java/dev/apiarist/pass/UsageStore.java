@@ -3,6 +3,7 @@ package dev.apiarist.pass;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
@@ -63,7 +64,11 @@ public record UsageStore(Optional<UsageReports> usage, LeaseStore leases, Instan
 
   /** Reads the reports. Measuring must be on. */
   public UsageReading reading(SwarmState swarm) {
-    return UsageReading.ofInstances(usage.orElseThrow().read(), swarm, now());
+    return reading(usage.orElseThrow().read(), swarm);
+  }
+
+  public UsageReading reading(Map<InstanceId, UsageReports.Report> reports, SwarmState swarm) {
+    return UsageReading.ofInstances(reports, swarm, now());
   }
 
   private Instant now() {

@@ -80,7 +80,10 @@ public record ReplicaRule(int min, int max, Duration downAfter, int downBy) {
     } else if (to == needed) {
       reason = "scaleMin allows no fewer; " + incomplete.orElse(highest).reason();
     } else if (to > replicas) {
-      reason = "it needed them recently, and they come back after a deployment";
+      reason =
+          to > earlier.replicas()
+              ? "it needed them recently, and can get them now"
+              : "it needed them recently, and they come back after a deployment";
     } else if (incomplete.isPresent()) {
       reason = "it does not scale down while " + incomplete.get().reason();
     } else if (to > peak.replicas()) {
@@ -100,6 +103,13 @@ public record ReplicaRule(int min, int max, Duration downAfter, int downBy) {
     }
     return new Result(
         to, needed, reason, highest.inputs(), new ReplicaWindow(now, to, window.peaks()));
+  }
+
+  /** Returns the highest demand of a load, if it asks for more than the maximum. */
+  public Optional<ReplicaDemand> beyondMaximum(List<ReplicaDemand> demands) {
+    return demands.stream()
+        .filter(it -> !it.inputs().isEmpty() && it.replicas(max) > max)
+        .max(comparingDouble(ReplicaDemand::tasks));
   }
 
   private String remaining(ReplicaWindow.Peak peak, Instant now) {

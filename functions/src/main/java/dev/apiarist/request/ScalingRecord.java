@@ -1,11 +1,16 @@
 package dev.apiarist.request;
 
+import dev.apiarist.cluster.Service;
 import dev.apiarist.json.Json;
+import dev.apiarist.replicas.BeyondMaximum;
 import dev.apiarist.replicas.ReplicaWindow;
+import dev.apiarist.replicas.WakeThreshold;
+import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +32,9 @@ public record ScalingRecord(
     String unread,
     int needed,
     Instant knownAt,
-    ReplicaWindow window) {
+    ReplicaWindow window,
+    WakeThreshold wakeThreshold,
+    Optional<BeyondMaximum> excess) {
   /** Only a swarm with scaling labels reads this list. */
   static final String LIST = "replicas";
 
@@ -36,7 +43,31 @@ public record ScalingRecord(
       Kind.of("SCALING", Duration.ofMinutes(30), ScalingRecord::read, ScalingRecord::tree).in(LIST);
 
   public static final ScalingRecord NONE =
-      new ScalingRecord(0, 0, "", "", 0, Instant.EPOCH, ReplicaWindow.EMPTY);
+      new ScalingRecord(
+          0,
+          0,
+          "",
+          "",
+          0,
+          Instant.EPOCH,
+          ReplicaWindow.EMPTY,
+          WakeThreshold.LOWEST,
+          Optional.empty());
+
+  /** Returns the last decision for a service, or {@link #NONE}. */
+  public static ScalingRecord of(Service service, ControllerMemory memory) {
+    return memory.get(SCALING, service.id().value()).orElse(NONE);
+  }
+
+  public ScalingRecord with(WakeThreshold other) {
+    return new ScalingRecord(
+        version, replicas, reason, unread, needed, knownAt, window, other, excess);
+  }
+
+  /** Returns the need beyond {@code scaleMax}, if it has lasted for long enough to be a problem. */
+  public Optional<BeyondMaximum> lastingExcess(Instant now) {
+    return excess.filter(it -> isCurrent(now) && it.isProblem(now));
+  }
 
   /** Whether it still describes the load. It does not if the controller has stopped. */
   public boolean isCurrent(Instant now) {
@@ -44,27 +75,51 @@ public record ScalingRecord(
   }
 
   private Map<String, @Nullable Object> tree() {
-    return Json.object(
-        "version",
-        version,
-        "replicas",
-        replicas,
-        "reason",
-        reason,
-        "unread",
-        unread,
-        "needed",
-        needed,
-        "knownAt",
-        knownAt.toString(),
-        "decidedAt",
-        window.decidedAt().toString(),
-        "kept",
-        window.replicas(),
-        "peaks",
-        window.peaks().stream()
-            .map(it -> Json.object("at", it.at().toString(), "replicas", it.replicas()))
-            .toList());
+    Map<String, @Nullable Object> tree =
+        Json.object(
+            "version",
+            version,
+            "replicas",
+            replicas,
+            "reason",
+            reason,
+            "unread",
+            unread,
+            "needed",
+            needed,
+            "knownAt",
+            knownAt.toString(),
+            "decidedAt",
+            window.decidedAt().toString(),
+            "kept",
+            window.replicas(),
+            "peaks",
+            window.peaks().stream()
+                .map(it -> Json.object("at", it.at().toString(), "replicas", it.replicas()))
+                .toList());
+    if (!wakeThreshold.equals(WakeThreshold.LOWEST)) {
+      tree.put(
+          "wakeThreshold",
+          Json.object(
+              "raises",
+              wakeThreshold.raises(),
+              "changedAt",
+              wakeThreshold.changedAt().toString(),
+              "addedAt",
+              wakeThreshold.addedAt().toString()));
+    }
+    excess.ifPresent(
+        it ->
+            tree.put(
+                "excess",
+                Json.object(
+                    "since",
+                    it.since().toString(),
+                    "replicas",
+                    it.replicas(),
+                    "overloaded",
+                    it.isOverloaded())));
+    return tree;
   }
 
   private static ScalingRecord read(Map<String, @Nullable Object> tree) {
@@ -80,7 +135,21 @@ public record ScalingRecord(
             number(tree, "kept"),
             Json.listAt(tree, "peaks").stream()
                 .map(it -> new ReplicaWindow.Peak(time(it, "at"), number(it, "replicas")))
-                .toList()));
+                .toList()),
+        wakeThreshold(tree.get("wakeThreshold")),
+        Optional.ofNullable(tree.get("excess")).map(ScalingRecord::excess));
+  }
+
+  private static WakeThreshold wakeThreshold(@Nullable Object tree) {
+    return new WakeThreshold(
+        number(tree, "raises"), time(tree, "changedAt"), time(tree, "addedAt"));
+  }
+
+  private static BeyondMaximum excess(Object tree) {
+    return new BeyondMaximum(
+        time(tree, "since"),
+        number(tree, "replicas"),
+        Boolean.TRUE.equals(Json.at(tree, "overloaded")));
   }
 
   private static int number(@Nullable Object tree, String key) {

@@ -35,6 +35,10 @@ public record ClusterSnapshot(
     return new ClusterSnapshot(takenAt, swarm, groups, capacity, restrictions, measured);
   }
 
+  public ClusterSnapshot with(ScalingRestrictions other) {
+    return new ClusterSnapshot(takenAt, swarm, groups, capacity, other, usage);
+  }
+
   public ClusterSnapshot with(SwarmState other) {
     return new ClusterSnapshot(takenAt, other, groups, capacity, restrictions, usage);
   }

@@ -67,7 +67,12 @@ class SavedFactsTest {
               "since": "2027-01-04T10:00:00Z", "last": "2027-01-04T10:15:00Z", "until": "2027-01-04T10:32:00Z"},
             "FAILED_REQUEST": {"sender": "alarm busy", "id": "arn:aws:cloudwatch:eu-west-1:123456789012:alarm:busy", "revision": "0a1b",
               "reason": "Unknown worker group: wbe", "at": "2027-01-02T04:00:00Z", "due": "2027-01-02T04:00:00Z", "hadAction": true},
-            "IGNORED_ALERT_LABELS": {"labels": "group=team (no such group)"}
+            "IGNORED_ALERT_LABELS": {"labels": "group=team (no such group)"},
+            "LOAD_WAKE": {},
+            "REQUEST_THRESHOLDS": {"0123456789ab": "52.5"},
+            "ROUTER_RISES": {"at": "2027-01-04T10:00:00Z", "rates": {"shop_web": 101.5}},
+            "WAITING_REPLICAS": {"since": "2027-01-04T10:00:00Z", "count": 4, "milliCpus": 487},
+            "USE_AT_PURCHASE": {"milliCpus": "3900"}
           }
           """);
 

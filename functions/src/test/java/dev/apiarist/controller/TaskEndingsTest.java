@@ -14,13 +14,16 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.change.Rollback;
 import dev.apiarist.cluster.use.Usage;
+import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.fake.Agent;
+import dev.apiarist.fake.TestCluster;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.request.RequestJournal;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.request.ServiceScaler;
+import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.store.Alarms;
 import java.time.Duration;
 import java.util.HashMap;
@@ -160,7 +163,11 @@ class TaskEndingsTest {
             ScalingPolicy.ServiceDefaults.STANDARD,
             clients,
             new RequestJournal("demo", clients, _ -> {}));
-    new ServiceAutoscaler(clients, scaler).run(state, (_, step) -> step.run());
+    new ServiceAutoscaler(
+            clients,
+            scaler,
+            new ClusterObserver(clients, CapacitySettings.DEFAULT, TestCluster.LABELS))
+        .run(state, (_, step) -> step.run());
     return ServiceAutoscaler.reasons(
             cluster.swarm.services(), cluster.clients().memory(), cluster.clock.instant())
         .toString();

@@ -210,6 +210,7 @@ public final class TestWebhook extends TestCluster {
         clients,
         sns,
         new ClusterObserver(clients, CapacitySettings.DEFAULT, LABELS),
+        events,
         log::add);
   }
 

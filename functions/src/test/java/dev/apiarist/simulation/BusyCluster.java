@@ -65,7 +65,8 @@ final class BusyCluster {
     CapacitySettings capacity = CapacitySettings.read(Functions.settings(world.story));
     ClusterObserver observer = new ClusterObserver(clients, capacity, TestCluster.LABELS);
     webhook =
-        new WebhookFunction(new HttpApi(lambda.settings(), clients, lambda.sns, observer, _ -> {}));
+        new WebhookFunction(
+            new HttpApi(lambda.settings(), clients, lambda.sns, observer, world.events, _ -> {}));
   }
 
   /** The names of the headers are in lower case. */

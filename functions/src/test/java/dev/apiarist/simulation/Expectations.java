@@ -116,6 +116,7 @@ final class Expectations {
               .sorted()
               .collect(Collectors.joining(","));
       case "hot" -> world.relief.hot().size();
+      case "passes" -> world.functions.passes;
       case "restarts" -> world.relief.restarts;
       case "increases" -> world.capacity.increases;
       case "managers" -> world.machines.stream().filter(Machine::isRaftMember).count();

@@ -9,6 +9,7 @@ import dev.apiarist.cluster.use.Disk;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.cluster.use.UsageReports.Container;
 import dev.apiarist.cluster.use.UsageReports.Report;
+import dev.apiarist.fake.CpuWatcher;
 import dev.apiarist.settings.UsePolicy;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
@@ -49,8 +51,15 @@ final class Uses {
   private final Map<Machine, Departure> departures = new HashMap<>();
   private final List<Overload> overloads = new ArrayList<>();
 
+  private final LoadWatchers watchers;
+
+  /** Apart from the faults, so that noise does not change these. */
+  private final Random noise;
+
   Uses(World world) {
     this.world = world;
+    watchers = new LoadWatchers(world);
+    noise = new Random(world.story.cluster().number("seed", 0));
     world.measuresUsage =
         world.story.cluster().has("measured")
             || world.story.all(Kind.SERVICE).stream().anyMatch(Demand::needsReports);
@@ -100,9 +109,50 @@ final class Uses {
 
   void step() {
     checkOverloads();
-    if (!world.measuresUsage || world.now % INTERVAL != 0) {
+    if (!world.measuresUsage) {
       return;
     }
+    if (world.now % CpuWatcher.INTERVAL == 0) {
+      world.machines.stream()
+          .filter(this::reportsTruly)
+          .toList()
+          .forEach(it -> watchers.sample(it, () -> sample(it)));
+    }
+    if (world.now % INTERVAL == 0) {
+      report();
+    }
+  }
+
+  private Map<String, Long> sample(Machine machine) {
+    List<Task> tasks = running().stream().filter(machine::has).toList();
+    double share = cpuShare(machine, demand(tasks));
+    Map<String, Long> milliCpus = new HashMap<>();
+    tasks.forEach(
+        it ->
+            milliCpus.put(
+                name(it),
+                (long) (share * noise(it, CpuWatcher.INTERVAL) * demand(it).milliCpus())));
+    return milliCpus;
+  }
+
+  private double cpuShare(Machine machine, Resources demand) {
+    return Math.min(1, (double) size(machine).nanoCpus() / demand.nanoCpus());
+  }
+
+  /** Returns the factor by which a task's mean over some seconds differs from its load. */
+  private double noise(Task task, int seconds) {
+    double deviation = world.workloads.of(task.service()).line.number("noise", 0) / 100.0;
+    return deviation == 0
+        ? 1
+        : Math.max(
+            0,
+            1
+                + deviation
+                    * noise.nextGaussian()
+                    * Math.sqrt((double) CpuWatcher.INTERVAL / seconds));
+  }
+
+  private void report() {
     Map<NodeId, List<Task>> tasks = new HashMap<>();
     running()
         .forEach(
@@ -117,14 +167,16 @@ final class Uses {
   private void report(Machine machine, List<Task> tasks) {
     Resources size = size(machine);
     Resources demand = demand(tasks);
-    double cpu = Math.min(1, (double) size.nanoCpus() / demand.nanoCpus());
+    double cpu = cpuShare(machine, demand);
     double memory = Math.min(1, (double) size.memoryBytes() / demand.memoryBytes());
     Map<String, Container> containers = new HashMap<>();
     Map<ServiceId, Resources> uses = new HashMap<>();
     for (Task task : tasks) {
       Resources own = demand(task);
       Resources granted =
-          new Resources((long) (cpu * own.nanoCpus()), (long) (memory * own.memoryBytes()));
+          new Resources(
+              (long) (cpu * noise(task, INTERVAL) * own.nanoCpus()),
+              (long) (memory * own.memoryBytes()));
       long cache = world.workloads.of(task.service()).line.number("useCache", 0);
       containers.put(name(task), new Container(granted, cache << 20));
       uses.put(task.service(), granted);
@@ -154,8 +206,8 @@ final class Uses {
     if (disk >= FULL_DISK) {
       world.repairs.suspect(machine);
     }
-    world.usageReports.put(
-        machine.id(),
+    watchers.send(
+        machine,
         new Report(
             at,
             total,

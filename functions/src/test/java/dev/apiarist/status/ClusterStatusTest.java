@@ -21,6 +21,7 @@ import dev.apiarist.controller.capacity.MemoryUse;
 import dev.apiarist.fake.TaskTemplates;
 import dev.apiarist.json.Json;
 import dev.apiarist.replicas.ReplicaWindow;
+import dev.apiarist.replicas.WakeThreshold;
 import dev.apiarist.request.ScalingRecord;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.status.ClusterStatus.Problem;
@@ -109,7 +110,15 @@ class ClusterStatusTest {
             ScalingRecord.SCALING,
             shop.value(),
             new ScalingRecord(
-                1, 2, "it is Monday", "", 2, now, new ReplicaWindow(now, 2, List.of())));
+                1,
+                2,
+                "it is Monday",
+                "",
+                2,
+                now,
+                new ReplicaWindow(now, 2, List.of()),
+                WakeThreshold.LOWEST,
+                Optional.empty()));
 
     Object report = new StatusReport("", "", List.of()).write(status(), now);
     assertThat(Json.at(Json.listAt(report, "services").getFirst(), "scaling"))

@@ -61,9 +61,9 @@ public final class NodeImages {
 
   /** Returns the services that wait for a node of any group. */
   private static Set<ServiceId> pendingServices(ClusterSnapshot snapshot) {
-    return snapshot.swarm().tasks().stream()
-        .filter(Task::isPending)
-        .map(Task::service)
+    return Stream.concat(
+            snapshot.swarm().tasks().stream().filter(Task::isPending).map(Task::service),
+            snapshot.restrictions().waitingReplicas().keySet().stream().map(ServiceId::new))
         .collect(Collectors.toSet());
   }
 

@@ -8,6 +8,7 @@ import dev.apiarist.autoscaling.forecast.GroupForecast;
 import dev.apiarist.autoscaling.forecast.NodeObstacles;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.forecast.SurplusTasks;
+import dev.apiarist.autoscaling.forecast.WaitingDemand;
 import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.plan.CapacityPlan.CapacityIncrease;
 import dev.apiarist.autoscaling.plan.CapacityPlan.PendingTask;
@@ -49,6 +50,7 @@ public final class PendingTaskPlanner {
   private final GroupCompatibility fit;
   private final SimulationResult baseline;
   private final List<Rejection> refused;
+  private final Map<TaskSpecRevision, Integer> waiting;
   private final ScaleUpCandidate expected;
   private final ScaleUp scaleUp;
   private final ScaleUpCandidate scaledUp;
@@ -60,8 +62,9 @@ public final class PendingTaskPlanner {
     this.fit = new GroupCompatibility(context);
     this.baseline = baseline;
     this.refused = refused;
+    this.waiting = WaitingDemand.pendingTasks(context);
     // Which tasks stop at the end of a surge is a guess. Headroom can wait until it is known.
-    Scenario state = context.expectedState();
+    Scenario state = context.expectedState().withPendingTasks(waiting);
     boolean isSurging = SurplusTasks.holdRoom(context.swarm, context.now.minus(TIME_TO_END_SURGE));
     this.expected = new ScaleUpCandidate(isSurging ? state : context.withHeadroom(state), context);
     this.scaleUp = new ScaleUp(context, fit, expected);
@@ -138,6 +141,7 @@ public final class PendingTaskPlanner {
 
   public boolean hasPendingTasksFor(GroupForecast group) {
     return scaledUp.added(group) > 0
+        || waiting.keySet().stream().anyMatch(it -> fit.perNode(it, group) > 0)
         || baseline.groups().stream()
             .filter(taskResult -> help(taskResult) == Schedulability.NEEDS_CAPACITY)
             .anyMatch(taskResult -> mayFit(group, taskResult));

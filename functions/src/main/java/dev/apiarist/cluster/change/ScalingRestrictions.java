@@ -1,9 +1,11 @@
 package dev.apiarist.cluster.change;
 
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.settings.Section;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param running {@code upgrade} or {@code takeover}, while one runs
  * @param upgrading the groups that have grown for the upgrade
  * @param cautions by pool
+ * @param waitingReplicas by service ID
  */
 public record ScalingRestrictions(
     Map<String, Instant> backOff,
@@ -39,7 +42,8 @@ public record ScalingRestrictions(
     Optional<Pause> pause,
     Optional<String> running,
     Set<String> upgrading,
-    Map<String, Caution> cautions) {
+    Map<String, Caution> cautions,
+    Map<String, WaitingReplicas> waitingReplicas) {
   public static final ScalingRestrictions NONE =
       new ScalingRestrictions(
           Map.of(),
@@ -51,6 +55,7 @@ public record ScalingRestrictions(
           Optional.empty(),
           Optional.empty(),
           Set.of(),
+          Map.of(),
           Map.of());
 
   private static final String NO_TIME = "is not a time such as 2026-11-28T12:00:00Z";
@@ -64,6 +69,24 @@ public record ScalingRestrictions(
     relieved = Map.copyOf(relieved);
     upgrading = Set.copyOf(upgrading);
     cautions = Map.copyOf(cautions);
+    waitingReplicas = Map.copyOf(waitingReplicas);
+  }
+
+  public ScalingRestrictions with(ServiceId service, WaitingReplicas waiting) {
+    Map<String, WaitingReplicas> all = new HashMap<>(waitingReplicas);
+    all.put(service.value(), waiting);
+    return new ScalingRestrictions(
+        backOff,
+        scaleUpBlocked,
+        unneededNodes,
+        unneededSince,
+        replaced,
+        relieved,
+        pause,
+        running,
+        upgrading,
+        cautions,
+        all);
   }
 
   public static ScalingRestrictions read(Section policy) {
@@ -77,7 +100,8 @@ public record ScalingRestrictions(
         policy.optionalSection("pause", ScalingRestrictions::pause),
         policy.text("running"),
         Set.copyOf(policy.texts("upgrading", List.of())),
-        policy.sections("cautions", (_, it) -> Caution.read(it)));
+        policy.sections("cautions", (_, it) -> Caution.read(it)),
+        policy.sections("waitingReplicas", (_, it) -> WaitingReplicas.read(it)));
   }
 
   private static Set<NodeId> nodes(Section policy, String name) {
@@ -94,17 +118,16 @@ public record ScalingRestrictions(
 
   private static Map<String, Instant> times(Section section) {
     Map<String, Instant> times = new LinkedHashMap<>();
-    section
-        .texts()
-        .forEach(
-            (name, time) -> {
-              try {
-                times.put(name, Instant.parse(time));
-              } catch (DateTimeException malformed) {
-                throw section.refusal(name, NO_TIME);
-              }
-            });
+    section.texts().keySet().forEach(name -> times.put(name, time(section, name)));
     return times;
+  }
+
+  static Instant time(Section section, String name) {
+    try {
+      return Instant.parse(section.text(name).orElse(""));
+    } catch (DateTimeException malformed) {
+      throw section.refusal(name, NO_TIME);
+    }
   }
 
   public void writeTo(Map<String, @Nullable Object> policy) {
@@ -118,6 +141,11 @@ public record ScalingRestrictions(
         policy,
         "cautions",
         cautions.entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().write())));
+    write(
+        policy,
+        "waitingReplicas",
+        waitingReplicas.entrySet().stream()
             .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().write())));
     pause.ifPresent(it -> policy.put("pause", it.fields()));
     running.ifPresent(it -> policy.put("running", it));

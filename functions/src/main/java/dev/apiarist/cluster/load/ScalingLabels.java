@@ -129,6 +129,10 @@ public final class ScalingLabels {
     return useTargets;
   }
 
+  public Optional<UseTarget> cpuTarget() {
+    return useTargets.stream().filter(it -> it.resource() == UseTarget.Resource.CPU).findFirst();
+  }
+
   public List<Scheduled> schedules() {
     return schedules;
   }

@@ -16,7 +16,9 @@ import dev.apiarist.settings.UsePolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,7 @@ public final class UsageReading {
   final Map<NodeId, Set<String>> killed = new HashMap<>();
   private final Map<NodeId, Disk> disks = new HashMap<>();
   private final Map<InstanceId, Map<String, VolumeSpace>> volumes = new HashMap<>();
+  private final Map<InstanceId, LoadWatch> watches = new LinkedHashMap<>();
 
   /** What each node uses outside its tasks. It is unknown while a running task has no value. */
   final Map<NodeId, Resources> overhead = new HashMap<>();
@@ -77,6 +80,7 @@ public final class UsageReading {
 
   private void read(Node node, Report report, List<Task> placed) {
     node.instance().ifPresent(it -> volumes.put(it, report.volumes()));
+    node.instance().ifPresent(it -> report.watch().ifPresent(watch -> watches.put(it, watch)));
     Resources sum = Resources.NONE;
     Map<String, TaskUse> values = new HashMap<>();
     boolean isComplete = true;
@@ -118,6 +122,11 @@ public final class UsageReading {
   /** Returns the block volumes that each instance has mounted, by name. */
   public Map<InstanceId, Map<String, VolumeSpace>> volumes() {
     return Map.copyOf(volumes);
+  }
+
+  /** Returns what each instance watches between its reports. */
+  public Map<InstanceId, LoadWatch> watches() {
+    return Collections.unmodifiableMap(watches);
   }
 
   /** Returns this reading alone, which then stands in for the peaks. */

@@ -5,6 +5,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Task;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,16 @@ public interface UsageReports {
    */
   Map<InstanceId, Report> read();
 
+  /** Like {@link #read}, but misses no report that has just been sent. It costs twice as much. */
+  Map<InstanceId, Report> readLatest();
+
+  /**
+   * Gives a node {@link CpuThreshold}s, which it gets in the answer to its next report.
+   *
+   * @param key that of its {@link LoadWatch}. Nothing happens if the item has expired
+   */
+  void setThresholds(String key, String thresholds);
+
   /** Returns the name of a cluster's table. No other table has it, as no cluster name has a dot. */
   static String table(String cluster) {
     return "apiarist-" + cluster + ".usage";
@@ -48,6 +59,7 @@ public interface UsageReports {
    *     last ten minutes, by {@link #shortId}; most of them have ended
    * @param disk empty for the nodes of earlier versions and of the local cloud
    * @param volumes the mounted block volumes by name; empty for the nodes of earlier versions
+   * @param watch empty for the nodes of earlier versions
    */
   record Report(
       Instant at,
@@ -55,11 +67,22 @@ public interface UsageReports {
       Map<String, Container> containers,
       Set<String> killed,
       Optional<Disk> disk,
-      Map<String, VolumeSpace> volumes) {
+      Map<String, VolumeSpace> volumes,
+      Optional<LoadWatch> watch) {
     public Report {
       containers = Map.copyOf(containers);
       killed = Set.copyOf(killed);
       volumes = Map.copyOf(volumes);
+    }
+
+    public Report(
+        Instant at,
+        Resources node,
+        Map<String, Container> containers,
+        Set<String> killed,
+        Optional<Disk> disk,
+        Map<String, VolumeSpace> volumes) {
+      this(at, node, containers, killed, disk, volumes, Optional.empty());
     }
 
     public Report(
@@ -74,6 +97,25 @@ public interface UsageReports {
     public Report(
         Instant at, Resources node, Map<String, Container> containers, Set<String> killed) {
       this(at, node, containers, killed, Optional.empty());
+    }
+
+    public Report with(LoadWatch other) {
+      return new Report(at, node, containers, killed, disk, volumes, Optional.of(other));
+    }
+
+    /** Returns the report with the CPU of the last seconds, where that has risen. */
+    public Report withRises() {
+      Map<String, Container> risen = new HashMap<>(containers);
+      Resources total = node;
+      for (Map.Entry<String, Long> rise : watch.map(LoadWatch::rises).orElse(Map.of()).entrySet()) {
+        Container before = containers.get(rise.getKey());
+        if (before != null && rise.getValue() > before.use().milliCpus()) {
+          Resources more = Resources.ofMilliAndMib(rise.getValue() - before.use().milliCpus(), 0);
+          risen.put(rise.getKey(), new Container(before.use().plus(more), before.cacheBytes()));
+          total = total.plus(more);
+        }
+      }
+      return new Report(at, total, risen, killed, disk, volumes, watch);
     }
   }
 

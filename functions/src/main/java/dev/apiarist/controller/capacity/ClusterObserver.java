@@ -15,6 +15,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.change.ScalingRestrictions;
+import dev.apiarist.cluster.change.WaitingReplicas;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.ImagesToPull;
 import dev.apiarist.cluster.group.Instance;
@@ -36,6 +37,7 @@ import dev.apiarist.pass.SwarmMemory;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.CapacitySettings;
+import dev.apiarist.settings.Section;
 import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.snapshot.GroupJson;
@@ -79,6 +81,15 @@ public final class ClusterObserver implements Snapshots {
   /** Until when a group gets no more nodes, because its launches are suspended or blocked. */
   static final Kind<Instant> SCALE_UP_BLOCKED =
       Kind.time("SCALE_UP_BLOCKED", Duration.ofMinutes(10), "until").in("capacity");
+
+  /** By service ID. */
+  public static final Kind<WaitingReplicas> WAITING_REPLICAS =
+      Kind.of(
+              "WAITING_REPLICAS",
+              Duration.ofMinutes(10),
+              tree -> WaitingReplicas.read(Section.lenient("", tree)),
+              WaitingReplicas::write)
+          .in("capacity");
 
   private final ClusterClients clients;
   private final CapacitySettings capacity;
@@ -240,7 +251,7 @@ public final class ClusterObserver implements Snapshots {
   }
 
   /** Uses the state that a pass of the controller has already read. */
-  Observation observe(ClusterState state) {
+  public Observation observe(ClusterState state) {
     return assemble(
         state.groups(), state.swarmState(), state.memory(), state.view().pause(), state.usage());
   }
@@ -358,7 +369,20 @@ public final class ClusterObserver implements Snapshots {
         pause.filter(it -> it.isInForce(now)),
         ClusterState.running(memory),
         Set.copyOf(memory.subjects(PastIncrease.FOR_UPGRADE)),
-        new Cautions(memory, now).of(groups, nodes));
+        new Cautions(memory, now).of(groups, nodes),
+        waitingReplicas(memory, now));
+  }
+
+  private static Map<String, WaitingReplicas> waitingReplicas(
+      ControllerMemory memory, Instant now) {
+    Map<String, WaitingReplicas> waiting = new LinkedHashMap<>();
+    for (String service : memory.subjects(WAITING_REPLICAS)) {
+      memory
+          .get(WAITING_REPLICAS, service)
+          .filter(it -> !it.hasTimedOut(now))
+          .ifPresent(it -> waiting.put(service, it));
+    }
+    return waiting;
   }
 
   private static Map<String, String> otherMembers(ClusterSnapshot snapshot) {

@@ -86,6 +86,7 @@ public final class StrictCliSnapshot {
         all.pause(),
         all.running(),
         Set.of(),
+        Map.of(),
         Map.of());
   }
 

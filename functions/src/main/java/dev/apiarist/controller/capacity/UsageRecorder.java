@@ -5,6 +5,7 @@ import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.cluster.use.UsageHistory;
 import dev.apiarist.cluster.use.UsageReading;
 import dev.apiarist.cluster.use.UsageReports;
+import dev.apiarist.cluster.use.UsageReports.Report;
 import dev.apiarist.cluster.use.VolumeSpace;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.UsageStore;
@@ -12,10 +13,14 @@ import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.LeaseStore;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the nodes' reports once a minute, keeps their history, and gives each pass the use. */
+/**
+ * Reads the nodes' reports once a minute, keeps their history, and gives each pass the use. After a
+ * wake for load, it reads them again, but the history keeps only regular figures.
+ */
 public final class UsageRecorder {
   /** Writes are what measuring costs. A function that ends loses the readings in between. */
   private static final int READINGS_PER_WRITE = 3;
@@ -51,6 +56,9 @@ public final class UsageRecorder {
       if (UsageHistory.isDue(readAt, now, policy)) {
         record(state, policy, now);
       }
+      if (state.loadWakes().isFromNode()) {
+        readRises(state);
+      }
     } finally {
       state.usage(usage);
       state.mountedVolumes(volumes);
@@ -69,7 +77,7 @@ public final class UsageRecorder {
     // If the reports cannot be read, the peaks still hold until the next try.
     usage = history.usage(new UsageReading(Map.of(), state.swarmState(), now), policy);
     readAt = now;
-    UsageReading reading = store.reading(state.swarmState());
+    UsageReading reading = read(usageReports.orElseThrow().read(), state);
     volumes = reading.volumes();
     UsageHistory before = history;
     if (!UsageHistory.isDue(before.lastReading(), now, policy)) {
@@ -91,6 +99,18 @@ public final class UsageRecorder {
               : reading,
           policy);
     }
+  }
+
+  private void readRises(ClusterState state) {
+    Map<InstanceId, Report> reports = new HashMap<>(usageReports.orElseThrow().readLatest());
+    reports.replaceAll((_, report) -> report.withRises());
+    usage = history.usage(read(reports, state), state.usePolicy());
+  }
+
+  private UsageReading read(Map<InstanceId, Report> reports, ClusterState state) {
+    UsageReading reading = store.reading(reports, state.swarmState());
+    state.loadWatches(reading.watches());
+    return reading;
   }
 
   private void add(UsageReading reading, UsePolicy policy) {

@@ -7,10 +7,13 @@ import dev.apiarist.json.Json;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,14 @@ public record RouterRates(Instant at, Map<String, Double> rates) {
   /** By the short ID of the router's container. */
   static final Kind<RouterRates> LAST =
       Kind.of("ROUTER_RATES", RouterReports.MAX_AGE, RouterRates::read, RouterRates::tree)
+          .in("requests");
+
+  /**
+   * The rates that were above their thresholds in a router's last seconds. Its next report has them
+   * too.
+   */
+  private static final Kind<RouterRates> RISES =
+      Kind.of("ROUTER_RISES", Duration.ofSeconds(30), RouterRates::read, RouterRates::tree)
           .in("requests");
 
   private static RouterRates read(Object tree) {
@@ -45,6 +56,44 @@ public record RouterRates(Instant at, Map<String, Double> rates) {
     return reports(memory).ofRouters(tasks).stream()
         .map(report -> report.map(RouterRates::rates).orElse(Map.of()))
         .toList();
+  }
+
+  static void storeRises(
+      String router, Map<String, Double> rates, ControllerMemory memory, Instant now) {
+    memory.renew(RISES, router, new RouterRates(now, rates));
+  }
+
+  /** Reads only the router's own item. */
+  static Map<String, Double> lastRises(String router, ControllerMemory memory) {
+    return memory.fetch(RISES, router).map(RouterRates::rates).orElse(Map.of());
+  }
+
+  /** Like {@link #ofRouters}, with the rates of the last seconds where these have risen. */
+  static List<Map<String, Double>> withRises(List<Task> tasks, ControllerMemory memory) {
+    RouterReports<RouterRates> rises = new RouterReports<>(RISES, RouterRates::at, memory);
+    List<Map<String, Double>> routers = new ArrayList<>();
+    for (Task router : reports(memory).routers(tasks)) {
+      Map<String, Double> rates = new TreeMap<>();
+      Stream.concat(reports(memory).last(router).stream(), rises.last(router).stream())
+          .forEach(
+              it -> it.rates.forEach((service, rate) -> rates.merge(service, rate, Math::max)));
+      routers.add(rates);
+    }
+    return routers;
+  }
+
+  /**
+   * Returns a service's rate at each router that has reported any, by the short ID of its
+   * container.
+   */
+  static Map<String, Double> byRouter(String service, ControllerMemory memory) {
+    Map<String, Double> rates = new TreeMap<>();
+    for (String router : memory.subjects(LAST)) {
+      memory
+          .get(LAST, router)
+          .ifPresent(it -> rates.put(router, it.rates.getOrDefault(service, 0.0)));
+    }
+    return rates;
   }
 
   private static RouterReports<RouterRates> reports(ControllerMemory memory) {

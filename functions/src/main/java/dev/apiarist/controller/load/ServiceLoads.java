@@ -34,16 +34,33 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
       }
     }
     Map<LoadSource, LoadReading> readings = new HashMap<>(reader.read(sources, now));
+    readings.putAll(readRequests(state, services).readings);
+    return new ServiceLoads(readings);
+  }
+
+  /** Reads only what the routers have reported. Queues and metrics count as missing. */
+  static ServiceLoads readRequests(ClusterState state, Collection<Service> services) {
     List<LoadSource.Requests> counted =
-        sources.stream()
-            .filter(LoadSource.Requests.class::isInstance)
-            .map(LoadSource.Requests.class::cast)
+        services.stream()
+            .filter(it -> requestsOf(it).isPresent())
+            .map(it -> new LoadSource.Requests(it.name()))
             .toList();
+    Map<LoadSource, LoadReading> readings = new HashMap<>();
     if (!counted.isEmpty()) {
-      List<Map<String, Double>> routers = RouterRates.ofRouters(state.tasks(), state.memory());
+      List<Map<String, Double>> routers =
+          state.loadWakes().isEmpty()
+              ? RouterRates.ofRouters(state.tasks(), state.memory())
+              : RouterRates.withRises(state.tasks(), state.memory());
       counted.forEach(source -> readings.put(source, RouterRates.sum(source, routers)));
     }
     return new ServiceLoads(readings);
+  }
+
+  /** Returns the target of a service's label {@code requests}, unless the label is wrong. */
+  static Optional<LoadTarget> requestsOf(Service service) {
+    List<LoadTarget> targets = new ArrayList<>();
+    target(service, "requests", targets::add, problem -> {});
+    return targets.stream().findFirst();
   }
 
   /** Says which of a service's labels are wrong or lack their permission. Makes no call. */

@@ -270,6 +270,19 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
         .map(node -> "its node %s is full, so its tasks may need more".formatted(node.name()));
   }
 
+  /** Returns the running tasks whose CPU counts in full. */
+  List<Task> warmTasks(Service service) {
+    return state.tasksOf(service).stream()
+        .filter(it -> it.isRunning() && !isNew(service, it))
+        .toList();
+  }
+
+  /** Whether a task of the service runs on a full node. */
+  boolean isThrottled(Service service) {
+    return whyThrottled(state.tasksOf(service).stream().filter(Task::isRunning).toList())
+        .isPresent();
+  }
+
   private Duration warmUp(Service service) {
     return ScalingLabels.warmUp(service)
         .orElse(state.usePolicy().scaled(ScalingLabels.DEFAULT_WARM_UP));

@@ -155,7 +155,12 @@ class ServiceAutoscalerTest {
   private void run(ClusterClients clients, ClusterState state) {
     ServiceScaler scaler =
         new ServiceScaler(defaults, clients, new RequestJournal("demo", clients, _ -> {}));
-    new ServiceAutoscaler(clients, scaler).run(state, (_, step) -> step.run());
+    new ServiceAutoscaler(clients, scaler, observer(clients)).run(state, (_, step) -> step.run());
+  }
+
+  private static ClusterObserver observer(ClusterClients clients) {
+    return new ClusterObserver(
+        clients, CapacitySettings.DEFAULT, new TagLabelMapping(List.of(), false));
   }
 
   private int pass() {
@@ -195,8 +200,7 @@ class ServiceAutoscalerTest {
             ScalingPolicy.Windows.NONE,
             Duration.ZERO,
             defaults,
-            new ClusterObserver(
-                clients, CapacitySettings.DEFAULT, new TagLabelMapping(List.of(), false)),
+            observer(clients),
             clients,
             new RequestJournal("demo", clients, _ -> {}))
         .handle(
@@ -1139,7 +1143,9 @@ class ServiceAutoscalerTest {
     ClusterState state = state(clients);
 
     new ServiceAutoscaler(
-            clients, new ServiceScaler(defaults, clients, new RequestJournal("", clients, _ -> {})))
+            clients,
+            new ServiceScaler(defaults, clients, new RequestJournal("", clients, _ -> {})),
+            observer(clients))
         .run(
             state,
             (_, step) -> {

@@ -83,7 +83,9 @@ record FunctionEnvironment(
     if (paths.contains("services")) {
       variables.put("APIARIST_DEFAULT_WORKER_GROUP", config.defaultGroup().value());
     }
-    if (kind == FunctionKind.ENROLL || kind == FunctionKind.CONTROLLER) {
+    if (kind == FunctionKind.ENROLL
+        || kind == FunctionKind.CONTROLLER
+        || kind == FunctionKind.WEBHOOK) {
       variables.put("APIARIST_EVENTS_QUEUE_URL", eventsQueueUrl);
     }
     if (kind == FunctionKind.CONTROLLER) {

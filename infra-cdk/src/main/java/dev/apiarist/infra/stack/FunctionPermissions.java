@@ -47,7 +47,7 @@ record FunctionPermissions(
 
   List<PolicyStatement> of(FunctionKind kind) {
     return UsageTable.isReadBy(kind, config)
-        ? with(forWork(kind), UsageTable.read(policyStatements))
+        ? with(forWork(kind), UsageTable.access(kind, policyStatements))
         : forWork(kind);
   }
 
@@ -60,6 +60,7 @@ record FunctionPermissions(
               policyStatements.describeTypes(),
               PolicyStatements.readPrices(),
               policyStatements.readParameters(WEBHOOK_PARAMETERS),
+              policyStatements.sendEvents(),
               readSecrets(),
               PolicyStatements.allow("ListBackups", List.of("s3:ListBucket"), List.of(backups)));
       case ALARMS ->

@@ -52,17 +52,23 @@ final class UsageTable {
    */
   static PolicyStatement writeOwnItem(PolicyStatements policyStatements) {
     return PolicyStatements.onlyIf(
-        allow("ReportOwnUsage", "dynamodb:PutItem", policyStatements),
+        allow("ReportOwnUsage", List.of("dynamodb:PutItem"), policyStatements),
         "ForAllValues:StringEquals",
         Map.of("dynamodb:LeadingKeys", List.of("${aws:userid}")));
   }
 
-  static PolicyStatement read(PolicyStatements policyStatements) {
-    return allow("ReadUsage", "dynamodb:Scan", policyStatements);
+  /** Allows reading the reports. The controller also gives the nodes their thresholds. */
+  static PolicyStatement access(FunctionKind kind, PolicyStatements policyStatements) {
+    List<String> actions =
+        kind == FunctionKind.CONTROLLER
+            ? List.of("dynamodb:Scan", "dynamodb:UpdateItem")
+            : List.of("dynamodb:Scan");
+    return allow("ReadUsage", actions, policyStatements);
   }
 
-  private static PolicyStatement allow(String id, String action, PolicyStatements statements) {
+  private static PolicyStatement allow(
+      String id, List<String> actions, PolicyStatements statements) {
     String arn = statements.arn("dynamodb", "table", statements.resourceNames().usageTable());
-    return PolicyStatements.allow(id, List.of(action), List.of(arn));
+    return PolicyStatements.allow(id, actions, List.of(arn));
   }
 }

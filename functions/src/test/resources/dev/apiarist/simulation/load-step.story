@@ -1,0 +1,6 @@
+# The load doubles just after a decision.
+cluster seed=1 measured
+group name=web min=3 max=4
+service name=app replicas=3 cpu=500 memory=128 start=5 startFirst scaleBy=cpu min=2 max=12 load=3
+load at=631 service=app to=6
+expect at=665 service=app running=6..
