@@ -32,6 +32,7 @@ changed='' # set when a file of the engine's configuration has changed
 warning='' # features that do not work on this node
 
 . ./lib.sh
+. ./ecs.sh
 . ./packages.sh
 . ./restore.sh
 . ./certificate.sh
@@ -80,6 +81,7 @@ has_systemd() { [[ -d $root/run/systemd/system ]]; }
 
 step_done configuration
 log "setting up $instance as a $role"
+if has_systemd; then mask_ecs; fi
 install_packages
 step_done packages
 write_file /etc/apiarist/node.env 644 "$node_env"

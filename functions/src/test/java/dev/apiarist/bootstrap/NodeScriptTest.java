@@ -856,6 +856,62 @@ class NodeScriptTest {
   }
 
   @Nested
+  class OnAnImageForEcs {
+    private static final String SOCKET = "run/docker/plugins/amazon-ecs-volume-plugin.sock";
+    private static final List<String> UNITS =
+        List.of(
+            "ecs.service", "amazon-ecs-volume-plugin.socket", "amazon-ecs-volume-plugin.service");
+
+    private Machine machine;
+
+    @BeforeEach
+    void launchAManager() throws IOException {
+      machine = cluster.launch("managers", Node.Role.MANAGER, 1, Map.of()).getFirst();
+      machine.systemd("amazon-linux-2023");
+      for (String unit : UNITS) {
+        machine.write("usr/lib/systemd/system/" + unit, "[Unit]\n");
+      }
+      machine.write(SOCKET, "");
+    }
+
+    @Test
+    void startsTheEngineWithoutTheAgentAndItsPlugin() throws IOException {
+      assertBoots(machine);
+
+      for (String unit : UNITS) {
+        assertThat(machine.lines("calls.log"))
+            .containsSubsequence(
+                "systemctl stop " + unit,
+                "systemctl -q mask " + unit,
+                "systemctl stop docker.socket docker.service",
+                "systemctl start docker.service");
+      }
+      assertThat(machine.root.resolve(SOCKET)).doesNotExist();
+    }
+
+    @Test
+    void masksTheAgentEvenIfTheBootFails() throws IOException {
+      machine.remove("dockerd");
+
+      assertThat(machine.boot().status()).isOne();
+
+      assertThat(machine.lines("calls.log")).contains("systemctl -q mask ecs.service");
+    }
+
+    @Test
+    void leavesTheEngineOfANodeRunning() throws IOException {
+      assertBoots(machine);
+      machine.write("calls.log", "");
+
+      assertBoots(machine);
+
+      assertThat(machine.lines("calls.log"))
+          .contains("systemctl -q mask ecs.service")
+          .doesNotContain("systemctl stop docker.socket docker.service");
+    }
+  }
+
+  @Nested
   class Images {
     private static final String API = Machine.REGISTRY + "/api:1";
     private static final String PULL_API =

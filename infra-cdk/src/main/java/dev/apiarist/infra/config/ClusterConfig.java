@@ -105,6 +105,8 @@ public record ClusterConfig(
     requireOtherTopic(cluster, webhook, notifications);
     groups.forEach(group -> requireZone(group, network));
     requireOneArchitecture(image, managers, groups);
+    requireDisk(image, "managers", managers);
+    groups.forEach(group -> requireDisk(image, "groups." + group.name(), group));
     // An even number beside the odd one of the existing swarm.
     if (managers.count() % 2 == 0 && existingSwarm.isEmpty()) {
       throw new Conflict(
@@ -309,6 +311,17 @@ public record ClusterConfig(
           List.of("managers.instanceType", "groups.*.instanceType", "groups.*.instanceTypes"),
           "image.from: %s: one AMI has one architecture, but the instance types of managers and groups use both arm64 and x86_64"
               .formatted(image.from()));
+    }
+  }
+
+  private static void requireDisk(MachineImage image, String owner, GroupConfig group) {
+    int smallest =
+        Distribution.named(image.from()).map(Distribution::smallestDiskGibibytes).orElse(0);
+    if (group.diskGibibytes() < smallest) {
+      throw new Conflict(
+          List.of("image.from"),
+          "%s.diskSize: %dGiB: the image %s needs at least %dGiB"
+              .formatted(owner, group.diskGibibytes(), image.from(), smallest));
     }
   }
 

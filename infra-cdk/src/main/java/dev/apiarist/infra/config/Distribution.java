@@ -13,6 +13,11 @@ enum Distribution {
       "amazon-linux-2023",
       "/dev/xvda",
       "/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-AWS"),
+  /** https://docs.aws.amazon.com/AmazonECS/latest/developerguide/retrieve-ecs-optimized_AMI.html */
+  AMAZON_LINUX_2023_ECS(
+      "amazon-linux-2023-ecs",
+      "/dev/xvda",
+      "/aws/service/ecs/optimized-ami/amazon-linux-2023/ECSrecommended/image_id"),
   DEBIAN_13("debian-13", "/dev/xvda", "/aws/service/debian/release/13/latest/DEBIAN"),
   UBUNTU_24_04(
       "ubuntu-24.04",
@@ -22,7 +27,7 @@ enum Distribution {
   private final String spelling;
   private final String rootDevice;
 
-  /** In place of the architecture, it has the name of the maker's list: AWS or DEBIAN. */
+  /** In place of the architecture, it has the name of the maker's list: AWS, ECS or DEBIAN. */
   private final String parameter;
 
   Distribution(String spelling, String rootDevice, String parameter) {
@@ -34,11 +39,20 @@ enum Distribution {
   String parameter(Architecture architecture) {
     return parameter
         .replace("AWS", architecture.awsName())
+        .replace("ECS", architecture == Architecture.ARM64 ? "arm64/" : "")
         .replace("DEBIAN", architecture.debianName());
   }
 
   String rootDevice() {
     return rootDevice;
+  }
+
+  /** Returns the size of the image's snapshot. EC2 refuses a smaller root volume. */
+  int smallestDiskGibibytes() {
+    return switch (this) {
+      case AMAZON_LINUX_2023, DEBIAN_13, UBUNTU_24_04 -> 8;
+      case AMAZON_LINUX_2023_ECS -> 30;
+    };
   }
 
   static Optional<Distribution> named(String spelling) {

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
  * The machine image of instances: a distribution's name, an AMI, or an SSM parameter with an AMI
  * ID.
  *
- * @param from {@code amazon-linux-2023}, {@code debian-13}, {@code ubuntu-24.04}, {@code ami-…} or
- *     {@code /a/parameter}
+ * @param from a distribution such as {@code amazon-linux-2023}, {@code ami-…} or {@code
+ *     /a/parameter}
  * @param rootDevice the image's root device, for which the disk size is set
  * @param docker see {@link EnrollSettings#readDockerVersion}
  * @param pipeline whether {@code ./apiarist image} can install Docker into the image

@@ -1,5 +1,6 @@
 package dev.apiarist.infra.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.stream.Collectors;
@@ -118,6 +119,9 @@ class RefusalTest {
             "network: {vpcId: vpc-12345678, subnets: [subnet-12345678, subnet-12345679],"
                 + " publicSubnets: [subnet-12345670]}",
             "each of subnets, which are 2"),
+        error(
+            "image: {from: amazon-linux-2023-ecs}\nmanagers: {diskSize: 8GiB}",
+            "managers.diskSize: 8GiB: the image amazon-linux-2023-ecs needs at least 30GiB"),
         error("image: {from: windows}", "image: from: windows: is not one of amazon-linux-2023"),
         error(
             "image: {from: ami-12345678}",
@@ -447,6 +451,16 @@ class RefusalTest {
 
   private static Arguments error(String yaml, String message) {
     return Arguments.of(yaml, message);
+  }
+
+  @Test
+  void refusesAWorkersDiskThatIsSmallerThanItsImage() {
+    String yaml =
+        "{cluster: bees, image: {from: amazon-linux-2023-ecs}, groups: {web: {max: 1, diskSize: %s}}}";
+
+    assertThat(ConfigReader.parse("test.yaml", yaml.formatted("30GiB")).groups()).hasSize(1);
+    assertThatThrownBy(() -> ConfigReader.parse("test.yaml", yaml.formatted("29GiB")))
+        .hasMessageContaining("groups.web.diskSize: 29GiB: the image");
   }
 
   @ParameterizedTest(name = "{0}")

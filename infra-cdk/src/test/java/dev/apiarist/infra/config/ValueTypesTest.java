@@ -135,5 +135,14 @@ class ValueTypesTest {
               new MachineImage(from, "/dev/xvda", "", Pipeline.OFF).parameter(Architecture.X86_64))
           .isEqualTo(Optional.ofNullable(parameter));
     }
+
+    @ParameterizedTest
+    @CsvSource({"X86_64, recommended", "ARM64, arm64/recommended"})
+    void forEcsNameOnlyArmInTheirParameter(Architecture architecture, String path) {
+      assertThat(
+              new MachineImage("amazon-linux-2023-ecs", "/dev/xvda", "", Pipeline.OFF)
+                  .parameter(architecture))
+          .contains("/aws/service/ecs/optimized-ami/amazon-linux-2023/" + path + "/image_id");
+    }
   }
 }
