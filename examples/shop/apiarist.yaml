@@ -7,7 +7,7 @@ groups:
   web:                        # runs the application
     instanceType: t3.medium   # for amd64 images
     min: 2
-    max: 6
+    max: 6                    # apiarist.scaleMax in stack.yml fills these nodes, so raise both together
     maxDollarsPerMonth: 250   # Apiarist adds no node beyond this cost
   front:                      # runs the routers, so that scaling the application cuts no connection
     instanceType: t4g.small

@@ -36,6 +36,8 @@ services:
     deploy:
       <<: *deploy
       replicas: 2
+      resources:                     # in place of the shared values: four tasks fill a node
+        {reservations: {cpus: "0.5", memory: 256M}, limits: {memory: 512M}}
       update_config: {order: start-first}
       labels:
         apiarist.port: "8080"
@@ -45,7 +47,7 @@ services:
         apiarist.errorAlarm: 2%      # of the requests
         apiarist.cpu: 70%            # adds replicas above this share of the reservation
         apiarist.scaleMin: "2"
-        apiarist.scaleMax: "10"
+        apiarist.scaleMax: "16"      # fits the `max` of the group web in apiarist.yaml
         apiarist.reschedule: "true"  # spreads the tasks again after a failure or a release
 
   worker:
@@ -57,7 +59,7 @@ services:
     stop_grace_period: 20m           # its longest job
     deploy:
       <<: *deploy
-      labels: {apiarist.queue: shop-jobs, apiarist.scaleMin: "1", apiarist.scaleMax: "20"}
+      labels: {apiarist.queue: shop-jobs, apiarist.scaleMin: "1", apiarist.scaleMax: "12"}
 
   migrate:
     <<: *app

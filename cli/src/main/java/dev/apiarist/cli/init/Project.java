@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  */
 record Project(Map<Question, String> answers, boolean hasOwnImage) {
   private static final String CLUSTER = "apiarist.yaml";
+  private static final double WEB_CPUS = 0.5;
+  private static final double WORKER_CPUS = 0.25;
 
   /** Docker and GitHub use Mustache's own delimiters. */
   private static final Mustache.Compiler TEMPLATES =
@@ -84,12 +86,27 @@ record Project(Map<Question, String> answers, boolean hasOwnImage) {
     }
   }
 
+  /**
+   * Shares the CPUs of the largest group {@code web} between the services, by their reservations in
+   * stack.yml. The worker gets a quarter, and one CPU stays free for a release and its migration.
+   */
+  private Map<String, Integer> maximums() {
+    int nodes = isForProduction() ? 6 : 3;
+    double cpus = nodes * NextSteps.CPUS;
+    double forWorker = has(Question.WORKER) ? cpus / 4 : 0;
+    return Map.of(
+        "mostNodes", nodes,
+        "mostWorkerTasks", (int) (forWorker / WORKER_CPUS),
+        "mostWebTasks", (int) ((cpus - forWorker - 1) / WEB_CPUS));
+  }
+
   private Map<String, Object> values() {
     boolean isArm = get(Question.ARCHITECTURE).equals("arm64");
     Map<String, Object> values = new HashMap<>();
     answers.forEach((question, answer) -> values.put(question.key(), answer));
     values.put("production", isForProduction());
     values.put("nodes", isForProduction() ? 2 : 1);
+    values.putAll(maximums());
     values.put("arm", isArm);
     values.put("family", isArm ? "t4g" : "t3");
     values.put("database", get(Question.NAME).replace('-', '_'));

@@ -95,6 +95,29 @@ class ProjectTest {
         .isEqualTo(project.get(Question.NAME));
   }
 
+  /** Otherwise load would never make a task pending, or tasks would wait at the group's maximum. */
+  @ParameterizedTest
+  @MethodSource("everyPair")
+  void needsEveryNodeOfItsGroupAtScaleMax(Project project, @TempDir Path folder) {
+    new NewFiles(folder).write(project.files());
+    Object cluster = yaml(folder, "apiarist.yaml");
+    double cpus = NextSteps.CPUS * (double) Json.longAt(cluster, 0, "groups", "web", "max");
+    Object stack = yaml(folder, "stack.yml");
+
+    String shared = Json.textAt(stack, "", "x-deploy", "resources", "reservations", "cpus");
+    double reserved = 0;
+    for (Object service : Json.objectAt(stack, "services").values()) {
+      Object deploy = Json.at(service, "deploy");
+      reserved +=
+          Double.parseDouble(Json.textAt(deploy, "0", "labels", "apiarist.scaleMax"))
+              * Double.parseDouble(
+                  Json.textAt(deploy, shared, "resources", "reservations", "cpus"));
+    }
+
+    double release = 0.5;
+    assertThat(reserved).isGreaterThan(cpus - NextSteps.CPUS).isLessThanOrEqualTo(cpus - release);
+  }
+
   private static Object yaml(Path folder, String name) {
     return new Load(LoadSettings.builder().build())
         .loadFromString(Checkout.read(folder.resolve(name)));
