@@ -420,6 +420,37 @@ class EnrollHandlerTest {
 
       assertThat(cluster.events.take()).isEmpty();
     }
+
+    @Test
+    void forLoadAreLimitedForAllWorkersTogether() {
+      List<Instance> workers = cluster.launch("web", Node.Role.WORKER, 2);
+
+      assertThat(cluster.ask(workers.getFirst(), Node.Role.WORKER, "load"))
+          .isEqualTo(new EnrollResponse.Accepted());
+      cluster.clock.advance(Duration.ofSeconds(5));
+      assertThat(cluster.ask(workers.getLast(), Node.Role.WORKER, "load"))
+          .isInstanceOf(EnrollResponse.Wait.class);
+      assertThat(cluster.events.take()).hasSize(1);
+
+      cluster.clock.advance(Duration.ofSeconds(5));
+      assertThat(cluster.ask(workers.getLast(), Node.Role.WORKER, "load"))
+          .isEqualTo(new EnrollResponse.Accepted());
+      assertThat(cluster.events.take()).hasSize(1);
+      assertThat(cluster.journal.decisions(DecisionKind.ENROLL)).isEmpty();
+    }
+
+    @Test
+    void forLoadAreNeverLimitedForManagers() {
+      Instance worker = cluster.launch("web", Node.Role.WORKER, 1).getFirst();
+      Instance manager = cluster.launch("managers", Node.Role.MANAGER, 1).getFirst();
+      cluster.ask(worker, Node.Role.WORKER, "load");
+
+      for (String phase : List.of("load", "load", "wake")) {
+        assertThat(cluster.ask(manager, Node.Role.MANAGER, phase))
+            .isEqualTo(new EnrollResponse.Accepted());
+      }
+      assertThat(cluster.events.take()).hasSize(4);
+    }
   }
 
   private String failure() {

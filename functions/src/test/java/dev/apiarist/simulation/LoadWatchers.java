@@ -6,6 +6,7 @@ import dev.apiarist.cluster.use.UsageReports.Report;
 import dev.apiarist.fake.CpuWatcher;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** The nodes' way to the table: their regular reports, and their wakes when a load rises. */
@@ -41,7 +42,7 @@ final class LoadWatchers {
     if (action == CpuWatcher.Action.NOTHING || world.now < quietUntil.getOrDefault(machine, 0L)) {
       return;
     }
-    send(machine, lastReports.get(machine));
+    send(machine, Objects.requireNonNull(lastReports.get(machine)));
     if (action == CpuWatcher.Action.REPORT || wake(machine)) {
       watcher.hasSpoken();
     }

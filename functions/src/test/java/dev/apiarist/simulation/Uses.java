@@ -100,7 +100,14 @@ final class Uses {
   }
 
   private Resources demand(Task task) {
-    return world.workloads.of(task.service()).limitedUse();
+    Workload workload = world.workloads.of(task.service());
+    boolean spins =
+        world.now >= World.HISTORY
+            && task.slot() > 0
+            && task.slot() <= workload.line.number("spinning", 0);
+    return spins
+        ? workload.limitedUse().max(Resources.ofMilliAndMib(2000, 0))
+        : workload.limitedUse();
   }
 
   private List<Task> running() {

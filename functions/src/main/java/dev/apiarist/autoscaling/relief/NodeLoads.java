@@ -11,6 +11,8 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.Relief;
+import dev.apiarist.cluster.load.ScalingLabels;
+import dev.apiarist.cluster.load.UseTarget;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.UsePolicy;
@@ -323,10 +325,20 @@ public final class NodeLoads {
     double limit = resource.of(task.revision().template().limit());
     double most = Math.min(limit > 0 ? limit : size, 0.95 * (HOT * size - resource.of(idle)));
     // What a task gets on a full node depends on its neighbours, so its earlier peak counts too.
-    double seen =
-        usage.isFull(source.node) ? context.needs().recentPeak(task.service(), resource) : 0;
+    double seen = usage.isFull(source.node) ? earlierPeak(task.service(), resource) : 0;
     return Math.max(
         Math.max(used, limit > 0 ? Math.min(seen, limit) : seen), Math.min(guess, most));
+  }
+
+  /**
+   * The peak of a service that scales by CPU is from fewer replicas, so it counts up to the target.
+   */
+  private double earlierPeak(ServiceId id, Resource resource) {
+    long peak = context.needs().recentPeak(id, resource);
+    Optional<UseTarget> target = context.service(id).flatMap(ScalingLabels::cpuTargetOf);
+    return resource == Resource.CPU && target.isPresent()
+        ? Math.min(peak, 1e9 * target.get().perTask().doubleValue())
+        : peak;
   }
 
   /** Returns the share of a node that a load takes, in the resource where it is highest. */

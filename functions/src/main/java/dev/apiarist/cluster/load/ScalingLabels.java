@@ -129,6 +129,11 @@ public final class ScalingLabels {
     return useTargets;
   }
 
+  /** Returns the target of a valid label {@code cpu}, whatever the service's bounds are. */
+  public static Optional<UseTarget> cpuTargetOf(Service service) {
+    return of(service, Optional.empty(), Optional.empty()).cpuTarget();
+  }
+
   public Optional<UseTarget> cpuTarget() {
     return useTargets.stream().filter(it -> it.resource() == UseTarget.Resource.CPU).findFirst();
   }

@@ -8,6 +8,7 @@ import dev.apiarist.cluster.use.UsageReports.Container;
 import dev.apiarist.cluster.use.UsageReports.Report;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,31 @@ public abstract class UsageReportsContract {
     sent.forEach(this::send);
 
     await(reports, sent);
+  }
+
+  @Test
+  void hasTheThresholdsThatANodeGetsWithItsNextReport() {
+    UsageReports reports = empty();
+    String key = "AROA1:" + INSTANCE;
+    Map<String, Long> rises = Map.of("0123456789ab", 900L);
+    send(INSTANCE, report(NOW, 250).with(new LoadWatch(key, "", rises)));
+
+    for (String thresholds : List.of("0123456789ab 525 wake", "")) {
+      reports.setThresholds(key, thresholds);
+
+      assertThat(reports.readLatest())
+          .containsExactly(
+              Map.entry(INSTANCE, report(NOW, 250).with(new LoadWatch(key, thresholds, rises))));
+    }
+  }
+
+  @Test
+  void ignoresThresholdsForAnItemThatHasExpired() {
+    UsageReports reports = empty();
+
+    reports.setThresholds("AROA1:" + INSTANCE, "0123456789ab 525 wake");
+
+    assertThat(reports.readLatest()).isEmpty();
   }
 
   /** A read may miss the newest writes. */

@@ -306,7 +306,7 @@ class PermissionsTest {
 
     @ParameterizedTest
     @CsvSource({
-      "webhook, ''",
+      "webhook, 'sqs:SendMessage'",
       "alarms, 'sqs:SendMessage'",
       "enroll, 'sqs:SendMessage'",
       "controller, 'sqs:DeleteMessage sqs:GetQueueAttributes sqs:ReceiveMessage sqs:SendMessage'",

@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.cluster.use.UsageReports.Report;
 import dev.apiarist.cluster.use.UsageReportsContract;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,10 +61,20 @@ abstract class UsageTableContract extends UsageReportsContract {
             (id, it) ->
                 use.append(";%s %s %d".formatted(id, text(it.use()), it.cacheBytes() >> 20)));
     report.killed().forEach(id -> use.append(";").append(id).append(" killed"));
-    put(
-        "AROA1:" + instance,
-        fromN(Long.toString(report.at().getEpochSecond())),
-        fromS(use.toString()));
+    Map<String, AttributeValue> item = new HashMap<>();
+    report
+        .watch()
+        .ifPresent(
+            watch -> {
+              watch
+                  .rises()
+                  .forEach((id, milliCpus) -> use.append(";rise %s %d".formatted(id, milliCpus)));
+              item.put("thresholds", fromS(watch.thresholds()));
+            });
+    item.put("pk", fromS("AROA1:" + instance));
+    item.put("at", fromN(Long.toString(report.at().getEpochSecond())));
+    item.put("use", fromS(use.toString()));
+    dynamo.putItem(it -> it.tableName(table).item(item));
   }
 
   @Test
