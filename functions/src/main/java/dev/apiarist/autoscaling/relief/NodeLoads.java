@@ -334,7 +334,7 @@ public final class NodeLoads {
    * The peak of a service that scales by CPU is from fewer replicas, so it counts up to the target.
    */
   private double earlierPeak(ServiceId id, Resource resource) {
-    long peak = context.needs().recentPeak(id, resource);
+    double peak = (double) context.needs().recentPeak(id, resource);
     Optional<UseTarget> target = context.service(id).flatMap(ScalingLabels::cpuTargetOf);
     return resource == Resource.CPU && target.isPresent()
         ? Math.min(peak, 1e9 * target.get().perTask().doubleValue())
