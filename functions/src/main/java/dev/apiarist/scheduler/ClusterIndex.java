@@ -11,6 +11,7 @@ import dev.apiarist.cluster.TaskTemplate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,8 @@ final class ClusterIndex {
   final Map<NodeId, Integer> nodeIndexes = new HashMap<>();
   final Map<ServiceId, Service> services = new LinkedHashMap<>();
   final List<Service> globalServices;
+  final Map<ServiceId, Integer> serviceIndexes = new HashMap<>();
+  final Map<EligibleNodes.Needs, Integer> needsIndexes = new HashMap<>();
   final Map<String, Integer> resourceKinds = new HashMap<>();
   final Map<TaskTemplate.HostPort, Integer> hostPorts = new HashMap<>();
   final NodeResources resources;
@@ -48,7 +51,7 @@ final class ClusterIndex {
   final List<Task> preassignedTasks = new ArrayList<>();
 
   private final Map<TaskSpecRevision, IndexedRequirements> requirements = new HashMap<>();
-  private final Map<ServiceId, List<Integer>> activeNodes = new HashMap<>();
+  private final NodeList[] activeNodes;
   private final Map<NodeId, List<Task>> activeTasks = new HashMap<>();
   private final Map<TaskSpecRevision, int[]> failures = new HashMap<>();
 
@@ -71,6 +74,8 @@ final class ClusterIndex {
     staticFilters = new StaticFilters(nodes);
     volumes = new VolumeUsage(swarm.volumes());
     attachments = new int[nodes.size()];
+    activeNodes = new NodeList[serviceIndexes.size()];
+    Arrays.setAll(activeNodes, _ -> new NodeList());
     swarm.tasks().forEach(this::addTask);
     Instant since = now.minus(FAILURE_WINDOW);
     swarm.tasks().stream()
@@ -101,7 +106,7 @@ final class ClusterIndex {
     attachments[node] += needs.attachments;
     volumes.addRunningTask(task, node);
     if (task.isActive()) {
-      activeNodes.computeIfAbsent(task.service(), it -> new ArrayList<>()).add(node);
+      activeNodes[needs.service].add(node);
       activeTasks.computeIfAbsent(nodes.get(node).id(), it -> new ArrayList<>()).add(task);
     }
   }
@@ -131,9 +136,8 @@ final class ClusterIndex {
     return requirements.computeIfAbsent(revision, it -> new IndexedRequirements(it, this));
   }
 
-  /** Returns the node of each active task of a service. */
-  List<Integer> activeNodes(ServiceId service) {
-    return activeNodes.getOrDefault(service, List.of());
+  NodeList copyActiveNodes(int service) {
+    return service < activeNodes.length ? activeNodes[service].copy() : new NodeList();
   }
 
   /**

@@ -6,9 +6,17 @@ import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
 import java.util.List;
 
-/** The requirements of a task revision, with the indexes that {@link NodeResources} uses. */
+/** The requirements of a task revision, with the numbers that {@link ClusterIndex} gives them. */
 final class IndexedRequirements {
   final TaskSpecRevision revision;
+  final int service;
+
+  /** Such tasks, like those of the headroom, belong to no service of the swarm. */
+  final boolean isHypothetical;
+
+  /** The number of its {@link EligibleNodes.Needs}. */
+  final int needs;
+
   final boolean hasReservation;
   final long nanoCpus;
   final long memoryBytes;
@@ -23,6 +31,11 @@ final class IndexedRequirements {
     TaskTemplate template = revision.template();
     Resources reservation = template.reservation();
     this.revision = revision;
+    this.service = ClusterIndex.indexOf(index.serviceIndexes, revision.service());
+    this.isHypothetical = !index.services.containsKey(revision.service());
+    this.needs =
+        ClusterIndex.indexOf(
+            index.needsIndexes, new EligibleNodes.Needs(reservation, template.requirements()));
     this.hasReservation = !reservation.isEmpty();
     this.nanoCpus = reservation.nanoCpus();
     this.memoryBytes = reservation.memoryBytes();

@@ -98,10 +98,9 @@ final class SchedulerRun {
     return sorted(order, Comparator.comparing(this::isHypothetical));
   }
 
-  /** Such tasks, like those of the headroom, do not exist yet, so they take no real task's room. */
+  /** Such tasks do not exist yet, so they take no real task's room. */
   private boolean isHypothetical(int group) {
-    return !base.index.services.containsKey(
-        base.taskGroups.get(group).requirements().revision.service());
+    return base.taskGroups.get(group).requirements().isHypothetical;
   }
 
   private static int[] sorted(int[] row, Comparator<Integer> by) {

@@ -1,7 +1,5 @@
 package dev.apiarist.scheduler;
 
-import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.TaskTemplate;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,26 +25,30 @@ final class SimulationState {
   /** By the counts of refusals. In a full swarm, most tasks get the same message. */
   final Map<IntBuffer, NoSuitableNodeMessage> messages = new HashMap<>();
 
-  /** For each service that this run has touched, the node of each of its active tasks. */
-  private final Map<ServiceId, List<Integer>> activeNodes = new HashMap<>();
+  /** By the number of each service that this run has touched. */
+  private final @Nullable NodeList[] activeNodes;
 
   /** All services share it, because an array for each would grow with services times nodes. */
   private final int[] counts;
 
-  private @Nullable ServiceId countedService;
-  private List<Integer> countedNodes = List.of();
+  /** The service whose tasks are in {@link #counts}; negative for none. */
+  private int countedService = -1;
 
   /** The index of each node in {@link #nodes}; negative for a removed node. */
   private final int[] positions;
 
   private final List<Integer> changedPositions = new ArrayList<>();
-  private final Map<EligibleNodes.Needs, EligibleNodes> eligibleNodes = new HashMap<>();
+
+  /** By the number of their needs. */
+  private final @Nullable EligibleNodes[] eligibleNodes;
 
   SimulationState(SimulationBase base, SplittableRandom random) {
     this.base = base;
     this.random = random;
     this.resources = base.resources.copy();
     this.volumes = base.index.volumes.copy();
+    this.activeNodes = new NodeList[base.index.serviceIndexes.size()];
+    this.eligibleNodes = new EligibleNodes[base.index.needsIndexes.size()];
     this.counts = new int[base.nodeCount()];
     this.nodes = base.presentNodes.clone();
     shuffle(nodes);
@@ -79,18 +81,23 @@ final class SimulationState {
    * updates it. It is valid until a call for another service.
    */
   int[] activeTasksPerNode(IndexedRequirements requirements) {
-    ServiceId service = requirements.revision.service();
-    if (!service.equals(countedService)) {
-      countedNodes.forEach(node -> counts[node] = 0);
-      countedService = service;
-      countedNodes = activeNodes(service);
-      countedNodes.forEach(node -> counts[node]++);
+    if (requirements.service != countedService) {
+      if (countedService >= 0) {
+        activeNodes(countedService).addTo(counts, -1);
+      }
+      countedService = requirements.service;
+      activeNodes(countedService).addTo(counts, 1);
     }
     return counts;
   }
 
-  private List<Integer> activeNodes(ServiceId service) {
-    return activeNodes.computeIfAbsent(service, it -> new ArrayList<>(base.index.activeNodes(it)));
+  private NodeList activeNodes(int service) {
+    NodeList own = activeNodes[service];
+    if (own == null) {
+      own = base.index.copyActiveNodes(service);
+      activeNodes[service] = own;
+    }
+    return own;
   }
 
   int pickStart() {
@@ -99,11 +106,11 @@ final class SimulationState {
 
   /** The result is valid until the tasks of a node change. */
   EligibleNodes eligibleNodes(IndexedRequirements requirements) {
-    TaskTemplate template = requirements.template();
-    EligibleNodes eligible =
-        eligibleNodes.computeIfAbsent(
-            new EligibleNodes.Needs(template.reservation(), template.requirements()),
-            _ -> new EligibleNodes(this, requirements));
+    EligibleNodes eligible = eligibleNodes[requirements.needs];
+    if (eligible == null) {
+      eligible = new EligibleNodes(this, requirements);
+      eligibleNodes[requirements.needs] = eligible;
+    }
     eligible.update();
     return eligible;
   }
@@ -123,7 +130,7 @@ final class SimulationState {
   void stopTask(IndexedRequirements requirements, int node) {
     resources.activeTasks[node]--;
     activeTasksPerNode(requirements)[node]--;
-    countedNodes.remove(Integer.valueOf(node));
+    activeNodes(requirements.service).remove(node);
     recordChange(node);
   }
 
@@ -136,8 +143,8 @@ final class SimulationState {
   void placeTask(IndexedRequirements requirements, int node) {
     recordChange(node);
     resources.addTask(node, requirements, true);
-    activeNodes(requirements.revision.service()).add(node);
-    if (requirements.revision.service().equals(countedService)) {
+    activeNodes(requirements.service).add(node);
+    if (requirements.service == countedService) {
       counts[node]++;
     }
   }

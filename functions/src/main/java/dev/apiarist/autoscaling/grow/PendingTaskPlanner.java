@@ -27,6 +27,7 @@ import dev.apiarist.scheduler.SimulationResult.TaskGroupResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,7 @@ public final class PendingTaskPlanner {
   private final ScaleUp scaleUp;
   private final ScaleUpCandidate scaledUp;
   private final List<PendingTask> tasks = new ArrayList<>();
+  private final Map<String, Boolean> isAtMaximum = new HashMap<>();
 
   public PendingTaskPlanner(
       PlanningContext context, SimulationResult baseline, List<Rejection> refused) {
@@ -228,10 +230,14 @@ public final class PendingTaskPlanner {
     return help == Schedulability.NEEDS_CAPACITY
         ? fit.compatibleGroups(revision).stream()
             .min(
-                Comparator.comparing((GroupForecast group) -> context.pool(group).room(group) <= 0)
+                Comparator.comparing(this::isAtMaximum)
                     .thenComparing(group -> group.policy().scaleUp()))
             .map(GroupForecast::pool)
         : Optional.empty();
+  }
+
+  private boolean isAtMaximum(GroupForecast group) {
+    return isAtMaximum.computeIfAbsent(group.name(), _ -> context.pool(group).room(group) <= 0);
   }
 
   private Schedulability help(TaskGroupResult taskResult) {

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 
 /**
@@ -131,10 +132,13 @@ public final class ScaleUp {
 
   private Optional<TaskBatch> nextBatch() {
     Map<List<String>, TaskBatch> batches = new LinkedHashMap<>();
+    Map<String, Boolean> known = new HashMap<>();
+    Predicate<GroupForecast> mayGrow =
+        group -> known.computeIfAbsent(group.name(), _ -> obstacle(group).isEmpty());
     for (TaskGroupResult taskResult : candidate.result().groups()) {
       if (taskResult.shortfall() > 0 && !unschedulable.contains(taskResult.revision())) {
         List<GroupForecast> groups =
-            preferLargeEnough(groups(taskResult.revision()), taskResult.revision());
+            preferLargeEnough(groups(taskResult.revision(), mayGrow), taskResult.revision());
         batches
             .computeIfAbsent(
                 groups.stream().map(GroupForecast::name).toList(),
@@ -151,11 +155,11 @@ public final class ScaleUp {
   }
 
   /** A pool whose new instances die young grows only if no other can. */
-  private List<GroupForecast> groups(TaskSpecRevision revision) {
+  private List<GroupForecast> groups(TaskSpecRevision revision, Predicate<GroupForecast> mayGrow) {
     List<GroupForecast> all =
         fit.compatibleGroups(revision).stream()
             .filter(group -> context.headroomOf(revision).map(group.pool()::equals).orElse(true))
-            .filter(group -> obstacle(group).isEmpty())
+            .filter(mayGrow)
             .toList();
     List<GroupForecast> reliable =
         all.stream().filter(it -> !context.caution(it).losesNodes()).toList();
