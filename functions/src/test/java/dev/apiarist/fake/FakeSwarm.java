@@ -241,7 +241,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   @Override
   public List<Task> tasksOf(ServiceId service) {
     failIfRequested();
-    return tasks().stream().filter(task -> task.service().equals(service)).toList();
+    return store.history(service).map(FakeTask::view).toList();
   }
 
   @Override

@@ -223,6 +223,6 @@ final class Orchestrator {
         old.add(task);
       }
     }
-    store.tasks.removeAll(old);
+    old.forEach(store::forget);
   }
 }

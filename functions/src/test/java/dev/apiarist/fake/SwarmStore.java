@@ -8,10 +8,13 @@ import dev.apiarist.cluster.TaskSpecRevision;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the managers of a fake swarm store. Each change notes who must react to it. */
 final class SwarmStore {
@@ -20,6 +23,8 @@ final class SwarmStore {
 
   /** All tasks, oldest first. */
   final List<FakeTask> tasks = new ArrayList<>();
+
+  private final Map<ServiceId, List<FakeTask>> tasksByService = new HashMap<>();
 
   /** The tasks that the managers have deleted or rejected, and that their engines still stop. */
   final List<FakeTask> unlisted = new ArrayList<>();
@@ -47,17 +52,18 @@ final class SwarmStore {
     return task.view().node().map(nodes::get);
   }
 
+  /** Returns all tasks of a service, oldest first. */
+  Stream<FakeTask> history(ServiceId service) {
+    return tasksByService.getOrDefault(service, List.of()).stream();
+  }
+
   List<FakeTask> activeTasks(ServiceId service) {
-    return tasks.stream()
-        .filter(it -> it.isActive() && it.view().service().equals(service))
-        .toList();
+    return history(service).filter(FakeTask::isActive).toList();
   }
 
   /** Returns the tasks in the slots of a service, oldest first. */
   List<FakeTask> tasksOf(FakeService service) {
-    return tasks.stream()
-        .filter(it -> !it.isHistory && it.view().service().equals(service.view.id()))
-        .toList();
+    return history(service.view.id()).filter(it -> !it.isHistory).toList();
   }
 
   /**
@@ -153,6 +159,7 @@ final class SwarmStore {
     task.changedAt = tick;
     task.reportedAt = tick;
     tasks.add(task);
+    tasksByService.computeIfAbsent(view.service(), _ -> new ArrayList<>()).add(task);
     needsOrchestrator = true;
     needsScheduler = true;
     return task;
@@ -175,8 +182,15 @@ final class SwarmStore {
   /** Deletes a task, which frees its room at once. */
   void delete(FakeTask task) {
     keepContainer(task);
-    tasks.remove(task);
+    forget(task);
     needsScheduler = true;
+  }
+
+  /** Removes a task from the lists, without any effect on its node. */
+  void forget(FakeTask task) {
+    if (tasks.remove(task)) {
+      Objects.requireNonNull(tasksByService.get(task.view().service())).remove(task);
+    }
   }
 
   /** Lets the engine stop the container of a task that is over for the managers. */
