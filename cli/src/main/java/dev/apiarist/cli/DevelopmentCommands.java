@@ -61,7 +61,7 @@ final class DevelopmentCommands {
                     + " over HTTP with fake AWS and Docker APIs. It takes two minutes.",
                 "`bench plan` measures plans for up to 5,000 nodes in 512 MB. It takes seven"
                     + " minutes. See docs/plan-format.md#speed.",
-                "`bench busy` checks that the allocations of removals, reliefs and repairs grow linearly up to 5,000 nodes.",
+                "`bench busy` checks that the CPU time of removals, reliefs, repairs and `status` grows linearly up to 5,000 nodes.",
                 "`bench router` compares the router's CPU time with plain HAProxy. It needs `wrk`.",
                 "`bench fleet` compares the daily cost of nodes in five simulated clusters. See"
                     + " docs/costs.md#what-sizes-any-saves.",

@@ -1,6 +1,5 @@
 package dev.apiarist.simulation;
 
-import com.sun.management.ThreadMXBean;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -14,7 +13,6 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.cluster.port.RegistryLogin;
-import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.controller.Reconciler;
 import dev.apiarist.controller.health.EmbeddedMetrics;
@@ -22,8 +20,9 @@ import dev.apiarist.fake.TestCluster;
 import dev.apiarist.handler.ControllerFunction;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.NodeLabels;
+import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.settings.Section;
-import java.lang.management.ManagementFactory;
+import dev.apiarist.simulation.CostMeter.Cost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,20 +46,14 @@ public final class LargeCluster {
   /** Each round gives every node a task. Its stride mixes the services that share a node. */
   private static final List<Integer> STRIDES = List.of(1, 3, 7, 9, 11, 13, 17);
 
-  private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-
   private final TestCluster cluster = new TestCluster();
   private final List<Machine> workers = new ArrayList<>();
   private final Random random = new Random(1);
+  private final CostMeter meter = new CostMeter();
+  private final ClusterClients clients;
   private final Reconciler reconciler;
-  private long nanosOfFakes;
-  private long bytesOfFakes;
-  private int nodeLists;
   private int terminations;
   private boolean hasHotNodes;
-
-  /** What a pass has cost, without the work of the fakes. */
-  public record Pass(Reconciler.Result result, Duration cpu, long bytes, int nodeLists) {}
 
   private record Machine(InstanceId instance, NodeId node, List<String> containers) {}
 
@@ -79,9 +73,12 @@ public final class LargeCluster {
     for (int first = 0; first < STRIDES.size() * nodes; first += REPLICAS) {
       deploy(first, reservation);
     }
+    clients =
+        cluster.clients(
+            Call.ports(Call.Caller.CONTROLLER, List.of(meter::exclude, this::countTerminations)));
     reconciler =
         ControllerFunction.reconciler(
-            cluster.clients(Call.ports(Call.Caller.CONTROLLER, List.of(this::measure))),
+            clients,
             Section.lenient(
                 "", Json.object("groups", groups, "capacity", Json.object("relieve", "on"))),
             Optional.empty(),
@@ -110,41 +107,28 @@ public final class LargeCluster {
   }
 
   /** Lets time pass, and then runs the controller once. */
-  public Pass passAfter(Duration time) {
+  public Cost<Reconciler.Result> passAfter(Duration time) {
     cluster.clock.advance(time);
     if (cluster.measuresUsage) {
       reportUse();
     }
-    nodeLists = 0;
-    long nanos = THREAD.getCurrentThreadCpuTime() - nanosOfFakes;
-    long bytes = THREAD.getCurrentThreadAllocatedBytes() - bytesOfFakes;
-    Reconciler.Result result = reconciler.reconcile(Instant.MAX);
-    if (!result.faults().isEmpty()) {
-      throw new IllegalStateException("the pass has failed: " + result.faults());
+    Cost<Reconciler.Result> pass = meter.measure(() -> reconciler.reconcile(Instant.MAX));
+    if (!pass.result().faults().isEmpty()) {
+      throw new IllegalStateException("the pass has failed: " + pass.result().faults());
     }
-    return new Pass(
-        result,
-        Duration.ofNanos(THREAD.getCurrentThreadCpuTime() - nanosOfFakes - nanos),
-        THREAD.getCurrentThreadAllocatedBytes() - bytesOfFakes - bytes,
-        nodeLists);
+    return pass;
   }
 
-  private @Nullable Object measure(Call call) {
-    long nanos = THREAD.getCurrentThreadCpuTime();
-    long bytes = THREAD.getCurrentThreadAllocatedBytes();
-    try {
-      Object result = call.proceed();
-      if (result instanceof SwarmState
-          || (call.port() == SwarmClient.class && call.name().equals("nodes"))) {
-        nodeLists++;
-      } else if (call.name().equals("terminate")) {
-        terminations++;
-      }
-      return result;
-    } finally {
-      nanosOfFakes += THREAD.getCurrentThreadCpuTime() - nanos;
-      bytesOfFakes += THREAD.getCurrentThreadAllocatedBytes() - bytes;
+  /** Measures what a function does with the clients of this cluster. */
+  public <T> Cost<T> measure(Function<ClusterClients, T> function) {
+    return meter.measure(() -> function.apply(clients));
+  }
+
+  private @Nullable Object countTerminations(Call call) {
+    if (call.name().equals("terminate")) {
+      terminations++;
     }
+    return call.proceed();
   }
 
   private void launch(String name, Node.Role role, int count) {
