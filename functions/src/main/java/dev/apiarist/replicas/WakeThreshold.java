@@ -14,8 +14,11 @@ import java.time.Instant;
 public record WakeThreshold(int raises, Instant changedAt, Instant addedAt) {
   public static final WakeThreshold LOWEST = new WakeThreshold(0, Instant.EPOCH, Instant.EPOCH);
 
-  /** Three samples must exceed it, so it is below the {@link ReplicaDemand#TOLERANCE}. */
-  private static final double FIRST = 1.05;
+  /**
+   * Three samples must exceed it, so it is below the {@link ReplicaDemand#TOLERANCE}. With a lower
+   * one, the noise of a single task would add a second replica about twice an hour.
+   */
+  private static final double FIRST = 1.08;
 
   private static final double STEP = 1.03;
 
@@ -49,11 +52,14 @@ public record WakeThreshold(int raises, Instant changedAt, Instant addedAt) {
     return new WakeThreshold(raises, changedAt, now);
   }
 
+  /** Whether the service has just got more replicas. A wake in vain then raises nothing. */
+  public boolean awaitsReplicas(Instant now) {
+    return now.isBefore(addedAt.plus(TIME_TO_SERVE));
+  }
+
   /** Returns the threshold after a wake at which the service needed no more replicas. */
   public WakeThreshold afterWakeInVain(Instant now) {
-    return now.isBefore(addedAt.plus(TIME_TO_SERVE))
-        ? this
-        : new WakeThreshold(raises + 1, now, addedAt);
+    return awaitsReplicas(now) ? this : new WakeThreshold(raises + 1, now, addedAt);
   }
 
   /**

@@ -26,8 +26,7 @@ record LoadRises(ClusterClients clients, ScalingPolicy.ServiceDefaults rules, Cl
   boolean hasWokenFor(Service service) {
     return !state.loadWakes().isEmpty()
         && (state.loadWakes().has(Subject.of(service))
-            || NodeThresholds.withRise(state, service).stream()
-                .anyMatch(instance -> state.loadWakes().has(Subject.of(instance))));
+            || NodeThresholds.hasWokenFor(state, service));
   }
 
   /** Follows each decision, because a router's threshold depends on the replicas. */

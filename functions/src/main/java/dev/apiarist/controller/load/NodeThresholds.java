@@ -11,6 +11,7 @@ import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.replicas.WakeThreshold;
+import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,21 +55,33 @@ final class NodeThresholds {
     return instances;
   }
 
+  /** Whether a node with a rise of this service is a cause of the pass. */
+  static boolean hasWokenFor(ClusterState state, Service service) {
+    return state.loadWakes().isFromNode()
+        && withRise(state, service).stream().anyMatch(it -> state.loadWakes().has(Subject.of(it)));
+  }
+
   private static Optional<InstanceId> instanceOf(Task task, ClusterState state) {
     return task.node().flatMap(state::node).flatMap(Node::instance);
   }
 
-  /** Adds the thresholds for a service. Tasks get none while they warm up. */
+  /**
+   * Adds the thresholds for a service. Tasks that warm up get one only while the service grows: the
+   * old tasks have already reported their rise, so only the new ones can show that it needs more.
+   */
   void add(Service service, UseTarget target, WakeThreshold threshold) {
-    List<Task> warm = new UseDemand(clients.usage(), clients.clock(), state).warmTasks(service);
+    List<Task> all =
+        threshold.awaitsReplicas(clients.now())
+            ? state.tasksOf(service).stream().filter(Task::isRunning).toList()
+            : new UseDemand(clients.usage(), clients.clock(), state).warmTasks(service);
     Map<InstanceId, List<Task>> watched = new HashMap<>();
-    for (Task task : warm) {
+    for (Task task : all) {
       instanceOf(task, state)
           .filter(state.loadWatches()::containsKey)
           .ifPresent(it -> watched.computeIfAbsent(it, _ -> new ArrayList<>()).add(task));
     }
     double perTask = 1000 * target.perTask().doubleValue();
-    double mean = meanMilliCpus(warm);
+    double mean = meanMilliCpus(all);
     List<InstanceId> waking = wakingNodes(watched);
     watched.forEach(
         (instance, tasks) -> {

@@ -131,11 +131,11 @@ class RouterThresholdsTest {
 
   @Test
   void riseAfterAWakeInVain() {
-    assertThat(wakes(FIRST, 106, 106, 106)).isTrue();
+    assertThat(wakes(FIRST, 109, 109, 109)).isTrue();
     assertThat(pass()).isEqualTo(4);
     bench.clock.advance(Duration.ofSeconds(31));
 
-    assertThat(wakes(FIRST, 106, 106, 106)).isFalse();
+    assertThat(wakes(FIRST, 109, 109, 109)).isFalse();
   }
 
   @Test
