@@ -90,8 +90,11 @@ public final class CpuWatcher {
   }
 
   private boolean isAbove(CpuThreshold threshold) {
-    return samples.size() == SAMPLES
-        && Stream.of(0, 1, 2).allMatch(it -> mean(threshold, it) > threshold.milliCpus());
+    boolean isAbove = samples.size() == SAMPLES;
+    for (int sample = 0; isAbove && sample < SAMPLES; sample++) {
+      isAbove = mean(threshold, sample) > threshold.milliCpus();
+    }
+    return isAbove;
   }
 
   private double level(CpuThreshold threshold) {
@@ -99,13 +102,18 @@ public final class CpuWatcher {
   }
 
   private double mean(CpuThreshold threshold, int sample) {
-    return present(threshold).stream().mapToLong(id -> cpu(sample, id)).average().orElse(0);
+    List<String> present = present(threshold);
+    double sum = 0;
+    for (String id : present) {
+      sum += cpu(sample, id);
+    }
+    return sum / Math.max(1, present.size());
   }
 
   private List<String> present(CpuThreshold threshold) {
-    return threshold.containers().stream()
-        .filter(id -> samples.stream().allMatch(it -> it.containsKey(id)))
-        .toList();
+    List<String> present = new ArrayList<>(threshold.containers());
+    samples.forEach(it -> present.retainAll(it.keySet()));
+    return present;
   }
 
   private long cpu(int sample, String container) {

@@ -1,17 +1,16 @@
 package dev.apiarist.benchmarks.use;
 
 import static dev.apiarist.benchmarks.use.ScaledService.MINUTE;
+import static dev.apiarist.benchmarks.use.ScaledService.steps;
 
 import dev.apiarist.benchmarks.use.ScaledService.History;
 import dev.apiarist.controller.load.MeasuredService;
-import dev.apiarist.controller.load.MeasuredService.Placed;
 import dev.apiarist.replicas.ReplicaDemand;
 import dev.apiarist.replicas.ReplicaRule;
 import dev.apiarist.replicas.ReplicaWindow;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.function.ToDoubleFunction;
 
 /** Apiarist's rule for replicas, and models of other autoscalers with their default settings. */
 final class Autoscalers {
@@ -21,53 +20,49 @@ final class Autoscalers {
   interface Autoscaler {
     /** Returns the replicas. {@code need} has the measured need, in tasks at their target. */
     int decide(ScaledService service, History need);
+
+    /** Takes the CPUs that each serving task has used in the last step. */
+    default void measure(double[] cpus) {}
   }
 
-  /** The real rule, once a minute. */
-  static final class Apiarist implements Autoscaler {
-    private static final Duration STEP = Duration.ofSeconds(ScaledService.SECONDS_PER_STEP);
+  /** The real code that scales by CPU, with the reports and wakes of the nodes. */
+  static final class ApiaristByCpu implements Autoscaler {
+    private final MeasuredService measured;
+    private double[] cpus = {};
 
-    private final Duration downAfter;
-    private final BiFunction<ScaledService, History, ReplicaDemand> demand;
-    private ReplicaWindow window = ReplicaWindow.EMPTY;
-
-    private Apiarist(Duration downAfter, BiFunction<ScaledService, History, ReplicaDemand> demand) {
-      this.downAfter = downAfter;
-      this.demand = demand;
-    }
-
-    static Apiarist byQueue() {
-      return new Apiarist(
-          ReplicaRule.DOWN_AFTER_FOR_QUEUES,
-          (_, need) -> ReplicaDemand.measured(need.mean(1, 0), ""));
-    }
-
-    /** The real {@code UseDemand} reads reports that cover two steps, and are one step old. */
-    static Apiarist byCpu(int percent) {
-      MeasuredService measured =
-          new MeasuredService(percent, ScaledService.TASKS_PER_NODE, ScaledService.MAX);
-      return new Apiarist(
-          ReplicaRule.DOWN_AFTER,
-          (service, need) ->
-              measured.demand(
-                  service.replicas,
-                  service
-                      .ages()
-                      .mapToObj(age -> new Placed(STEP.multipliedBy(age), age >= 3))
-                      .toList(),
-                  percent / 100.0 * need.mean(2, 1) / Math.max(1, service.serving().mean(2, 1))));
+    ApiaristByCpu(int percent, int min) {
+      measured = new MeasuredService(percent, ScaledService.TASKS_PER_NODE, min, ScaledService.MAX);
     }
 
     @Override
     public int decide(ScaledService service, History need) {
-      if (service.now % MINUTE != 0) {
+      return measured.step(service.tasks(), cpus);
+    }
+
+    @Override
+    public void measure(double[] cpus) {
+      this.cpus = cpus;
+    }
+
+    int wakes() {
+      return measured.wakes();
+    }
+  }
+
+  /** The real rule, once a minute. */
+  static final class ApiaristByQueue implements Autoscaler {
+    private ReplicaWindow window = ReplicaWindow.EMPTY;
+
+    @Override
+    public int decide(ScaledService service, History need) {
+      if (!service.isDue(60)) {
         return service.replicas;
       }
       ReplicaRule.Result result =
-          new ReplicaRule(service.min, ScaledService.MAX, downAfter)
+          new ReplicaRule(service.min, ScaledService.MAX, ReplicaRule.DOWN_AFTER_FOR_QUEUES)
               .decide(
                   service.replicas,
-                  List.of(demand.apply(service, need)),
+                  List.of(ReplicaDemand.measured(need.mean(1, 0), "")),
                   window,
                   Instant.ofEpochSecond((long) service.now * ScaledService.SECONDS_PER_STEP));
       window = result.window();
@@ -80,35 +75,48 @@ final class Autoscalers {
    * many or four more, and down after a window, which is five minutes by default.
    */
   static final class Hpa implements Autoscaler {
-    private final History proposals = new History();
-    private final int age;
-    private final int window;
+    private static final int PERIOD = 15;
 
-    Hpa(int age, int windowMinutes) {
-      this.age = age;
-      this.window = windowMinutes * MINUTE;
+    private final ToDoubleFunction<History> metric;
+    private final RecentMaximum proposals;
+
+    private Hpa(ToDoubleFunction<History> metric, int windowMinutes) {
+      this.metric = metric;
+      this.proposals = new RecentMaximum(windowMinutes * 60 / PERIOD);
+    }
+
+    /** It sees the mean of 15 seconds, 15 seconds late. */
+    static Hpa byCpu(int windowMinutes) {
+      return new Hpa(need -> need.mean(steps(PERIOD), steps(PERIOD)), windowMinutes);
+    }
+
+    static Hpa byQueue() {
+      return new Hpa(need -> need.mean(1, 0), 5);
     }
 
     @Override
     public int decide(ScaledService service, History need) {
       int current = service.replicas;
-      double needed = need.mean(1, age);
+      if (!service.isDue(PERIOD)) {
+        return current;
+      }
+      double needed = metric.applyAsDouble(need);
       int proposed = Math.abs(needed / current - 1) <= 0.1 ? current : Math.max(1, whole(needed));
-      proposals.add(proposed);
+      int highest = proposals.add(proposed);
       return proposed > current
           ? Math.min(proposed, Math.max(2 * current, current + 4))
-          : Math.min(current, (int) proposals.max(window));
+          : Math.min(current, highest);
     }
   }
 
   /** KEDA: polls every 30 seconds, and goes to zero after five minutes. Above one, the HPA acts. */
   static final class Keda implements Autoscaler {
-    private final Hpa hpa = new Hpa(0, 5);
+    private final Hpa hpa = Hpa.byQueue();
     private int activeAt;
 
     @Override
     public int decide(ScaledService service, History need) {
-      if (service.now % 2 == 0 && need.mean(1, 0) > 0) {
+      if (service.isDue(30) && need.mean(1, 0) > 0) {
         activeAt = service.now;
       }
       int scaled = hpa.decide(service, need);
@@ -120,25 +128,31 @@ final class Autoscalers {
   }
 
   /**
-   * ECS's target tracking sees each minute a minute late. It goes up after 3 minutes above the
-   * target, and down after 15 minutes below 90 % of it.
+   * ECS's target tracking sees each period of its metric one period late. It goes up after three
+   * periods above the target, and down after 15 minutes below 90 % of it.
    */
   static final class Ecs implements Autoscaler {
+    private final int periodSeconds;
+    private int highPeriods;
+    private int lowPeriods;
     private int changedAt;
+
+    Ecs(int periodSeconds) {
+      this.periodSeconds = periodSeconds;
+    }
 
     @Override
     public int decide(ScaledService service, History need) {
-      if (service.now % MINUTE != 0) {
+      if (!service.isDue(periodSeconds)) {
         return service.replicas;
       }
-      boolean isHigh = true;
-      boolean isLow = true;
-      for (int minute = 1; minute <= 15; minute++) {
-        double load = load(service, need, minute * MINUTE);
-        isHigh &= minute > 3 || load > 1;
-        isLow &= load < 0.9;
-      }
-      int needed = whole(need.mean(MINUTE, MINUTE));
+      int period = steps(periodSeconds);
+      double load = load(service, need, period, period);
+      highPeriods = load > 1 ? highPeriods + 1 : 0;
+      lowPeriods = load < 0.9 ? lowPeriods + 1 : 0;
+      boolean isHigh = highPeriods >= 3;
+      boolean isLow = lowPeriods * period >= 15 * MINUTE;
+      int needed = whole(need.mean(period, period));
       if ((isHigh && needed > service.replicas)
           || (isLow && needed < service.replicas && service.now - changedAt >= 5 * MINUTE)) {
         changedAt = service.now;
@@ -154,7 +168,10 @@ final class Autoscalers {
 
     @Override
     public int decide(ScaledService service, History need) {
-      double needed = load(service, need, 1) * service.settledTasks();
+      if (!service.isDue(15)) {
+        return service.replicas;
+      }
+      double needed = load(service, need, MINUTE, steps(15)) * service.settledTasks();
       if (needed >= 0.9 * (service.tasks() - 1)) {
         lowSince = service.now;
       } else if (service.now - lowSince >= 5 * MINUTE) {
@@ -167,9 +184,9 @@ final class Autoscalers {
     }
   }
 
-  /** Returns the mean use of a task in a minute, as a multiple of the target. */
-  private static double load(ScaledService service, History need, int age) {
-    return need.mean(MINUTE, age) / Math.max(1, service.serving().mean(MINUTE, age));
+  /** Returns the mean use of a task in some steps, as a multiple of the target. */
+  private static double load(ScaledService service, History need, int steps, int age) {
+    return need.mean(steps, age) / Math.max(1, service.serving().mean(steps, age));
   }
 
   private static int whole(double tasks) {

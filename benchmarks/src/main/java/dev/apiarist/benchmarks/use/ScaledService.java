@@ -3,23 +3,22 @@ package dev.apiarist.benchmarks.use;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.stream.IntStream;
 
 /**
- * A model of a service's tasks and their nodes, in steps of 15 seconds. A task serves 30 seconds
+ * A model of a service's tasks and their nodes, in steps of 5 seconds. A task serves 30 seconds
  * after it has found room. A node holds four tasks, joins 150 seconds after it was bought, and
  * leaves when it was not needed for ten minutes.
  */
 final class ScaledService {
-  static final int SECONDS_PER_STEP = 15;
-  static final int MINUTE = 4;
+  static final int SECONDS_PER_STEP = 5;
+  static final int MINUTE = 60 / SECONDS_PER_STEP;
   static final int HOUR = 60 * MINUTE;
   static final int DAY = 24 * HOUR;
   static final int MAX = 60;
   static final int TASKS_PER_NODE = 4;
 
-  private static final int START = 2;
-  private static final int BOOT = 10;
+  private static final int START = steps(30);
+  private static final int BOOT = steps(150);
 
   final int min;
   int now = -1;
@@ -29,7 +28,7 @@ final class ScaledService {
   private Cost sum = new Cost(0, 0, 0);
 
   private final History serving = new History();
-  private final History nodesNeeded = new History();
+  private final RecentMaximum nodesNeeded = new RecentMaximum(10 * MINUTE);
   private final Deque<Integer> tasksReadyAt = new ArrayDeque<>();
   private final Deque<Integer> nodesReadyAt = new ArrayDeque<>();
 
@@ -53,14 +52,6 @@ final class ScaledService {
       }
       return sum / steps;
     }
-
-    double max(int steps) {
-      double max = 0;
-      for (int age = 0; age < steps; age++) {
-        max = Math.max(max, mean(1, age));
-      }
-      return max;
-    }
   }
 
   ScaledService(int min) {
@@ -68,13 +59,21 @@ final class ScaledService {
     this.replicas = min;
   }
 
+  static int steps(int seconds) {
+    return seconds / SECONDS_PER_STEP;
+  }
+
+  /** Whether something that happens every so many seconds happens in the next step. */
+  boolean isDue(int seconds) {
+    return (now + 1) % steps(seconds) == 0;
+  }
+
   /** Lets a step pass with these replicas. Returns how many tasks serve in it. */
   int step(int wanted) {
     int before = replicas;
     replicas = Math.clamp(wanted, min, MAX);
     now++;
-    nodesNeeded.add(Math.ceilDiv(replicas, TASKS_PER_NODE));
-    resize(nodesReadyAt, (int) nodesNeeded.max(10 * MINUTE), now + BOOT);
+    resize(nodesReadyAt, nodesNeeded.add(Math.ceilDiv(replicas, TASKS_PER_NODE)), now + BOOT);
     resize(tasksReadyAt, Math.min(replicas, TASKS_PER_NODE * ready(nodesReadyAt, 0)), now + START);
     sum =
         new Cost(
@@ -93,11 +92,6 @@ final class ScaledService {
 
   int tasks() {
     return tasksReadyAt.size();
-  }
-
-  /** Returns for how many steps each task with a node has served; negative while it starts. */
-  IntStream ages() {
-    return tasksReadyAt.stream().mapToInt(readyAt -> now + 1 - readyAt);
   }
 
   /** Returns how many tasks were created at least two minutes ago. */

@@ -16,19 +16,18 @@ final class ServiceRows {
   private static final int PERCENT = 70;
   private static final double TARGET = PERCENT / 100.0;
   private static final int MESSAGES_PER_TASK = 5;
-  private static final int STEPS_PER_MESSAGE = 2;
+  private static final int STEPS_PER_MESSAGE = ScaledService.steps(30);
   private static final String COLUMNS = "replica-hours|node-hours|changes";
+
+  private static final int MIN_REPLICAS = 2;
+  private static final int PASSES_PER_WAKE = 2;
+  private static final int PASSES_PER_DAY = 1440;
 
   private ServiceRows() {}
 
-  /** The most that Apiarist may have, as multiples of the HPA's figures. */
+  /** The most that Apiarist may have, as multiples of the figures of the HPA with its window. */
   record Goals(double overload, double nodeHours, double changes) {
-    static final Goals TRACES = new Goals(1, 1.04, 0.55);
-
-    /**
-     * The HPA does better on smooth loads. docs/benchmarks.md gives the reasons for these bounds.
-     */
-    static final Goals GENERATED = new Goals(1.5, 1.04, 0.8);
+    static final Goals STANDARD = new Goals(Math.nextDown(1.0), 1.02, 1.2);
   }
 
   /**
@@ -63,31 +62,65 @@ final class ServiceRows {
           .forEach(factor -> loads.add(trace.every(ScaledService.SECONDS_PER_STEP, factor)));
     }
     report.table("services at 70 % CPU, in a day", "minutes overloaded|" + COLUMNS);
-    Row hpa = track(loads, () -> new Autoscalers.Hpa(1, 5)).print("HPA", report);
-    track(loads, () -> new Autoscalers.Hpa(1, 15)).print("HPA with a window of 15 minutes", report);
-    track(loads, Autoscalers.Ecs::new).print("ECS", report);
+    track(loads, () -> Autoscalers.Hpa.byCpu(5)).print("HPA", report);
+    Row hpa =
+        track(loads, () -> Autoscalers.Hpa.byCpu(15))
+            .print("HPA with a window of 15 minutes", report);
+    track(loads, () -> new Autoscalers.Ecs(60)).print("ECS", report);
+    track(loads, () -> new Autoscalers.Ecs(20)).print("ECS with 20-second metrics", report);
     track(loads, Autoscalers.Prometheus::new).print("the rules for Prometheus", report);
-    Row own = track(loads, () -> Autoscalers.Apiarist.byCpu(PERCENT)).print("Apiarist", report);
-    report.goal("overload, times the HPA's", own.harm / hpa.harm, goals.overload);
-    report.goal(
-        "node-hours, times the HPA's",
-        own.cost.nodeHours() / hpa.cost.nodeHours(),
-        goals.nodeHours);
-    report.goal("changes, times the HPA's", own.cost.changes() / hpa.cost.changes(), goals.changes);
+    Row own =
+        track(loads, () -> new Autoscalers.ApiaristByCpu(PERCENT, MIN_REPLICAS))
+            .print("Apiarist", report);
+    String times = ", times the HPA's with that window";
+    report.goal("overload" + times, own.harm / hpa.harm, goals.overload);
+    report.goal("node-hours" + times, own.cost.nodeHours() / hpa.cost.nodeHours(), goals.nodeHours);
+    report.goal("changes" + times, own.cost.changes() / hpa.cost.changes(), goals.changes);
   }
 
+  /** Counts the wakes that noise alone causes. Each load is in tasks at their target. */
+  static void steady(List<Double> loads, int days, Report report) {
+    report.table("steady loads, in a day", "wakes|% more passes|changes");
+    double most = 0;
+    for (int i = 0; i < loads.size(); i++) {
+      double tasks = loads.get(i);
+      Series load =
+          new Series(
+              "steady",
+              ScaledService.SECONDS_PER_STEP,
+              days * ScaledService.DAY,
+              _ -> tasks * TARGET);
+      Autoscalers.ApiaristByCpu apiarist = new Autoscalers.ApiaristByCpu(PERCENT, 1);
+      Row row = track(load, new ScaledService(1), new NoisyTasks(i), apiarist);
+      double wakes = (double) apiarist.wakes() / days;
+      double percent = 100 * PASSES_PER_WAKE * wakes / PASSES_PER_DAY;
+      report.row(tasks + " tasks at their target", wakes, percent, row.cost.changes());
+      most = Math.max(most, percent);
+    }
+    report.goal("% more passes", most, 5);
+  }
+
+  /** The index of a load is the seed of its noise, so all methods get the same. */
   private static Row track(List<Series> loads, Supplier<Autoscaler> autoscaler) {
-    return Row.mean(loads.stream().map(load -> track(load, autoscaler.get())).toList());
+    List<Row> rows = new ArrayList<>();
+    for (int i = 0; i < loads.size(); i++) {
+      rows.add(
+          track(
+              loads.get(i), new ScaledService(MIN_REPLICAS), new NoisyTasks(i), autoscaler.get()));
+    }
+    return Row.mean(rows);
   }
 
   /** An overloaded service uses less than its load, so its autoscaler sees too little. */
-  private static Row track(Series load, Autoscaler autoscaler) {
-    ScaledService service = new ScaledService(2);
+  private static Row track(
+      Series load, ScaledService service, NoisyTasks tasks, Autoscaler autoscaler) {
     History need = new History();
     double overloaded = 0;
     for (int step = 0; step < load.length(); step++) {
       int serving = service.step(autoscaler.decide(service, need));
-      need.add(Math.min(load.at(step), serving) / TARGET);
+      double[] cpus = tasks.step(load.at(step), serving);
+      autoscaler.measure(cpus);
+      need.add(DoubleStream.of(cpus).sum() / TARGET);
       overloaded += step >= ScaledService.HOUR && load.at(step) > serving ? 1 : 0;
     }
     return new Row(1440 * overloaded / load.length(), service.cost());
@@ -105,7 +138,7 @@ final class ServiceRows {
     }
     report.table("queue " + trace.name + ", in a day", "95 % wait at most, s|" + COLUMNS);
     Row keda = workOff(arrivals, new Autoscalers.Keda()).print("KEDA", report);
-    Row own = workOff(arrivals, Autoscalers.Apiarist.byQueue()).print("Apiarist", report);
+    Row own = workOff(arrivals, new Autoscalers.ApiaristByQueue()).print("Apiarist", report);
     report.goal("waiting, times KEDA's", own.harm / keda.harm, 1.2);
   }
 

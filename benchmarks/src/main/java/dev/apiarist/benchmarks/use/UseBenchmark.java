@@ -9,6 +9,9 @@ import java.util.stream.Gatherers;
 
 /** Prints the comparisons. The exit status is 1 if a goal is missed. */
 public final class UseBenchmark {
+  /** In tasks at their target. Noise matters most where a load just fits its replicas. */
+  private static final List<Double> STEADY_LOADS = List.of(0.9, 0.94, 1.0, 1.9, 3.8, 8.5, 20.0);
+
   private UseBenchmark() {}
 
   public static void main(String[] arguments) {
@@ -21,8 +24,8 @@ public final class UseBenchmark {
       return;
     }
     List<Consumer<Report>> tables = new ArrayList<>();
-    Goals goals = arguments.length > 0 ? Goals.TRACES : Goals.GENERATED;
-    tables.add(report -> ServiceRows.byCpu(loads.services(), goals, report));
+    tables.add(report -> ServiceRows.byCpu(loads.services(), Goals.STANDARD, report));
+    tables.add(report -> ServiceRows.steady(STEADY_LOADS, 3, report));
     loads.queues().forEach(queue -> tables.add(report -> ServiceRows.byQueue(queue, report)));
     loads
         .swarms()

@@ -5,16 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.apiarist.controller.load.MeasuredService;
-import dev.apiarist.controller.load.MeasuredService.Placed;
-import dev.apiarist.replicas.ReplicaDemand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -88,19 +85,31 @@ class UseBenchmarkTest {
   }
 
   @Test
-  void showsStartsAndLimitsToTheCodeThatMeasuresUse() {
-    MeasuredService service = new MeasuredService(50, 4, 8);
-    Placed old = new Placed(Duration.ofHours(1), true);
-    Placed young = new Placed(Duration.ofMinutes(1), true);
-    Placed starting = new Placed(Duration.ofSeconds(-15), false);
+  void givesATaskTheSameNoiseWhateverTheEarlierReplicasWere() {
+    NoisyTasks few = new NoisyTasks(1);
+    NoisyTasks many = new NoisyTasks(1);
+    few.step(1, 2);
+    many.step(1, 9);
 
-    assertThat(service.demand(2, List.of(old, old), 0.75))
-        .returns(3.0, ReplicaDemand::tasks)
-        .returns(ReplicaDemand.Kind.MEASURED, ReplicaDemand::kind);
-    assertThat(service.demand(2, List.of(old, old), 1).reason()).contains("limit");
-    assertThat(service.demand(2, List.of(young, young), 0.75).isKnown()).isFalse();
-    assertThat(service.demand(2, List.of(old, starting), 0.75).kind())
-        .isEqualTo(ReplicaDemand.Kind.INCOMPLETE);
+    assertThat(many.step(2, 4)).startsWith(few.step(1, 2)).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void variesTheUseOfTasksByFifteenPercentUpToTheirLimit() {
+    double[] cpus = new NoisyTasks(1).step(5000, 10_000);
+
+    double variance =
+        DoubleStream.of(cpus).map(it -> Math.pow(it / 0.5 - 1, 2)).sum() / cpus.length;
+    assertThat(Math.sqrt(variance)).isBetween(0.145, 0.155);
+    assertThat(new NoisyTasks(1).step(9, 3)).containsOnly(1);
+  }
+
+  @Test
+  void forgetsAMaximumAfterItsWindow() {
+    RecentMaximum maximum = new RecentMaximum(3);
+
+    assertThat(IntStream.of(5, 1, 3, 2, 0, 0, 4).map(maximum::add))
+        .containsExactly(5, 5, 5, 3, 3, 2, 4);
   }
 
   @Test
