@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
+import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.use.LoadWatch;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.cluster.use.UsageHistory;
 import dev.apiarist.cluster.use.UsageReports;
@@ -22,12 +24,14 @@ import dev.apiarist.controller.capacity.UsageRecorder;
 import dev.apiarist.fake.TestCluster;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.LoadWakes;
 import dev.apiarist.pass.UsageStore;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.snapshot.SnapshotReader;
 import dev.apiarist.snapshot.UsageJson;
 import dev.apiarist.status.ClusterStatus;
+import dev.apiarist.store.Subject;
 import java.io.ByteArrayInputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -76,6 +80,28 @@ class UsageRecorderTest {
     return UsageReports.shortId(task.container().orElseThrow());
   }
 
+  @Test
+  void showsARiseAfterAWakeButKeepsItOutOfThePeaks() {
+    InstanceId instance = worker.instance().orElseThrow();
+    // Other processes have filled the node, and the task takes their CPU.
+    Report regular =
+        new Report(
+            cluster.clients().now(), Resources.ofMilliAndMib(2000, 500), web(200, 100), Set.of());
+    cluster.usageReports.put(
+        instance, regular.with(new LoadWatch("key", "", Map.of(container(), 1500L))));
+    assertThat(pass().of(task).orElseThrow().current().milliCpus()).isEqualTo(200);
+    Map<ServiceId, Usage.Peak> peaks = pass().peaks();
+
+    new LoadWakes(cluster.clients().leases(), cluster.clients().clock(), () -> {})
+        .send(LoadWakes.Sender.WORKER, List.of(Subject.of(instance)));
+    Usage risen = pass();
+
+    assertThat(risen.of(task).orElseThrow().current())
+        .isEqualTo(Resources.ofMilliAndMib(1500, 100));
+    assertThat(risen.of(worker.id()).orElseThrow().current().milliCpus()).isEqualTo(2000);
+    assertThat(pass().peaks()).isEqualTo(peaks);
+  }
+
   /** Each pass has a new recorder, so all that it knows comes from the store. */
   private Usage pass() {
     return pass(
@@ -85,6 +111,7 @@ class UsageRecorderTest {
 
   private Usage pass(UsageRecorder recorder) {
     ClusterState state = new ClusterState(cluster.clients(), new HashMap<>(), true);
+    state.takeLoadWakes();
     recorder.run(state);
     return state.usage();
   }

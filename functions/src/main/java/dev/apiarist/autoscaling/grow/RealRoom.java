@@ -19,16 +19,15 @@ import java.util.Map;
 public final class RealRoom {
   private static final double HOT = UsePolicy.HOT_PERCENT / 100.0;
 
+  private final Service service;
   private final List<Node> nodes;
   private final Usage usage;
   private final Map<NodeId, List<Task>> tasks = new HashMap<>();
 
   /** {@code tasks} are those of the service. */
   public RealRoom(Service service, List<Task> tasks, List<Node> nodes, Usage usage) {
-    this.nodes =
-        nodes.stream()
-            .filter(it -> it.isSchedulable() && Constraint.areMet(it, service.constraints()))
-            .toList();
+    this.service = service;
+    this.nodes = nodes;
     this.usage = usage;
     for (Task task : tasks) {
       if (task.holdsResources() && task.isActive()) {
@@ -50,7 +49,10 @@ public final class RealRoom {
   /** Returns how many more tasks fit without making a node hot, once it has these replicas. */
   public long moreTasks(int replicas) {
     long each = milliCpusOfOne(replicas);
-    return nodes.stream().mapToLong(node -> moreTasks(node, each)).sum();
+    return nodes.stream()
+        .filter(it -> it.isSchedulable() && Constraint.areMet(it, service.constraints()))
+        .mapToLong(node -> moreTasks(node, each))
+        .sum();
   }
 
   /** A hot node hides how much its tasks need. A node without a report counts as empty. */

@@ -38,6 +38,7 @@ public final class UsageReading {
   final Map<String, TaskUse> tasks = new HashMap<>();
   final Map<ServiceId, List<Resources>> services = new HashMap<>();
   final Map<NodeId, Set<String>> killed = new HashMap<>();
+  private final Map<NodeId, Report> reports;
   private final Map<NodeId, Disk> disks = new HashMap<>();
   private final Map<InstanceId, Map<String, VolumeSpace>> volumes = new HashMap<>();
   private final Map<InstanceId, LoadWatch> watches = new LinkedHashMap<>();
@@ -59,6 +60,12 @@ public final class UsageReading {
   }
 
   public UsageReading(Map<NodeId, Report> reports, SwarmState swarm, Instant now) {
+    this(reports, swarm, now, false);
+  }
+
+  private UsageReading(
+      Map<NodeId, Report> reports, SwarmState swarm, Instant now, boolean withRises) {
+    this.reports = reports;
     this.swarm = swarm;
     this.at = now;
     Map<NodeId, List<Task>> placed = new HashMap<>();
@@ -73,8 +80,29 @@ public final class UsageReading {
           && node.state() != Node.State.DOWN
           && Duration.between(report.at(), now).abs().compareTo(STALE_AFTER) <= 0
           && isPlausible(report.node(), node)) {
-        read(node, report, placed.getOrDefault(node.id(), List.of()));
+        List<Task> own = placed.getOrDefault(node.id(), List.of());
+        read(node, report, own);
+        if (withRises && nodes.containsKey(node.id())) {
+          report.watch().ifPresent(watch -> own.forEach(task -> raise(node, task, watch)));
+        }
       }
+    }
+  }
+
+  /** Returns this reading with the CPU of the last seconds, where that has risen. */
+  public UsageReading withRises() {
+    return new UsageReading(reports, swarm, at, true);
+  }
+
+  /** On a full node, the task takes its CPU from others. So the sum may exceed the node's size. */
+  private void raise(Node node, Task task, LoadWatch watch) {
+    TaskUse before = tasks.get(task.id());
+    Long rise = task.container().map(UsageReports::shortId).map(watch.rises()::get).orElse(null);
+    if (before != null && rise != null && rise > before.current().milliCpus()) {
+      Resources more = Resources.ofMilliAndMib(rise - before.current().milliCpus(), 0);
+      tasks.put(
+          task.id(), new TaskUse(capped(before.current().plus(more), node), before.cacheBytes()));
+      nodes.merge(node.id(), more, (total, added) -> capped(total.plus(added), node));
     }
   }
 

@@ -5,7 +5,6 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Task;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -101,21 +100,6 @@ public interface UsageReports {
 
     public Report with(LoadWatch other) {
       return new Report(at, node, containers, killed, disk, volumes, Optional.of(other));
-    }
-
-    /** Returns the report with the CPU of the last seconds, where that has risen. */
-    public Report withRises() {
-      Map<String, Container> risen = new HashMap<>(containers);
-      Resources total = node;
-      for (Map.Entry<String, Long> rise : watch.map(LoadWatch::rises).orElse(Map.of()).entrySet()) {
-        Container before = containers.get(rise.getKey());
-        if (before != null && rise.getValue() > before.use().milliCpus()) {
-          Resources more = Resources.ofMilliAndMib(rise.getValue() - before.use().milliCpus(), 0);
-          risen.put(rise.getKey(), new Container(before.use().plus(more), before.cacheBytes()));
-          total = total.plus(more);
-        }
-      }
-      return new Report(at, total, risen, killed, disk, volumes, watch);
     }
   }
 

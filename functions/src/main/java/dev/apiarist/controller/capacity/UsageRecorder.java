@@ -13,7 +13,6 @@ import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.LeaseStore;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -102,9 +101,8 @@ public final class UsageRecorder {
   }
 
   private void readRises(ClusterState state) {
-    Map<InstanceId, Report> reports = new HashMap<>(usageReports.orElseThrow().readLatest());
-    reports.replaceAll((_, report) -> report.withRises());
-    usage = history.usage(read(reports, state), state.usePolicy());
+    UsageReading reading = read(usageReports.orElseThrow().readLatest(), state);
+    usage = history.usage(reading.withRises(), state.usePolicy());
   }
 
   private UsageReading read(Map<InstanceId, Report> reports, ClusterState state) {

@@ -10,7 +10,6 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.cluster.use.UsageReading;
-import dev.apiarist.cluster.use.UsageReports.Report;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.fake.CpuWatcher;
 import dev.apiarist.fake.ServiceDraft;
@@ -166,12 +165,9 @@ public final class MeasuredService {
   private void pass() {
     ClusterState state = new ClusterState(clients, new HashMap<>(), true);
     state.takeLoadWakes();
-    Map<InstanceId, Report> reports = new HashMap<>(cluster.usageReports.read());
-    if (state.loadWakes().isFromNode()) {
-      reports.replaceAll((_, report) -> report.withRises());
-    }
-    UsageReading reading = UsageReading.ofInstances(reports, state.swarmState(), clients.now());
-    state.usage(reading.momentary());
+    UsageReading reading =
+        UsageReading.ofInstances(cluster.usageReports.read(), state.swarmState(), clients.now());
+    state.usage((state.loadWakes().isFromNode() ? reading.withRises() : reading).momentary());
     state.loadWatches(reading.watches());
     autoscaler.run(state, (_, step) -> step.run());
   }
