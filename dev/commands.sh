@@ -92,6 +92,11 @@ run_package() {
 }
 
 run_bench() {
+  if [[ "${1:-}" == load ]]; then # It needs the local cloud of the tests.
+    on_linux || fail "bench load needs Linux."
+    run_test LoadStepIT
+    return
+  fi
   build_tests # The benchmarks use the fakes and the simulation.
   local class_path
   class_path="$ROOT/benchmarks/target/classes:$(cat "$ROOT/benchmarks/target/classpath")"

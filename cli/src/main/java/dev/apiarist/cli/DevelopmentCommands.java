@@ -63,6 +63,7 @@ final class DevelopmentCommands {
                     + " minutes. See docs/plan-format.md#speed.",
                 "`bench busy` checks that the CPU time of removals, reliefs, repairs and `status` grows linearly up to 5,000 nodes.",
                 "`bench router` compares the router's CPU time with plain HAProxy. It needs `wrk`.",
+                "`bench load` doubles the load of services in a local cloud, and measures the seconds to their new tasks. It needs Docker, and takes about ten minutes.",
                 "`bench fleet` compares the daily cost of nodes in five simulated clusters. See"
                     + " docs/costs.md#what-sizes-any-saves.",
                 "`bench use [--traces FOLDER]` compares scaling by real use with models of other autoscalers. See docs/benchmarks.md.")

@@ -81,7 +81,8 @@ class IngressTest {
               + " --label apiarist.serviceDomain=counted --label apiarist.requests=1/m"
               + " --label apiarist.scaleMin=1 --label apiarist.scaleMax=2");
       cloud.run("echo ann:secret | docker secret create dfp_users_staff -");
-      deployRouter(cloud);
+      // The router stops within seconds, so only the order of a removal protects its requests.
+      cloud.deployRouter();
       int port = cloud.cloud().loadBalancerPorts().getOrDefault(80, 0);
       cloud.await(
           "all tasks",
@@ -191,8 +192,7 @@ class IngressTest {
 
   /** Follows docs/local.md#deploy-an-application with {@code stacks/demo}. */
   private static void doesMoreWithMoreWorkers(SmallCloud cloud, WebhookApi page) {
-    cloud.copy(Path.of("../stacks/demo"), "/demo");
-    deploy(cloud, "PYTHON_IMAGE=" + cloud.images().publishProgram("python3"), "/demo");
+    cloud.deployBundled("demo", "PYTHON_IMAGE=" + cloud.images().publishProgram("python3"));
     cloud.await("the jobs of two workers", () -> jobsPerSecond(page) > 15);
 
     cloud.run("docker service scale --detach example_worker=4");
@@ -211,26 +211,6 @@ class IngressTest {
   private static Map<String, ?> totals(WebhookApi page) {
     HttpResponse<String> answer = page.send("GET", "/?totals", "");
     return answer.statusCode() == 200 ? Json.parseObject(answer.body()) : Map.of();
-  }
-
-  /**
-   * Deploys the stack with a router that stops within seconds. So only the order in which the
-   * controller removes a node protects its requests.
-   */
-  private static void deployRouter(SmallCloud cloud) {
-    cloud.copy(Path.of("../stacks/ingress"), "/ingress");
-    String image = cloud.images().publishRouter();
-    deploy(cloud, "LEAVE_SECONDS=2 HAPROXY_IMAGE=" + image, "/ingress");
-  }
-
-  private static void deploy(SmallCloud cloud, String settings, String folder) {
-    cloud.run(
-        "%s WEBHOOK_URL=%s WEBHOOK_TOKEN=%s sh %s/deploy.sh"
-            .formatted(
-                settings,
-                cloud.cloud().outputs().get("WebhookUrl"),
-                cloud.parameter("webhook-token"),
-                folder));
   }
 
   private static String status(String router, String host, String user) {

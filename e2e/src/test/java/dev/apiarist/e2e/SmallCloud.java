@@ -450,6 +450,20 @@ final class SmallCloud implements AutoCloseable {
             .formatted(name, replicas, options, images().publishWhoami("1")));
   }
 
+  /** Deploys {@code stacks/ingress} with a router that stops within seconds. */
+  void deployRouter() {
+    deployBundled("ingress", "LEAVE_SECONDS=2 HAPROXY_IMAGE=" + images().publishRouter());
+  }
+
+  /** Runs the script of a folder in {@code stacks} on a manager, with these variables. */
+  void deployBundled(String folder, String variables) {
+    copy(Path.of("../stacks", folder), "/" + folder);
+    run(
+        "%s WEBHOOK_URL=%s WEBHOOK_TOKEN=%s sh /%s/deploy.sh"
+            .formatted(
+                variables, cloud.outputs().get("WebhookUrl"), parameter("webhook-token"), folder));
+  }
+
   /** Waits until every manager exchanges the names of tasks with these workers. */
   void awaitGossipWith(List<String> workers) {
     List<String> addresses = workers.stream().map(this::address).toList();
