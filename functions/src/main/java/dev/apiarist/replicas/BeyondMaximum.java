@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param isOverloaded whether its tasks lack CPU or memory meanwhile
  */
 public record BeyondMaximum(Instant since, int replicas, boolean isOverloaded) {
-  private static final Duration PROBLEM_AFTER = Duration.ofMinutes(10);
+  public static final Duration PROBLEM_AFTER = Duration.ofMinutes(10);
 
   public boolean isProblem(Instant now) {
     return !now.isBefore(since.plus(PROBLEM_AFTER));

@@ -3,6 +3,7 @@ package dev.apiarist.request;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.json.Json;
 import dev.apiarist.replicas.BeyondMaximum;
+import dev.apiarist.replicas.ReplicaRule;
 import dev.apiarist.replicas.ReplicaWindow;
 import dev.apiarist.replicas.WakeThreshold;
 import dev.apiarist.store.ControllerMemory;
@@ -62,6 +63,32 @@ public record ScalingRecord(
   public ScalingRecord with(WakeThreshold other) {
     return new ScalingRecord(
         version, replicas, reason, unread, needed, knownAt, window, other, excess);
+  }
+
+  /** Returns the record after an early decision, which leaves the time of the last regular one. */
+  public ScalingRecord afterEarlyStep(long seenVersion, ReplicaRule.Result step) {
+    ReplicaWindow higher =
+        new ReplicaWindow(window.decidedAt(), step.replicas(), step.window().peaks());
+    return new ScalingRecord(
+        seenVersion,
+        step.replicas(),
+        step.reason(),
+        unread,
+        Math.max(needed, step.needed()),
+        knownAt,
+        higher,
+        wakeThreshold,
+        excess);
+  }
+
+  /**
+   * Returns the record of a service that has not got its replicas. {@code kept} come back after a
+   * deployment.
+   */
+  public ScalingRecord stoppedAt(int reached, int kept, String why) {
+    ReplicaWindow other = new ReplicaWindow(window.decidedAt(), kept, window.peaks());
+    return new ScalingRecord(
+        version, reached, why, unread, needed, knownAt, other, wakeThreshold, excess);
   }
 
   /** Returns the need beyond {@code scaleMax}, if it has lasted for long enough to be a problem. */

@@ -14,7 +14,7 @@ import dev.apiarist.controller.health.HealthAlarms;
 import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.controller.job.JobScheduler;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
-import dev.apiarist.controller.load.ScalingAlarms;
+import dev.apiarist.controller.load.ReplicaAlarms;
 import dev.apiarist.controller.repair.FailingNodes;
 import dev.apiarist.node.lifecycle.LifecycleActions;
 import dev.apiarist.node.lifecycle.NodeGarbageCollector;
@@ -74,8 +74,8 @@ final class ProblemDetector {
           HealthAlarms.NODE_DOWN,
           HealthAlarms.NODE_HOT,
           HealthAlarms.NO_NODE,
-          ScalingAlarms.NO_DATA,
-          ScalingAlarms.SCALE_MAX);
+          ReplicaAlarms.NO_DATA,
+          ReplicaAlarms.SCALE_MAX);
 
   /** The subject of the problem that the controller does not run. */
   static final String CONTROLLER = "controller";

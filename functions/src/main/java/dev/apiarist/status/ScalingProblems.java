@@ -6,7 +6,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.load.ScalingLabels;
-import dev.apiarist.controller.load.ScalingAlarms;
+import dev.apiarist.controller.load.ReplicaAlarms;
 import dev.apiarist.settings.UsePolicy.Relieve;
 import dev.apiarist.store.ControllerMemory;
 import java.util.List;
@@ -33,7 +33,7 @@ record ScalingProblems(SwarmProblemDetector swarm, ControllerMemory memory) {
   }
 
   private void checkMaximum(Service service) {
-    ScalingAlarms.beyondMaximum(service, memory, swarm.snapshot().takenAt())
+    ReplicaAlarms.beyondMaximum(service, memory, swarm.snapshot().takenAt())
         .ifPresent(
             what ->
                 swarm.add(

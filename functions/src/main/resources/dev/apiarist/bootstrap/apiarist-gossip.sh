@@ -26,7 +26,17 @@ peers() {
 
 # members: prints the state and address of each node, except for managers that a recovery has left out of Raft. One that runs and
 # cannot rejoin is cut off, and would tell its peers that the workers have failed. Node.isManagerOutsideRaft makes the same test.
-members() { inspect_all node '{{if or .ManagerStatus (eq .Spec.Role "worker")}}{{.Status.State}} {{.Status.Addr}}{{end}}'; }
+# Docker's client inspects each node with a call of its own, so the answer is kept until the list of nodes changes.
+members() {
+  local list
+  list=$(ask_engine node ls --format '{{.ID}} {{.Status}} {{.ManagerStatus}}' | sort)
+  if [[ ! -e $run/list || $list != "$(<"$run/list")" ]]; then
+    rm -f "$run/list"
+    inspect_all node '{{if or .ManagerStatus (eq .Spec.Role "worker")}}{{.Status.State}} {{.Status.Addr}}{{end}}' >"$run/members" &&
+      printf '%s' "$list" >"$run/list"
+  fi
+  cat "$run/members"
+}
 
 # missing: prints the addresses of the nodes that may be running, and are no peers of this engine.
 missing() {

@@ -12,7 +12,6 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.load.ScalingLabels;
-import dev.apiarist.cluster.load.UseTarget;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.UsePolicy;
@@ -325,20 +324,25 @@ public final class NodeLoads {
     double limit = resource.of(task.revision().template().limit());
     double most = Math.min(limit > 0 ? limit : size, 0.95 * (HOT * size - resource.of(idle)));
     // What a task gets on a full node depends on its neighbours, so its earlier peak counts too.
-    double seen = usage.isFull(source.node) ? earlierPeak(task.service(), resource) : 0;
+    double seen = usage.isFull(source.node) ? earlierPeak(task.service(), used, resource) : 0;
     return Math.max(
         Math.max(used, limit > 0 ? Math.min(seen, limit) : seen), Math.min(guess, most));
   }
 
   /**
-   * The peak of a service that scales by CPU is from fewer replicas, so it counts up to the target.
+   * Returns a service's recent peak for one task. If more replicas have since brought its CPU down
+   * to its target, the peak is from fewer tasks, and counts only up to that target.
    */
-  private double earlierPeak(ServiceId id, Resource resource) {
+  private double earlierPeak(ServiceId id, double used, Resource resource) {
     double peak = (double) context.needs().recentPeak(id, resource);
-    Optional<UseTarget> target = context.service(id).flatMap(ScalingLabels::cpuTargetOf);
-    return resource == Resource.CPU && target.isPresent()
-        ? Math.min(peak, 1e9 * target.get().perTask().doubleValue())
-        : peak;
+    double target =
+        context
+            .service(id)
+            .flatMap(ScalingLabels::cpuTargetOf)
+            .map(it -> 1e9 * it.perTask().doubleValue())
+            .orElse(0.0);
+    boolean isAtTarget = resource == Resource.CPU && target > 0 && used <= target;
+    return isAtTarget ? Math.min(peak, target) : peak;
   }
 
   /** Returns the share of a node that a load takes, in the resource where it is highest. */

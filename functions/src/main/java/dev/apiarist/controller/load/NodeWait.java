@@ -50,7 +50,9 @@ record NodeWait(ClusterObserver observer, ClusterState state, Instant now) {
       return 0;
     }
     RealRoom room = new RealRoom(service, state.tasksOf(service), state.nodes(), state.usage());
-    forgetHelpfulPurchase(service, room);
+    if (stored(service).isEmpty()) {
+      forgetHelpfulPurchase(service, room);
+    }
     Optional<WaitingReplicas> waiting =
         wanted > least && !state.skipsOptionalPhases()
             ? waiting(service, room, least, wanted)
@@ -59,9 +61,7 @@ record NodeWait(ClusterObserver observer, ClusterState state, Instant now) {
       state.memory().forget(WAITING_REPLICAS, service.id().value());
       return 0;
     }
-    if (stored(service).isEmpty()) {
-      state.memory().put(USE_AT_PURCHASE, service.id().value(), "" + room.usedMilliCpus());
-    }
+    notePurchase(service, room);
     state.memory().put(WAITING_REPLICAS, service.id().value(), waiting.get());
     state.inProgress().put(service.name(), describe(waiting.get().count()));
     return waiting.get().count();
@@ -108,6 +108,14 @@ record NodeWait(ClusterObserver observer, ClusterState state, Instant now) {
     ClusterSnapshot snapshot = observer.observe(state).snapshot();
     return new NodesForReplicas(
         snapshot.with(snapshot.restrictions().with(service.id(), waiting)), service);
+  }
+
+  /** What the use gains before the nodes have joined is not their effect. */
+  private void notePurchase(Service service, RealRoom room) {
+    long earlier = stored(service).isPresent() ? useAtPurchase(service).orElse(0L) : 0;
+    state
+        .memory()
+        .put(USE_AT_PURCHASE, service.id().value(), "" + Math.max(earlier, room.usedMilliCpus()));
   }
 
   /** Full nodes hide demand, so a purchase has helped if the service's use has risen since. */

@@ -3,6 +3,7 @@ package dev.apiarist.controller.load;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.load.LoadReading;
 import dev.apiarist.cluster.load.LoadSource;
+import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.json.Json;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.store.ControllerMemory;
@@ -82,18 +83,15 @@ public record RouterRates(Instant at, Map<String, Double> rates) {
     return routers;
   }
 
-  /**
-   * Returns a service's rate at each router that has reported any, by the short ID of its
-   * container.
-   */
-  static Map<String, Double> byRouter(String service, ControllerMemory memory) {
-    Map<String, Double> rates = new TreeMap<>();
-    for (String router : memory.subjects(LAST)) {
-      memory
-          .get(LAST, router)
-          .ifPresent(it -> rates.put(router, it.rates.getOrDefault(service, 0.0)));
+  /** Like {@link #ofRouters}, by the short ID of each router's container. */
+  static Map<String, Map<String, Double>> byRouter(List<Task> tasks, ControllerMemory memory) {
+    Map<String, Map<String, Double>> routers = new TreeMap<>();
+    for (Task router : reports(memory).routers(tasks)) {
+      Map<String, Double> rates =
+          reports(memory).last(router).map(RouterRates::rates).orElse(Map.of());
+      router.container().ifPresent(id -> routers.put(UsageReports.shortId(id), rates));
     }
-    return rates;
+    return routers;
   }
 
   private static RouterReports<RouterRates> reports(ControllerMemory memory) {

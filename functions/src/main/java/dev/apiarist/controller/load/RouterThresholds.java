@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The request rates at which routers wake the controller. The controller publishes them, and the
@@ -28,32 +28,44 @@ public final class RouterThresholds {
   private static final Kind<Map<String, String>> THRESHOLDS =
       Kind.texts("REQUEST_THRESHOLDS", Duration.ofDays(1)).in("routes");
 
-  private RouterThresholds() {}
+  private final ClusterState state;
 
-  /** Gives each router its share of what a service's replicas handle. Empty switches it off. */
-  static void publish(
-      ClusterState state, Service service, int replicas, Optional<WakeThreshold> threshold) {
-    Optional<LoadTarget> target = ServiceLoads.requestsOf(service);
-    if (target.isEmpty()) {
-      return;
-    }
-    Map<String, Double> rates = RouterRates.byRouter(service.name(), state.memory());
-    if (threshold.isEmpty() || rates.isEmpty()) {
-      state.memory().forget(THRESHOLDS, service.name());
-      return;
-    }
-    double share = target.get().perTask() * replicas / rates.size();
-    double mean = rates.values().stream().mapToDouble(it -> it).average().orElseThrow();
+  /** Finding the routers looks at every task, and most swarms never need them. */
+  private @Nullable Map<String, Map<String, Double>> ratesByRouter;
+
+  RouterThresholds(ClusterState state) {
+    this.state = state;
+  }
+
+  /** Gives each router its share of the requests a second that a service's replicas handle. */
+  void publish(Service service, double capacity, WakeThreshold threshold) {
+    Map<String, Double> rates = new HashMap<>();
+    ratesByRouter()
+        .forEach((router, all) -> rates.put(router, all.getOrDefault(service.name(), 0.0)));
+    double mean = rates.values().stream().mapToDouble(it -> it).average().orElse(0);
     Map<String, String> thresholds = new HashMap<>();
     rates.forEach(
         (router, own) ->
-            thresholds.put(router, LoadTarget.number(threshold.get().of(share, own, mean))));
+            thresholds.put(
+                router, LoadTarget.number(threshold.of(capacity / rates.size(), own, mean))));
     state.memory().put(THRESHOLDS, service.name(), thresholds);
+  }
+
+  void remove(Service service) {
+    state.memory().forget(THRESHOLDS, service.name());
+  }
+
+  private Map<String, Map<String, Double>> ratesByRouter() {
+    if (ratesByRouter == null) {
+      ratesByRouter = RouterRates.byRouter(state.tasks(), state.memory());
+    }
+    return ratesByRouter;
   }
 
   /**
    * Stores the rates that are above their thresholds, and wakes the controller. It makes no call
-   * without such a rate. While a rise is stored, only a further one is worth another wake.
+   * without such a rate. While a rise is stored, only a further one is worth another wake. Nodes do
+   * the same in {@code watch.sh}.
    */
   public static void check(
       RecentRequests recent, ControllerMemory memory, LoadWakes wakes, Instant now) {

@@ -155,6 +155,26 @@ class RouterThresholdsTest {
   }
 
   @Test
+  void areRemovedWhileTheServiceIsHeld() {
+    Map<String, String> labels = new HashMap<>(bench.swarm.service(web).labels());
+    labels.put("apiarist.autoscale", "false");
+    bench.swarm.change(web, it -> it.labels(labels));
+    pass();
+
+    assertThat(wakes(FIRST, 900, 900, 900)).isFalse();
+  }
+
+  @Test
+  void leaveNoShareToARouterThatHasEnded() {
+    send(RequestCounters.HEADER, "0123456789ab 0 site=0, 30 site=3000,");
+    bench.clock.advance(Duration.ofMinutes(1));
+    pass();
+
+    assertThat(wakes(FIRST, 100, 100, 100)).isFalse();
+    assertThat(wakes(FIRST, 200, 200, 200)).isTrue();
+  }
+
+  @Test
   void existOnlyForRoutersThatHaveReported() {
     assertThat(wakes("0123456789ab", 900, 900, 900)).isFalse();
   }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Raises the alarms for services whose labels cannot give them the replicas that they need. */
-public record ScalingAlarms(ClusterClients clients, ClusterState state) {
+public record ReplicaAlarms(ClusterClients clients, ClusterState state) {
   /** The topic of the alarm for a service at zero whose queue or metric gives no number. */
   public static final String NO_DATA = "no-data";
 
@@ -65,8 +65,12 @@ public record ScalingAlarms(ClusterClients clients, ClusterState state) {
     return last.lastingExcess(now)
         .map(
             it ->
-                "it needs %s%d replicas, and scaleMax has allowed only %d for over 10 minutes"
-                    .formatted(it.isOverloaded() ? "at least " : "", it.replicas(), last.needed()));
+                "it needs %s%d replicas, and scaleMax has allowed only %d for over %d minutes"
+                    .formatted(
+                        it.isOverloaded() ? "at least " : "",
+                        it.replicas(),
+                        last.needed(),
+                        BeyondMaximum.PROBLEM_AFTER.toMinutes()));
   }
 
   private Alarms alarms() {

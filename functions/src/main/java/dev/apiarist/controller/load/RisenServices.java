@@ -1,0 +1,21 @@
+package dev.apiarist.controller.load;
+
+import dev.apiarist.cluster.Service;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.store.Subject;
+
+/**
+ * The services for which a pass answers a wake: their load is above a node's or router's threshold.
+ */
+record RisenServices(ClusterState state) {
+  /** Also counts the rises of nodes that only report. */
+  boolean include(Service service) {
+    return state.loadWakes().has(Subject.of(service))
+        || (state.loadWakes().isFromNode() && !NodeThresholds.withRise(state, service).isEmpty());
+  }
+
+  /** Whether a rise of this service is a cause of the pass. */
+  boolean hasWokenFor(Service service) {
+    return state.loadWakes().has(Subject.of(service)) || NodeThresholds.hasWokenFor(state, service);
+  }
+}
