@@ -15,10 +15,11 @@ public record WakeThreshold(int raises, Instant changedAt, Instant addedAt) {
   public static final WakeThreshold LOWEST = new WakeThreshold(0, Instant.EPOCH, Instant.EPOCH);
 
   /**
-   * Three samples must exceed it, so it is below the {@link ReplicaDemand#TOLERANCE}. With a lower
-   * one, the noise of a single task would add a second replica about twice an hour.
+   * The lowest threshold for one task is so far above its target. Three samples must exceed it, so
+   * it is within the {@link ReplicaDemand#TOLERANCE}. With less, the noise of a single task would
+   * add a second replica about twice an hour.
    */
-  private static final double FIRST = 1.08;
+  private static final double MARGIN = 0.08;
 
   private static final double STEP = 1.03;
 
@@ -38,10 +39,12 @@ public record WakeThreshold(int raises, Instant changedAt, Instant addedAt) {
    * @param target its load when the service is at its target, and the load is even
    * @param own its present load
    * @param mean the present mean of all
+   * @param tasks how many tasks its load is the mean of. More tasks have less noise
    */
-  public double of(double target, double own, double mean) {
+  public double of(double target, double own, double mean, int tasks) {
+    double lowest = target * (1 + MARGIN / Math.sqrt(tasks));
     double steps = own > target ? Math.rint(Math.log(own / mean) / Math.log(UNEVEN_STEP)) : 0;
-    return target * FIRST * Math.pow(STEP, raises) * Math.pow(UNEVEN_STEP, Math.max(0, steps));
+    return lowest * Math.pow(STEP, raises) * Math.pow(UNEVEN_STEP, Math.max(0, steps));
   }
 
   public boolean isRaised() {

@@ -69,7 +69,7 @@ find_rises() {
       a=${oldest[$id]} b=${middle[$id]} c=${last[$id]}
       (((a | b | c) >= 0)) || continue
       ((count++, sum_a += a, sum_b += b, sum_c += c))
-      text+=";rise $id $(((b + c) / 2))"
+      text+=";rise $id $((c > b ? c : (b + c) / 2))" # the mean would lag behind a load that still rises
     done
     limit=$((${limits[$entry]} * count))
     if ((sum_a > limit && sum_b > limit && sum_c > limit)); then

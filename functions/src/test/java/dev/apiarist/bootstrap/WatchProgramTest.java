@@ -91,7 +91,7 @@ class WatchProgramTest {
     run(79);
 
     assertThat(seconds("report")).containsExactly(30, 60, 75);
-    assertThat(report(75).use()).isEqualTo(report(60).use() + ";rise " + WEB + " 900");
+    assertThat(report(75).use()).isEqualTo(report(60).use() + ";rise " + WEB + " 1000");
     assertThat(report(75).attribute("at", "N")).isEqualTo("1800000060");
     assertThat(calls("wake"))
         .containsExactly(new Call(75, "wake", "{\"phase\":\"load\",\"instance\":\"i-00000001\"}"));
@@ -151,6 +151,15 @@ class WatchProgramTest {
   }
 
   @Test
+  void reportsTheMeanOfTheLastTwoSamplesIfTheLastIsLower() throws IOException {
+    load(WEB, 0, 400, 60, 600, 65, 1000, 70, 800);
+
+    run(79);
+
+    assertThat(report(75).use()).endsWith(";rise " + WEB + " 900");
+  }
+
+  @Test
   void sendsOneReportForAllEntriesAndWakesOnlyIfARisingOneSaysSo() throws IOException {
     load(WEB, 0, 900);
     load(OTHER, 0, 600, 65, 900);
@@ -159,7 +168,7 @@ class WatchProgramTest {
     run(74);
 
     assertThat(seconds("report")).containsExactly(30, 45, 60, 70);
-    assertThat(report(70).use()).contains(";rise " + WEB + " 900", ";rise " + OTHER + " 750");
+    assertThat(report(70).use()).contains(";rise " + WEB + " 900", ";rise " + OTHER + " 900");
     assertThat(seconds("wake")).containsExactly(45);
   }
 

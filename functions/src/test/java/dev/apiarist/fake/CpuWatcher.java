@@ -80,7 +80,7 @@ public final class CpuWatcher {
     thresholds.stream()
         .filter(this::isAbove)
         .flatMap(it -> present(it).stream())
-        .forEach(id -> rises.put(id, (cpu(1, id) + cpu(2, id)) / 2));
+        .forEach(id -> rises.put(id, Math.max(cpu(2, id), (cpu(1, id) + cpu(2, id)) / 2)));
     return rises;
   }
 

@@ -11,12 +11,18 @@ class WakeThresholdTest {
   private static final WakeThreshold RAISED = WakeThreshold.LOWEST.afterWakeInVain(NOW);
 
   private static double even(WakeThreshold threshold) {
-    return threshold.of(100, 100, 100);
+    return threshold.of(100, 100, 100, 1);
   }
 
   @Test
   void beginsBetweenTheTargetAndTheTolerance() {
     assertThat(even(WakeThreshold.LOWEST)).isStrictlyBetween(100.0, 110.0);
+  }
+
+  @Test
+  void isLowerForTheMeanOfSeveralTasks() {
+    assertThat(WakeThreshold.LOWEST.of(100, 100, 100, 4))
+        .isStrictlyBetween(100.0, even(WakeThreshold.LOWEST));
   }
 
   @Test
@@ -44,12 +50,12 @@ class WakeThresholdTest {
 
   @Test
   void isAboveTheLoadOfAnUnevenTaskWhileTheServiceIsBelowItsTarget() {
-    assertThat(WakeThreshold.LOWEST.of(100, 300, 80)).isGreaterThan(300);
+    assertThat(WakeThreshold.LOWEST.of(100, 300, 80, 1)).isGreaterThan(300);
   }
 
   @Test
   void ignoresDifferencesBetweenIdleTasks() {
-    assertThat(WakeThreshold.LOWEST.of(100, 3, 1)).isEqualTo(even(WakeThreshold.LOWEST));
-    assertThat(WakeThreshold.LOWEST.of(100, 0, 0)).isEqualTo(even(WakeThreshold.LOWEST));
+    assertThat(WakeThreshold.LOWEST.of(100, 3, 1, 1)).isEqualTo(even(WakeThreshold.LOWEST));
+    assertThat(WakeThreshold.LOWEST.of(100, 0, 0, 1)).isEqualTo(even(WakeThreshold.LOWEST));
   }
 }

@@ -7,8 +7,9 @@ import java.util.Map;
  *
  * @param key identifies the node's item in the table
  * @param thresholds the {@link CpuThreshold}s that the node has, or gets with its next report
- * @param rises the CPU of the last ten seconds in thousandths, by {@link UsageReports#shortId}. It
- *     has only the containers that have been above their threshold for three samples
+ * @param rises the CPU of the last five or ten seconds, whichever is higher, in thousandths and by
+ *     {@link UsageReports#shortId}. It has only the containers that have been above their threshold
+ *     for three samples
  */
 public record LoadWatch(String key, String thresholds, Map<String, Long> rises) {
   public LoadWatch {

@@ -11,7 +11,6 @@ import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.replicas.WakeThreshold;
-import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,12 +54,6 @@ final class NodeThresholds {
     return instances;
   }
 
-  /** Whether a node with a rise of this service is a cause of the pass. */
-  static boolean hasWokenFor(ClusterState state, Service service) {
-    return state.loadWakes().isFromNode()
-        && withRise(state, service).stream().anyMatch(it -> state.loadWakes().has(Subject.of(it)));
-  }
-
   private static Optional<InstanceId> instanceOf(Task task, ClusterState state) {
     return task.node().flatMap(state::node).flatMap(Node::instance);
   }
@@ -85,7 +78,8 @@ final class NodeThresholds {
     List<InstanceId> waking = wakingNodes(watched);
     watched.forEach(
         (instance, tasks) -> {
-          long milliCpus = (long) Math.ceil(threshold.of(perTask, meanMilliCpus(tasks), mean));
+          long milliCpus =
+              (long) Math.ceil(threshold.of(perTask, meanMilliCpus(tasks), mean, tasks.size()));
           thresholds
               .computeIfAbsent(instance, _ -> new ArrayList<>())
               .add(new CpuThreshold(containers(tasks), milliCpus, waking.contains(instance)));

@@ -47,7 +47,7 @@ public final class RouterThresholds {
     rates.forEach(
         (router, own) ->
             thresholds.put(
-                router, LoadTarget.number(threshold.of(capacity / rates.size(), own, mean))));
+                router, LoadTarget.number(threshold.of(capacity / rates.size(), own, mean, 1))));
     state.memory().put(THRESHOLDS, service.name(), thresholds);
   }
 

@@ -22,16 +22,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** How many tasks the labels {@code cpu} and {@code memory} ask for, by what the nodes report. */
 public record UseDemand(Optional<UsageReports> usage, InstantSource clock, ClusterState state) {
   /** How long a new node may take to send its first report. */
   private static final Duration FIRST_REPORT = Duration.ofMinutes(3);
-
-  /** The three samples of a rise. A task that has run for them has had its share of that load. */
-  private static final Duration RISE = Duration.ofSeconds(15);
 
   /** The IDs of the tasks that were last above the target, with their use; by service and label. */
   private static final Kind<Map<String, String>> BUSY_TASKS =
@@ -90,14 +86,14 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
                   ? "its tasks are starting"
                   : "the use of its tasks is unknown");
     }
-    long unreported = newInRise(service, target, running, died.keySet());
-    double sum = unreported * mean + died.values().stream().mapToDouble(it -> it).sum();
+
+    double sum = died.values().stream().mapToDouble(it -> it).sum();
     for (Task task : others) {
       sum +=
           Math.min(use(task, target), isStarting(service, task, target) ? mean : Double.MAX_VALUE);
     }
     // The extra tasks of a surge or an update use something even without load.
-    double use = sum * replicas / Math.max(replicas, others.size() + died.size() + unreported);
+    double use = sum * replicas / Math.max(replicas, others.size() + died.size());
     double tasks = use / target.perTask().doubleValue();
     String reason =
         "its tasks use %s, and each should use %s (%d%%)"
@@ -122,20 +118,6 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
     return isCpu || running.isEmpty()
         ? demand
         : withoutIdleMemory(service, labels, target, running, Math.round(mean), demand);
-  }
-
-  /**
-   * Counts the new tasks that are in no report yet, if a node has just woken the controller for the
-   * service. Its rise was measured beside these tasks, so they are about as busy as the others.
-   */
-  private long newInRise(Service service, UseTarget target, List<Task> running, Set<Long> died) {
-    if (!NodeThresholds.hasWokenFor(state, service)) {
-      return 0;
-    }
-    return running.stream()
-        .filter(task -> isStarting(service, task, target) && hasRunFor(RISE, task))
-        .filter(task -> state.usage().of(task).isEmpty() && !died.contains(task.slot()))
-        .count();
   }
 
   /**
@@ -308,11 +290,8 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
   }
 
   private boolean isNew(Service service, Task task) {
-    return !hasRunFor(warmUp(service), task);
-  }
-
-  private boolean hasRunFor(Duration time, Task task) {
-    return !task.statusUpdatedAt().orElse(Instant.EPOCH).plus(time).isAfter(clock.instant());
+    Instant started = task.statusUpdatedAt().orElse(Instant.EPOCH);
+    return started.plus(warmUp(service)).isAfter(clock.instant());
   }
 
   private boolean isStarting(Service service, Task task, UseTarget target) {

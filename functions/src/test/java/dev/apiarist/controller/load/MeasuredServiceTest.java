@@ -57,23 +57,18 @@ class MeasuredServiceTest {
     assertThat(service.wakes()).isEqualTo(2);
   }
 
-  @Test
-  void countsANewTaskThatHasSharedTheRiseBeforeItsFirstReport() {
-    run(600, 2, 0.6);
-    assertThat(run(20, 2, 0.9)).isEqualTo(3);
-    run(5, 3, 0.6);
+  /** As with long connections. The node wakes the controller again when it learns of a new task. */
+  @ParameterizedTest
+  @ValueSource(ints = {600, 615, 635})
+  void addsNoFurtherReplicasForNewTasksThatStayIdle(int quietSeconds) {
+    int replicas = run(quietSeconds, 2, 0.6);
 
-    assertThat(run(20, 3, 0.9)).isEqualTo(4);
-  }
+    for (int second = 0; second < 300; second += 5) {
+      double[] cpus = new double[replicas];
+      Arrays.fill(cpus, 0, 2, 1);
+      replicas = service.step(replicas, cpus);
+    }
 
-  @Test
-  void doesNotCountANewTaskThatStartedAfterTheRise() {
-    run(600, 2, 0.6);
-    assertThat(run(20, 2, 0.9)).isEqualTo(3);
-    run(5, 2, 0.6);
-    run(15, 2, 0.9);
-
-    assertThat(run(5, 3, 0.6)).isEqualTo(3);
-    assertThat(service.wakes()).isEqualTo(2);
+    assertThat(replicas).isEqualTo(3);
   }
 }
