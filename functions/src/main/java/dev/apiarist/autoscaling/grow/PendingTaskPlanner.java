@@ -183,7 +183,16 @@ public final class PendingTaskPlanner {
         + work
         + (causes.size() > MAX_NAMED_SERVICES
             ? " and of " + (causes.size() - MAX_NAMED_SERVICES) + " more services"
+            : "")
+        + (isForWaitingReplicas(causes.keySet())
+            ? ", by the CPU that the present nodes really use"
             : "");
+  }
+
+  private boolean isForWaitingReplicas(Set<String> services) {
+    return waiting.keySet().stream()
+        .map(it -> context.name(it.service()))
+        .anyMatch(services::contains);
   }
 
   private void explain(TaskGroupResult taskResult) {

@@ -83,7 +83,7 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
           running.isEmpty()
               ? "none of its tasks runs"
               : running.stream().allMatch(task -> isStarting(service, task, target))
-                  ? "its tasks are starting"
+                  ? "its tasks are starting, and their CPU adds no replicas until they have warmed up"
                   : "the use of its tasks is unknown");
     }
 
