@@ -38,8 +38,7 @@ public record WebhookFunction(HttpApi api) implements RequestStreamHandler {
         clients,
         wiring.aws().snsEndpoint(),
         wiring.observer(clients),
-        // The function for alarms has no routers, and so no queue.
-        body -> wiring.controllerQueue().send(body),
+        wiring.optionalControllerQueue(),
         System.out::println);
   }
 

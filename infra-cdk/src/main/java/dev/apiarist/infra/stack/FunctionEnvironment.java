@@ -83,9 +83,7 @@ record FunctionEnvironment(
     if (paths.contains("services")) {
       variables.put("APIARIST_DEFAULT_WORKER_GROUP", config.defaultGroup().value());
     }
-    if (kind == FunctionKind.ENROLL
-        || kind == FunctionKind.CONTROLLER
-        || kind == FunctionKind.WEBHOOK) {
+    if (kind == FunctionKind.ENROLL || kind == FunctionKind.CONTROLLER) {
       variables.put("APIARIST_EVENTS_QUEUE_URL", eventsQueueUrl);
     }
     if (kind == FunctionKind.CONTROLLER) {
@@ -97,6 +95,11 @@ record FunctionEnvironment(
     loadBalancer.ifPresent(balancer -> add(kind, variables, balancer));
     requireSize(kind, variables, settings);
     addFormer(kind, variables);
+    if (kind == FunctionKind.WEBHOOK) {
+      // Settings that have fitted in version 0.6 must still fit. Only routers' wakes need the
+      // queue.
+      addIfItFits(variables, "APIARIST_EVENTS_QUEUE_URL", eventsQueueUrl);
+    }
     return variables;
   }
 
@@ -132,8 +135,14 @@ record FunctionEnvironment(
 
   private static void addFormer(
       Map<String, String> variables, String name, String value, String fallback) {
+    if (!value.equals(fallback)) {
+      addIfItFits(variables, name, value);
+    }
+  }
+
+  private static void addIfItFits(Map<String, String> variables, String name, String value) {
     int size = bytes(Json.write(variables)) + bytes(Json.write(Map.of(name, value)));
-    if (!value.equals(fallback) && size + TOKEN_HASHES_BYTES <= LIMIT_BYTES) {
+    if (size + TOKEN_HASHES_BYTES <= LIMIT_BYTES) {
       variables.put(name, value);
     }
   }

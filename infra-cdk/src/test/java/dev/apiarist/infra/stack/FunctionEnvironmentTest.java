@@ -22,12 +22,16 @@ class FunctionEnvironmentTest {
   @Test
   void refusesAnEnvironmentWithoutSpaceForTwoHashesOfEachToken() {
     int longest = 0;
+    Map<String, String> last = Map.of();
     try {
       for (int name = 1; name <= 256; name++) {
-        longest = bytesInAws(webhook(name));
+        last = webhook(name);
+        longest = bytesInAws(last);
       }
     } catch (ConfigException refused) {
       assertThat(longest).isBetween(4080, 4096);
+      assertThat(webhook(1)).containsKey("APIARIST_EVENTS_QUEUE_URL");
+      assertThat(last).doesNotContainKey("APIARIST_EVENTS_QUEUE_URL");
       return;
     }
     throw new AssertionError("nothing was refused");

@@ -266,6 +266,7 @@ class FunctionsTest {
               "APIARIST_INGRESS_ADDRESS",
               "APIARIST_INGRESS_PORTS",
               "APIARIST_USAGE_TABLE",
+              "APIARIST_EVENTS_QUEUE_URL",
               "APIARIST_WEBHOOK_TOKEN_SHA256",
               "APIARIST_ALERT_TOKEN_SHA256")
           .containsEntry(
