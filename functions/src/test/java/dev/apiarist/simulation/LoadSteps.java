@@ -27,7 +27,7 @@ final class LoadSteps {
         Line.parse(
             "service name=busy scaleBy=cpu replicas=2 min=2 max=%d load=2 noise=%d%s%s"
                 .formatted(
-                    pick(6, 12, 30),
+                    pick(6, 10, 30),
                     pick(0, 0, 5),
                     pick("", "", " cpu=250"),
                     pick("", " startFirst", " start=30"))));
