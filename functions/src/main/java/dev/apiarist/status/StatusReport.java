@@ -297,8 +297,8 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             "desired", service.replicas().isPresent() ? service.replicas().getAsInt() : null,
             "incomplete", incomplete,
             "finished", cluster.hasFinished(service));
-    tasks.stream()
-        .filter(_ -> service.maySleep() && !incomplete)
+    List<Task> maySleep = service.maySleep() && !incomplete ? tasks : List.of();
+    maySleep.stream()
         .flatMap(task -> task.wakesAt().stream())
         .min(Instant::compareTo)
         .or(() -> CronLabel.read(service).flatMap(it -> it.after(now).findFirst()))
