@@ -31,7 +31,7 @@ public record ClusterContext(Optional<String> name, String host, Map<String, Str
 
   /** Returns the version of the cluster's functions; empty if it is unknown. */
   public Optional<MinorVersion> version() {
-    return anyCluster().flatMap(KnownLabels::versionOf);
+    return anyCluster().flatMap(MinorVersion::of);
   }
 
   private Cluster onAws(String cluster) {

@@ -1,6 +1,5 @@
 package dev.apiarist.cli.access;
 
-import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Version;
@@ -56,21 +55,7 @@ public final class KnownLabels {
   }
 
   public static KnownLabels of(Cluster cluster) {
-    return new KnownLabels(() -> versionOf(cluster));
-  }
-
-  /**
-   * A role that deploys may read the tag. Only a stack's output has a version of 0.6 or earlier.
-   */
-  static Optional<MinorVersion> versionOf(Cluster cluster) {
-    try {
-      return cluster.aws().groupsWithoutWarmPools(cluster.name()).stream()
-          .flatMap(it -> MinorVersion.read(it.tags().getOrDefault(Version.TAG, "")).stream())
-          .findFirst()
-          .or(() -> MinorVersion.read(cluster.stack().outputs().getOrDefault("Version", "")));
-    } catch (CommandException | DependencyException unknown) {
-      return Optional.empty();
-    }
+    return new KnownLabels(() -> MinorVersion.of(cluster));
   }
 
   /** Returns why a service would have no route on this cluster, and what to do. */

@@ -1,5 +1,7 @@
 package dev.apiarist.cli.access;
 
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.Version;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +18,21 @@ public record MinorVersion(int major, int minor) {
     }
     return Optional.of(
         new MinorVersion(Integer.parseInt(start.group(1)), Integer.parseInt(start.group(2))));
+  }
+
+  /**
+   * Returns the version of a cluster's functions; empty if it cannot be read. A role that deploys
+   * may read the tag. Only a stack's output has a version of 0.6 or earlier.
+   */
+  public static Optional<MinorVersion> of(Cluster cluster) {
+    try {
+      return cluster.aws().groupsWithoutWarmPools(cluster.name()).stream()
+          .flatMap(it -> read(it.tags().getOrDefault(Version.TAG, "")).stream())
+          .findFirst()
+          .or(() -> read(cluster.stack().outputs().getOrDefault("Version", "")));
+    } catch (CommandException | DependencyException unknown) {
+      return Optional.empty();
+    }
   }
 
   public boolean isAfter(MinorVersion other) {

@@ -8,6 +8,7 @@ import dev.apiarist.cli.release.github.GitHubAccess;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.stack.engine.Time;
+import dev.apiarist.cli.stack.files.Variables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class GitHubCommand implements Callable<Integer> {
   private List<String> secretSources(ProjectFiles project, ResolvedDestination target) {
     // This call says so if there is no such cluster.
     var _ = target.cluster().stack().status();
-    var variables = new StackVariables(project, envFiles, target.groups());
+    var variables = new StackVariables(project, Variables.read(envFiles), target.groups());
     return List.copyOf(variables.outline(target.destination()).sources().values());
   }
 

@@ -2,6 +2,7 @@ package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.KnownLabels;
+import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.bundled.ClusterTemplate;
 import dev.apiarist.cli.release.needs.ClusterGaps;
 import dev.apiarist.cli.release.needs.Conflicts;
@@ -9,6 +10,7 @@ import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.release.settings.ReleaseSettings;
 import dev.apiarist.cli.release.site.PageCheck;
+import dev.apiarist.cli.release.site.Proof;
 import dev.apiarist.cli.release.site.Site;
 import dev.apiarist.cli.release.site.StackRoutes;
 import dev.apiarist.cli.stack.DeployFlags;
@@ -16,6 +18,7 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.files.StackOutline;
+import dev.apiarist.cli.stack.files.Variables;
 import dev.apiarist.cli.stack.plan.Step;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.LabelKeys;
@@ -42,13 +45,16 @@ record StackPreflight(
     StackOutline outline,
     StackRoutes routes,
     ClusterGaps gaps) {
+  private static final MinorVersion LAST_WITHOUT_BACKEND_HEADER = new MinorVersion(0, 6);
+
   static StackPreflight take(
       ProjectFiles project,
       ResolvedDestination target,
       Optional<Site> site,
       Swarm swarm,
       DeployFlags flags) {
-    StackVariables variables = new StackVariables(project, flags.envFiles(), target.groups());
+    StackVariables variables =
+        new StackVariables(project, Variables.read(flags.envFiles()), target.groups());
     StackOutline outline = variables.outline(target.destination());
     StackRoutes routes =
         new StackRoutes(
@@ -136,16 +142,35 @@ record StackPreflight(
     if (page().isEmpty()) {
       return Optional.empty();
     }
-    List<String> hosts = new ArrayList<>(target.destination().domains());
-    hosts.add(site.orElseThrow().address().getHost());
+    URI address = URI.create(site.orElseThrow().address() + page().get());
+    String service = routes.useRouter() ? routedService(address) : serviceBehindOtherProxy();
+    Set<String> hosts = new HashSet<>(target.destination().domains());
+    hosts.addAll(routes.hosts());
+    hosts.add(address.getHost());
+    Proof proof = proof(address);
+    if (proof != Proof.BACKEND_HEADER) {
+      warnings.accept(
+          "the proxy does not say which service answers, so the check relies on the labels");
+    }
     PageCheck check =
-        new PageCheck(site.get(), page().get(), hosts, routes.ownServices(), Time.REAL);
+        new PageCheck(site.get(), page().get(), hosts, routes.ownServices(), proof, Time.REAL);
     if (routes.hasRouter()) {
       check.requireConnection();
     }
-    return Optional.of(
-        check.asStep(
-            routes.useRouter() ? routedService(check.page()) : serviceBehindOtherProxy(warnings)));
+    check.requireOwnAnswer();
+    return Optional.of(check.asStep(service));
+  }
+
+  private Proof proof(URI page) {
+    boolean namesBackend =
+        routes.useRouter()
+            && MinorVersion.of(target.cluster())
+                .filter(it -> it.isAfter(LAST_WITHOUT_BACKEND_HEADER))
+                .isPresent();
+    if (namesBackend) {
+      return Proof.BACKEND_HEADER;
+    }
+    return routes.keep(page) ? Proof.EXISTING_ROUTE : Proof.NEW_PAGE;
   }
 
   private String routedService(URI page) {
@@ -158,8 +183,7 @@ record StackPreflight(
                         .formatted(page, target.stack())));
   }
 
-  /** Only Apiarist's router says which service has answered. */
-  private String serviceBehindOtherProxy(Consumer<String> warnings) {
+  private String serviceBehindOtherProxy() {
     Optional<String> service = routes.serviceForOtherProxy();
     if (service.isEmpty()) {
       throw new CommandException(
@@ -173,7 +197,6 @@ record StackPreflight(
                               it + " runs in place of the router, and no service has labels for it")
                       .orElse("no service has a route")));
     }
-    warnings.accept("without Apiarist's router, the check cannot tell which stack has answered");
     return service.get();
   }
 

@@ -7,7 +7,6 @@ import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.stack.files.StackOutline;
 import dev.apiarist.cli.stack.files.Variables;
 import dev.apiarist.cluster.group.Group;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,9 +20,10 @@ import java.util.stream.Collectors;
 /**
  * The variables that a release gives to its stack files.
  *
+ * @param fromUser those of the shell and of {@code --env-file}
  * @param groups those of the cluster
  */
-record StackVariables(ProjectFiles project, List<Path> envFiles, List<Group> groups) {
+record StackVariables(ProjectFiles project, Variables fromUser, List<Group> groups) {
   /** They replace public images in a local trial. A leftover must not reach production. */
   private static final List<String> ONLY_FOR_LOCAL = List.of("BASE_IMAGE", "POSTGRES_IMAGE");
 
@@ -43,7 +43,7 @@ record StackVariables(ProjectFiles project, List<Path> envFiles, List<Group> gro
     ignoredFor(destination).forEach(it -> fixed.put(it, ""));
     fixed.putAll(destination.variables());
     fixed.putAll(found);
-    return Variables.read(envFiles).with(fixed);
+    return fromUser.with(fixed);
   }
 
   /** Returns the variables of the shell that do not count for a destination. */

@@ -48,6 +48,11 @@ record Answer(int status, String text, Optional<String> location, Optional<Strin
     }
   }
 
+  /** Whether it is a page or a redirect. */
+  boolean isSuccess() {
+    return status > 0 && status < 400;
+  }
+
   private static Answer none(String reason) {
     return new Answer(0, reason, Optional.empty(), Optional.empty());
   }

@@ -6,19 +6,17 @@ import dev.apiarist.cli.stack.plan.Step;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * The request that a release must pass. It follows redirects within the site.
  *
- * @param hosts those of the site
+ * @param hosts those of the site, possibly with {@code *.} before them
  * @param services the names of the stack's services. The answer of any other is no success
  */
 public record PageCheck(
-    Site site, String path, List<String> hosts, Set<String> services, Time time) {
+    Site site, String path, Set<String> hosts, Set<String> services, Proof proof, Time time) {
   /** A new route takes a moment to reach the routers, and a new router the load balancer. */
   private static final Duration TIME_TO_REACH = Duration.ofMinutes(2);
 
@@ -33,9 +31,12 @@ public record PageCheck(
    */
   private record Problem(String text, boolean hasReached) {}
 
+  public PageCheck {
+    Answer.requireCurl();
+  }
+
   /** Returns it as a step of a plan, which prints the log of this service after a failure. */
   public Step.Probe asStep(String service) {
-    Answer.requireCurl();
     return new Step.Probe(page().toString(), service, this::run);
   }
 
@@ -44,7 +45,6 @@ public record PageCheck(
    * migration, and roll a good release back.
    */
   public void requireConnection() {
-    Answer.requireCurl();
     URI own = URI.create(site.address() + "/.apiarist/health");
     for (int attempt = 1; ; attempt++) {
       Answer answer = Answer.ask(site, own);
@@ -57,6 +57,23 @@ public record PageCheck(
                 .formatted(site.address(), answer.text()));
       }
       time.pause(BACKOFF);
+    }
+  }
+
+  /** Refuses a release whose page works already, unless that is known to be the stack's own. */
+  public void requireOwnAnswer() {
+    if (proof == Proof.EXISTING_ROUTE) {
+      return;
+    }
+    Answer answer = Answer.ask(site, page());
+    if (answer.isSuccess() && answer.service().isEmpty()) {
+      String advice =
+          proof == Proof.BACKEND_HEADER
+              ? "The answer is not from this cluster's router. Does the domain point to this cluster?"
+              : "Name the host in the labels of this stack alone, or choose a page that only this application has.";
+      throw new CommandException(
+          "%s answers already, and the check could not tell that answer from this stack's\n  %s To release without the check, set x-apiarist.check to none"
+              .formatted(page(), advice));
     }
   }
 
@@ -85,15 +102,18 @@ public record PageCheck(
     if (answer.status() == 0) {
       return unreached(page + " gives no answer: " + answer.text());
     }
-    // A redirect may lead to another stack's login.
+    // Only the first answer must be the stack's own: a redirect may lead to another stack's login.
     if (redirects == 0 && answer.service().filter(it -> !services.contains(it)).isPresent()) {
       String other = answer.service().get();
       return unreached("the router sends %s to %s, not to this stack".formatted(page, other));
     }
-    if (answer.status() >= 400) {
+    if (!answer.isSuccess()) {
       // The router answers with 503 until it knows a task.
       String problem = page + " answers " + answer.text() + advice(answer.status());
       return answer.status() == 503 ? unreached(problem) : failed(problem);
+    }
+    if (redirects == 0 && proof == Proof.BACKEND_HEADER && answer.service().isEmpty()) {
+      return unreached(page + " gets an answer that is not from this cluster's router");
     }
     if (answer.status() < 300 || answer.location().isEmpty()) {
       return Optional.empty();
@@ -101,33 +121,27 @@ public record PageCheck(
     return follow(page, answer.location().get(), redirects + 1);
   }
 
+  /** Follows a redirect within the site. One to another site, such as a login, is a success. */
   private Optional<Problem> follow(URI from, String location, int redirects) {
-    Optional<URI> next = withinSite(from, location);
-    if (next.isEmpty()) {
+    Optional<Redirect> redirect = Redirect.read(from, location);
+    if (redirect.isEmpty()) {
+      return failed("%s redirects to %s, which is no address".formatted(from, location));
+    }
+    if (!redirect.get().staysWithin(hosts)) {
       return Optional.empty();
     }
-    if (Site.portOf(next.get()) == Site.HTTPS && !site.hasHttps()) {
+    URI next = redirect.get().target();
+    if (Site.portOf(next) == Site.HTTPS && !site.hasHttps()) {
       return failed(
           "%s redirects to %s, but a destination without a domain has no HTTPS. Give it a domain in x-apiarist"
-              .formatted(from, next.get()));
+              .formatted(from, next));
     }
     if (redirects > MOST_REDIRECTS) {
       return failed(
           "%s redirects again and again, last to %s. Does the application trust X-Forwarded-Proto?"
-              .formatted(page(), next.get()));
+              .formatted(page(), next));
     }
-    return visit(next.get(), redirects);
-  }
-
-  /** A redirect to another site, such as a login, is the application's final answer. */
-  private Optional<URI> withinSite(URI from, String location) {
-    try {
-      return Optional.of(from.resolve(location))
-          .filter(it -> String.valueOf(it.getScheme()).matches("https?"))
-          .filter(it -> hosts.contains(String.valueOf(it.getHost()).toLowerCase(Locale.ROOT)));
-    } catch (IllegalArgumentException noAddress) {
-      return Optional.empty();
-    }
+    return visit(next, redirects);
   }
 
   private static Optional<Problem> unreached(String text) {

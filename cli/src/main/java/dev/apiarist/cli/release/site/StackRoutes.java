@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,11 +41,7 @@ public record StackRoutes(
   /** Returns the first service that is a proxy itself, or has the labels of another proxy. */
   public Optional<String> serviceForOtherProxy() {
     return services()
-        .filter(
-            it ->
-                isProxy(it)
-                    || it.labels().keySet().stream()
-                        .anyMatch(key -> key.matches("(traefik\\.|com\\.df\\.service|caddy).*")))
+        .filter(it -> isProxy(it) || ProxyLabels.of(it).exist())
         .map(Service::name)
         .findFirst();
   }
@@ -85,12 +82,47 @@ public record StackRoutes(
 
   /** Returns the service of this stack to which the router sends a page, if it does so. */
   public Optional<String> serviceFor(URI page) {
-    return ServiceRoutes.serviceFor(
-            Routes.after(wanted, removed(), present, now),
-            page.getHost(),
-            page.getRawPath(),
-            Site.portOf(page))
+    return serviceFor(page, Routes.after(wanted, removed(), present, now));
+  }
+
+  private Optional<String> serviceFor(URI page, List<Service> services) {
+    return ServiceRoutes.serviceFor(services, page.getHost(), page.getRawPath(), Site.portOf(page))
         .filter(ownServices()::contains);
+  }
+
+  /** Whether the labels give a page to this stack, both before and after the release. */
+  public boolean keep(URI page) {
+    List<Service> before = present.stream().map(LiveService::service).toList();
+    if (useRouter()) {
+      return serviceFor(page, before).isPresent() && serviceFor(page).isPresent();
+    }
+    return ownsBehindOtherProxy(page.getHost(), before)
+        && ownsBehindOtherProxy(page.getHost(), Routes.after(wanted, removed(), present, now));
+  }
+
+  /** Whether only this stack can get a host. A label that names it wins over one for any host. */
+  private boolean ownsBehindOtherProxy(String host, List<Service> services) {
+    List<Predicate<Service>> rules =
+        List.of(
+            it -> ProxyLabels.of(it).name(host),
+            it -> ProxyLabels.of(it).matchAnyHost(),
+            StackRoutes::isProxy);
+    for (Predicate<Service> rule : rules) {
+      List<String> candidates = services.stream().filter(rule).map(Service::name).toList();
+      if (!candidates.isEmpty()) {
+        return ownServices().containsAll(candidates);
+      }
+    }
+    return false;
+  }
+
+  /** Returns the hosts that the stack's routes name, possibly with {@code *.} before them. */
+  public List<String> hosts() {
+    return services()
+        .flatMap(it -> ServiceRoutes.endpoints(it).stream())
+        .map(ServiceRoutes.Endpoint::host)
+        .filter(it -> !it.isEmpty())
+        .toList();
   }
 
   /** Also has those that the files no longer have, because they serve until the end. */

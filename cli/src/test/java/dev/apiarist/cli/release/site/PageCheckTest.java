@@ -27,6 +27,7 @@ class PageCheckTest {
   private final Deque<String> answers = new ArrayDeque<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private HttpServer router;
+  private Proof proof = Proof.BACKEND_HEADER;
 
   @BeforeEach
   void start() throws IOException {
@@ -63,8 +64,9 @@ class PageCheckTest {
     return new PageCheck(
         new Site.Local(URI.create(address), port, port),
         "/health?db=1&queue=1",
-        List.of("shop.example.com"),
+        Set.of("shop.example.com", "*.shop.example.com"),
         Set.of("shop_web"),
+        proof,
         new SimulatedTime());
   }
 
@@ -75,8 +77,42 @@ class PageCheckTest {
   }
 
   @Test
-  void aRouterOfAnEarlierVersionNamesNoService() {
-    assertThat(check("https://shop.example.com", "200 -")).isEmpty();
+  void anAnswerFromBeforeTheRouterIsNoSuccess() {
+    assertThat(check("https://shop.example.com", "200 -"))
+        .get()
+        .asString()
+        .contains("not from this cluster's router");
+    assertThatThrownBy(pageCheck("https://shop.example.com")::requireOwnAnswer)
+        .hasMessageContaining("Does the domain point to this cluster?");
+  }
+
+  @Test
+  void withoutNamesAPageThatTheStackHasAlreadyPasses() {
+    proof = Proof.EXISTING_ROUTE;
+    answers.add("200 -");
+
+    pageCheck("https://shop.example.com").requireOwnAnswer();
+
+    assertThat(check("https://shop.example.com")).isEmpty();
+  }
+
+  @Test
+  void withoutNamesAPageThatTheReleaseBringsPasses() {
+    proof = Proof.NEW_PAGE;
+    answers.addAll(List.of("404 -", "200 -"));
+
+    pageCheck("https://shop.example.com").requireOwnAnswer();
+
+    assertThat(check("https://shop.example.com")).isEmpty();
+  }
+
+  @Test
+  void withoutNamesAPageThatSomebodyElseServesIsRefused() {
+    proof = Proof.NEW_PAGE;
+    answers.add("200 -");
+
+    assertThatThrownBy(pageCheck("https://shop.example.com")::requireOwnAnswer)
+        .hasMessageContaining("answers already");
   }
 
   @Test
@@ -117,6 +153,33 @@ class PageCheckTest {
         .asString()
         .contains("answers 500");
     assertThat(requests.get(1)).isEqualTo("shop.example.com/login");
+  }
+
+  @Test
+  void followsARedirectWithCharactersThatOnlyBrowsersAccept() {
+    assertThat(check("https://shop.example.com", "302 shop_web /login?to=a|b{%}", "500 shop_web"))
+        .get()
+        .asString()
+        .contains("answers 500");
+    assertThat(requests.get(1)).isEqualTo("shop.example.com/login?to=a%7Cb%7B%25%7D");
+  }
+
+  @Test
+  void aRedirectThatCannotBeFollowedIsNoSuccess() {
+    assertThat(check("https://shop.example.com", "302 shop_web https://:443/"))
+        .get()
+        .asString()
+        .contains("is no address");
+  }
+
+  @Test
+  void followsARedirectToAHostUnderAWildcard() {
+    String redirect = "302 shop_web https://EU.shop.example.com/";
+
+    assertThat(check("https://shop.example.com", redirect, "500 shop_web"))
+        .get()
+        .asString()
+        .contains("answers 500");
   }
 
   @Test

@@ -11,11 +11,18 @@ import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class StackRoutesTest {
   private static final String WEB =
       "services: {%s: {image: web, deploy: {labels: {apiarist.port: 80, apiarist.servicePath: %s}}}}";
+
+  private static final String TRAEFIK =
+      "services: {web: {image: web, deploy: {labels: {traefik.http.routers.web.rule: '%s'}}}}";
+  private static final String PROXY = "services: {traefik: {image: traefik, ports: ['443:443']}}";
+  private static final URI PAGE = URI.create("https://shop.example.com/");
 
   private final FakeEngine engine = new FakeEngine();
 
@@ -63,8 +70,46 @@ class StackRoutesTest {
   void needsTheRouterUnlessAnotherProxyRuns() {
     assertThat(routes(WEB.formatted("web", "/"), false).useRouter()).isTrue();
 
-    deploy("edge", "services: {traefik: {image: traefik, ports: ['443:443']}}");
+    deploy("edge", PROXY);
 
     assertThat(routes(WEB.formatted("web", "/"), false).useRouter()).isFalse();
+  }
+
+  @Test
+  void keepsOnlyAPageThatTheRouterGivesItAlready() {
+    String web = WEB.formatted("web", "/");
+    assertThat(routes(web, false).keep(PAGE)).isFalse();
+
+    deploy("shop", web);
+
+    assertThat(routes(web, false).keep(PAGE)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Host(`shop.example.com`)     | Host(`blog.example.com`)     | true
+          Host(`shop.example.com`)     | PathPrefix(`/`)              | true
+          PathPrefix(`/`)              | Host(`old.shop.example.com`) | true
+          Host(`shop.example.com`)     | Host(`shop.example.com`)     | false
+          PathPrefix(`/`)              | HostRegexp(`.+`)             | false
+          Host(`new.shop.example.com`) | PathPrefix(`/`)              | false
+          """)
+  void behindAnotherProxyKeepsAHostThatNoOtherStackCanGet(String own, String other, boolean keeps) {
+    deploy("edge", PROXY);
+    deploy("blog", TRAEFIK.formatted(other));
+    deploy("shop", TRAEFIK.formatted(own));
+
+    assertThat(routes(TRAEFIK.formatted(own), false).keep(PAGE)).isEqualTo(keeps);
+  }
+
+  @Test
+  void behindAnotherProxyDoesNotKeepAHostThatTheReleaseGivesUp() {
+    deploy("edge", PROXY);
+    deploy("shop", TRAEFIK.formatted("Host(`shop.example.com`)"));
+
+    assertThat(routes(TRAEFIK.formatted("Host(`new.example.com`)"), false).keep(PAGE)).isFalse();
   }
 }
