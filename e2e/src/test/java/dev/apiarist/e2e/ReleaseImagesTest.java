@@ -2,6 +2,7 @@ package dev.apiarist.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.release.image.ImageTag;
@@ -69,6 +70,8 @@ class ReleaseImagesTest {
         assertThat(other.local().programs()).contains("sh", "bash", "curl");
         assertThat(List.of("1", first.reference().brief(), reference))
             .allSatisfy(it -> assertThat(fresh.pull("IMAGE", "shop", it)).isEqualTo(first));
+        assertThatThrownBy(() -> fresh.pull("IMAGE", "shop", "shop:1@0000000"))
+            .hasMessageContaining("now names another image");
       } finally {
         String all = address.forThisHost() + "/shop";
         Command.run(

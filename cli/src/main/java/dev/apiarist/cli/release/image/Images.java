@@ -7,8 +7,11 @@ import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.Spec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Builds, pulls and pushes images with Docker's command.
@@ -24,6 +27,9 @@ public record Images(
     boolean isQuiet,
     Terminal out) {
   private static final String UNCHANGED = "\n  No service has changed";
+
+  /** The end of a reference whose digest is cut short, as {@code stack releases} prints it. */
+  private static final Pattern SHORT_DIGEST = Pattern.compile("@(\\p{XDigit}{7,})$");
 
   public void logIn() {
     registry.logIn(docker, it -> out.line("warning: " + it));
@@ -64,11 +70,29 @@ public record Images(
             + image.reference()
             + ". ./apiarist stack releases lists earlier images"
             + UNCHANGED);
-    return withDigest(new ReleaseImage(variable, image, LocalImage.inspect(docker, here), false));
+    ReleaseImage pulled =
+        new ReleaseImage(variable, image, LocalImage.inspect(docker, here), false);
+    requireShortDigest(name, pulled);
+    return withDigest(pulled);
+  }
+
+  /** Refuses a tag that has moved to another image since {@code stack releases} printed it. */
+  private void requireShortDigest(String name, ReleaseImage pulled) {
+    Matcher wanted = SHORT_DIGEST.matcher(name);
+    if (!wanted.find()) {
+      return;
+    }
+    List<String> digests = digestsOf(pulled);
+    String start = "sha256:" + wanted.group(1).toLowerCase(Locale.ROOT);
+    if (digests.stream().noneMatch(it -> it.startsWith(start))) {
+      throw new CommandException(
+          "the tag of %s now names another image, with the digest %s. Name the image by its whole digest%s"
+              .formatted(name, String.join(", ", digests), UNCHANGED));
+    }
   }
 
   private Image complete(String repository, String name) {
-    String reference = name.replaceFirst("@\\p{XDigit}{7}$", "");
+    String reference = SHORT_DIGEST.matcher(name).replaceFirst("");
     String brief = repository.replaceFirst(".*/", "");
     String own = registry.host() + "/" + repository;
     if (reference.matches("[\\w.-]+")) {
