@@ -157,6 +157,15 @@ public final class Json {
     return found instanceof List<?> ? (List<@Nullable Object>) found : List.of();
   }
 
+  /** Returns a list, where a single value may stand in its place, as in a policy of IAM. */
+  public static List<?> oneOrMany(@Nullable Object value) {
+    return switch (value) {
+      case null -> List.of();
+      case List<?> list -> list;
+      default -> List.of(value);
+    };
+  }
+
   /** Returns the strings of the list at a path of keys; empty when there is no list. */
   public static List<String> textsAt(@Nullable Object tree, String... path) {
     return listAt(tree, path).stream()

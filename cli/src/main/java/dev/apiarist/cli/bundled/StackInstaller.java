@@ -2,6 +2,7 @@ package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -65,17 +66,11 @@ public record StackInstaller(Checkout checkout, Cluster cluster, Map<String, Str
 
   /** A stack relies on the functions of its version, for example to lift a {@link DataPin}. */
   static Optional<String> versionWarning(String cluster, String cli) {
-    if (minorVersion(cluster).equals(minorVersion(cli))) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "this stack is meant for Apiarist "
-            + minorVersion(cli)
-            + ", but the cluster runs another version. See docs/upgrade.md#apiarist-itself");
-  }
-
-  private static String minorVersion(String version) {
-    return version.replaceFirst("^(\\d+\\.\\d+).*", "$1");
+    return MinorVersion.read(cli)
+        .filter(it -> !MinorVersion.read(cluster).equals(Optional.of(it)))
+        .map(
+            "this stack is meant for Apiarist %s, but the cluster runs another version. See docs/upgrade.md#apiarist-itself"
+                ::formatted);
   }
 
   private void run(StackScript script, Settings settings, String step) {

@@ -1,7 +1,7 @@
 package dev.apiarist.cli.init;
 
 import com.samskivert.mustache.Mustache;
-import dev.apiarist.cli.access.ResourceText;
+import dev.apiarist.cli.access.PackagedText;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ConfigReader;
 import java.nio.file.Path;
@@ -108,7 +108,7 @@ record Project(Map<Question, String> answers) {
 
   private String render(String path) {
     String name = Path.of(path).getFileName().toString().replaceFirst("^\\.", "") + ".mustache";
-    return TEMPLATES.compile(ResourceText.of(Project.class, name)).execute(values());
+    return TEMPLATES.compile(PackagedText.of(Project.class, name)).execute(values());
   }
 
   /**

@@ -54,7 +54,7 @@ record BuiltService(Spec spec, LocalImage image, Optional<String> healthPage, Op
     return hasOwnEntrypoint() ? Json.textsAt(container("Command")) : image.entrypoint();
   }
 
-  /** An entrypoint in the stack file discards the image's command too. */
+  /** Returns what follows the entrypoint. One in the stack file discards the image's command. */
   List<String> arguments() {
     List<String> own = Json.textsAt(container("Args"));
     return own.isEmpty() && !hasOwnEntrypoint() ? image.command() : own;

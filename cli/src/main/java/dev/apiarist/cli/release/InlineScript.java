@@ -1,6 +1,6 @@
 package dev.apiarist.cli.release;
 
-import dev.apiarist.cli.access.ResourceText;
+import dev.apiarist.cli.access.PackagedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ record InlineScript(String name, String text) {
 
   private static InlineScript load(String name) {
     String text =
-        ResourceText.of(InlineScript.class, name + ".sh")
+        PackagedText.of(InlineScript.class, name + ".sh")
             .lines()
             .filter(it -> !it.stripLeading().startsWith("#"))
             .collect(Collectors.joining("\n"));

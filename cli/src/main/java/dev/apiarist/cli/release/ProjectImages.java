@@ -102,7 +102,7 @@ final class ProjectImages {
         .anyMatch(it -> it.needsPush() && text.contains(it.reference().name()));
   }
 
-  /** A stack without images of its own needs no engine on this machine. */
+  /** Connects at the first use, because a stack without images of its own needs no engine. */
   private Images docker() {
     if (docker == null) {
       ResolvedDestination target = preflight.target();

@@ -147,7 +147,7 @@ final class ReleaseRun {
     }
   }
 
-  /** Docker does not know that we have built the image, and that a dry run has not pushed it. */
+  /** Prints Docker's message, unless it is about {@code build} or an image of a dry run. */
   private void showUnlessExpected(String message, ProjectImages images) {
     if (!message.equals("Ignoring unsupported options: build") && !images.isUnpushedIn(message)) {
       out.line(message);

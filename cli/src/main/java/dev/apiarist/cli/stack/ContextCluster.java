@@ -125,7 +125,10 @@ final class ContextCluster implements ClusterFacts {
   /** Returns none if they cannot be read. */
   private Stream<Group> groups() {
     try {
-      return cluster.map(it -> it.groups().groups()).orElse(List.of()).stream();
+      return cluster
+          .map(it -> it.aws().groupsWithoutWarmPools(it.name()))
+          .orElse(List.of())
+          .stream();
     } catch (CommandException | DependencyException unknown) {
       return Stream.empty();
     }

@@ -77,7 +77,7 @@ record Rollback(Session session) {
   private void confirm(String warning, Release target, Request request) {
     session.out().line("warning: " + warning);
     if (!session.options().isDryRun()) {
-      request.confirmation().accept("Go back to release " + target.number() + "?");
+      request.confirmation().accept("Roll back to release " + target.number() + "?");
     }
   }
 

@@ -37,7 +37,7 @@ class RollbackTest extends StackScenario {
         "the failed release 3 is already undone. This rollback would withdraw release 2";
 
     assertThat(rollBack("--dry-run")).contains(warning);
-    assertThat(failToRollBack()).contains(warning, "declined: Go back to release 1?");
+    assertThat(failToRollBack()).contains(warning, "declined: Roll back to release 1?");
     assertThat(failToRollBack("--service=web")).contains(warning, "declined");
     assertThat(stack.running()).containsExactly("web:2");
 

@@ -1,7 +1,7 @@
 package dev.apiarist.cli.release.github;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.ResourceText;
+import dev.apiarist.cli.access.PackagedText;
 import dev.apiarist.cli.stack.files.SecretSource;
 import dev.apiarist.json.Json;
 import java.util.ArrayList;
@@ -96,7 +96,7 @@ final class ReleasePolicy {
   /** Leaves out a statement without resources, which IAM would refuse. */
   private String write() {
     Map<String, @Nullable Object> policy =
-        Json.parseObject(ResourceText.of(ReleasePolicy.class, "release-policy.json"));
+        Json.parseObject(PackagedText.of(ReleasePolicy.class, "release-policy.json"));
     List<Object> statements = new ArrayList<>();
     for (Object element : Json.listAt(policy, "Statement")) {
       Map<String, @Nullable Object> statement = Json.objectAt(element);

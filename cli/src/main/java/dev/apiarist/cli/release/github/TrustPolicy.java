@@ -41,7 +41,7 @@ final class TrustPolicy {
    */
   static Set<String> subjects(String policy) {
     Set<String> subjects = new TreeSet<>();
-    for (Object statement : oneOrMany(Json.at(Json.parse(policy), "Statement"))) {
+    for (Object statement : Json.oneOrMany(Json.at(Json.parse(policy), "Statement"))) {
       if (allowsGitHub(statement)) {
         List<String> named = namedSubjects(statement);
         subjects.addAll(named.isEmpty() ? List.of("*") : named);
@@ -52,7 +52,7 @@ final class TrustPolicy {
 
   private static boolean allowsGitHub(@Nullable Object statement) {
     return Json.textAt(statement, "", "Effect").equals("Allow")
-        && oneOrMany(Json.at(statement, "Principal", "Federated")).stream()
+        && Json.oneOrMany(Json.at(statement, "Principal", "Federated")).stream()
             .anyMatch(provider -> String.valueOf(provider).endsWith("/" + ISSUER));
   }
 
@@ -62,20 +62,11 @@ final class TrustPolicy {
       if (condition.getKey().matches("(\\w+:)?String(Equals|Like).*")) {
         for (var claim : Json.objectAt(condition.getValue()).entrySet()) {
           if (claim.getKey().equalsIgnoreCase(SUBJECT)) {
-            oneOrMany(claim.getValue()).forEach(it -> named.add(String.valueOf(it)));
+            Json.oneOrMany(claim.getValue()).forEach(it -> named.add(String.valueOf(it)));
           }
         }
       }
     }
     return named;
-  }
-
-  /** A policy may have a single value in place of a list. */
-  private static List<?> oneOrMany(@Nullable Object value) {
-    return switch (value) {
-      case null -> List.of();
-      case List<?> list -> list;
-      default -> List.of(value);
-    };
   }
 }

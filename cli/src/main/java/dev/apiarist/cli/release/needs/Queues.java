@@ -190,8 +190,7 @@ public record Queues(
         .stream()
         .filter(it -> STATEMENT.equals(Json.at(it, "Sid")))
         .map(it -> Json.at(it, "Condition", "ArnEquals", "aws:PrincipalArn"))
-        // SQS returns a list with one member as a text.
-        .map(it -> it instanceof String only ? List.of(only) : Json.textsAt(it))
+        .map(it -> Json.textsAt(Json.oneOrMany(it)))
         .findFirst();
   }
 

@@ -8,8 +8,8 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 
 /** Reads the texts that are packaged with the CLI. */
-public final class ResourceText {
-  private ResourceText() {}
+public final class PackagedText {
+  private PackagedText() {}
 
   /** Returns a resource in the package of a class. */
   public static String of(Class<?> owner, String name) {
