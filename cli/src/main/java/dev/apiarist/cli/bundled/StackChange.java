@@ -2,6 +2,7 @@ package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.stack.ShutdownHook;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.StackState;
@@ -10,10 +11,9 @@ import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.release.StackLock;
 import dev.apiarist.cli.stack.watch.Waiter;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** The steps that deploy or remove a bundled stack, while they hold the stack's lock. */
 record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
@@ -28,9 +28,8 @@ record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
   void apply(Settings settings, Optional<ClusterTemplate> template, Runnable write) {
     locked(
         "a deployment",
-        lock ->
-            new StackChange(stack, swarm.guardedBy(lock::require), time, out)
-                .deploy(settings, template, write, lock));
+        (guarded, lock) ->
+            new StackChange(stack, guarded, time, out).deploy(settings, template, write, lock));
   }
 
   /**
@@ -39,34 +38,19 @@ record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
    * @param remove runs Docker's command, which also removes the lock
    */
   void remove(Runnable remove) {
-    locked("a removal", _ -> remove.run());
+    locked("a removal", (_, _) -> remove.run());
   }
 
-  private void locked(String what, Consumer<StackLock> change) {
-    String owner =
-        "%s that %s began at %s"
-            .formatted(
-                what, System.getProperty("user.name"), swarm.now().truncatedTo(ChronoUnit.SECONDS));
-    StackLock lock = new StackLock(swarm, owner);
-    lock.acquire(new Waiter(time, LOCK_TIMEOUT, out::line));
-    Runnable stopRenewing = time.repeat(StackLock.RENEWAL, lock::keep);
-    Thread atInterruption = new Thread(lock::release);
-    Runtime.getRuntime().addShutdownHook(atInterruption);
-    try {
-      stack.refuseUsersStack(swarm.state());
-      change.accept(lock);
-    } finally {
-      stopRenewing.run();
-      lock.release();
-      removeHook(atInterruption);
-    }
-  }
-
-  private static void removeHook(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException _) {
-      // Ctrl-C has ended Docker's command too, and the hook runs already.
+  private void locked(String what, BiConsumer<Swarm, StackLock> change) {
+    StackLock lock = StackLock.of(swarm, what, System.getProperty("user.name"));
+    try (var _ = new ShutdownHook(lock::release)) {
+      lock.hold(
+          new Waiter(time, LOCK_TIMEOUT, out::line),
+          time,
+          guarded -> {
+            stack.refuseUsersStack(swarm.state());
+            change.accept(guarded, lock);
+          });
     }
   }
 
@@ -84,7 +68,7 @@ record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
     // A node may have begun to leave meanwhile.
     handover.begin(rollout.awaitTurn());
     try {
-      lock.require();
+      lock.require(); // Docker's command does not write through the guarded swarm.
       write.run();
       printMovedTags(before);
       rollout.await(before, handover);

@@ -17,7 +17,6 @@ import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.port.EngineCompatibility;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,22 +72,16 @@ record Session(
       command.accept(this);
       return;
     }
-    StackLock lock =
-        new StackLock(
-            swarm,
-            "%s that %s began at %s"
-                .formatted(what, caller.name(), swarm.now().truncatedTo(ChronoUnit.SECONDS)));
+    StackLock lock = StackLock.of(swarm, what, caller.name());
     interruption.cleanUpWith(lock::release);
-    lock.acquire(new Waiter(time, options.timeout(), out::line));
-    Runnable stopRenewing = time.repeat(StackLock.RENEWAL, lock::keep);
-    try {
-      command.accept(
-          new Session(
-              swarm.guardedBy(lock::require), time, caller, cluster, out, options, interruption));
-    } finally {
-      stopRenewing.run();
-      lock.release();
-    }
+    lock.hold(
+        new Waiter(time, options.timeout(), out::line),
+        time,
+        guarded -> command.accept(withSwarm(guarded)));
+  }
+
+  private Session withSwarm(Swarm other) {
+    return new Session(other, time, caller, cluster, out, options, interruption);
   }
 
   /** Reads what a plan needs. An older manager would leave fields out of it. */

@@ -7,16 +7,19 @@ import dev.apiarist.cli.stack.engine.OvertakenException;
 import dev.apiarist.cli.stack.engine.Stored;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.SwarmException;
+import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.StackDeployment;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Lets one command at a time change a stack.
@@ -45,6 +48,32 @@ public final class StackLock {
   public StackLock(Swarm swarm, String owner) {
     this.swarm = swarm;
     this.owner = owner;
+  }
+
+  /**
+   * Returns the lock for a command that begins now.
+   *
+   * @param what such as {@code a deployment}
+   */
+  public static StackLock of(Swarm swarm, String what, String user) {
+    Instant start = swarm.now().truncatedTo(ChronoUnit.SECONDS);
+    return new StackLock(swarm, "%s that %s began at %s".formatted(what, user, start));
+  }
+
+  /**
+   * Acquires the lock, renews it while a change runs, and releases it.
+   *
+   * @param change gets a swarm that refuses writes when the lock is lost
+   */
+  public void hold(Waiter waiter, Time time, Consumer<Swarm> change) {
+    acquire(waiter);
+    Runnable stopRenewing = time.repeat(RENEWAL, this::keep);
+    try {
+      change.accept(swarm.guardedBy(this::require));
+    } finally {
+      stopRenewing.run();
+      release();
+    }
   }
 
   /** Waits until this command has the lock. */
