@@ -62,6 +62,11 @@ public final class ClusterStack {
         .collect(toMap(Output::outputKey, it -> requireNonNullElse(it.outputValue(), "")));
   }
 
+  /** Returns the version of Apiarist that has deployed it; empty if it names none. */
+  public String version() {
+    return outputs().getOrDefault("Version", "");
+  }
+
   /** Such as {@code ROLLBACK_FAILED}. */
   public String status() {
     return describe().stackStatusAsString();

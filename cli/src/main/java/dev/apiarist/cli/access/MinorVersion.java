@@ -29,7 +29,7 @@ public record MinorVersion(int major, int minor) {
       return cluster.aws().groupsWithoutWarmPools(cluster.name()).stream()
           .flatMap(it -> read(it.tags().getOrDefault(Version.TAG, "")).stream())
           .findFirst()
-          .or(() -> read(cluster.stack().outputs().getOrDefault("Version", "")));
+          .or(() -> read(cluster.stack().version()));
     } catch (CommandException | DependencyException unknown) {
       return Optional.empty();
     }

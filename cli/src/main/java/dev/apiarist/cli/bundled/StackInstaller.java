@@ -38,8 +38,7 @@ public record StackInstaller(Checkout checkout, Cluster cluster, Map<String, Str
     local.ifPresent(it -> defaults.putAll(stack.prepareLocalCloud(images(it))));
     Settings settings = new Settings(caller, defaults, cluster.webhookVariables());
     settings.setInternal("LOAD_BALANCER", local.map(EndpointsFile::loadBalancer).orElse(""));
-    versionWarning(cluster.stack().outputs().getOrDefault("Version", ""), Version.current())
-        .ifPresent(settings::warn);
+    versionWarning(cluster.stack().version(), Version.current()).ifPresent(settings::warn);
 
     try (DockerContext manager = DockerContext.of(docker)) {
       Swarm swarm = Swarm.connect(manager, stack.name(), Time.REAL);

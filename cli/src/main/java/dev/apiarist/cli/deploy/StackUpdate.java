@@ -47,7 +47,7 @@ final class StackUpdate {
   /** Returns the stack's version of Apiarist; empty if it is unknown. */
   String deployedVersion() {
     try {
-      return stack().outputs().getOrDefault("Version", "");
+      return stack().version();
     } catch (DependencyException | CommandException unknown) {
       return "";
     }
@@ -62,7 +62,7 @@ final class StackUpdate {
     return new UpgradeSteps(config, earlierVersion, status(user)).text();
   }
 
-  /** The update has succeeded, so a status that cannot be read is no error. */
+  /** Reads the cluster's status. The update has succeeded, so a failure here is no error. */
   private Optional<Map<String, @Nullable Object>> status(AwsAccess user) {
     try {
       if (!stack().outputs().containsKey("WebhookUrl")) {

@@ -5,14 +5,11 @@ import dev.apiarist.cli.access.ClusterStack.StackEvent;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.HostedZone;
 import dev.apiarist.cluster.DependencyException;
-import dev.apiarist.infra.config.Name;
-import dev.apiarist.infra.stack.ResourceNames;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Explains a certificate that ACM does not issue. CloudFormation waits for it without a word. */
@@ -28,12 +25,12 @@ final class WaitingCertificate {
       "  The deployment then continues. A CAA record of the domain must allow amazon.com.";
 
   private final AwsAccess aws;
-  private final String stack;
+  private final String cluster;
   private boolean isExplained;
 
   WaitingCertificate(AwsAccess aws, String cluster) {
     this.aws = aws;
-    this.stack = new ResourceNames(new Name(cluster)).stack();
+    this.cluster = cluster;
   }
 
   /**
@@ -69,11 +66,8 @@ final class WaitingCertificate {
   /** Reads the zone that the stack's template names; empty if the user may not. */
   private Optional<HostedZone> zone(String certificate) {
     try {
-      String template =
-          aws.query("cloudformation", "2010-05-15", "GetTemplate", Map.of("StackName", stack))
-              .text("TemplateBody");
       return Json.listAt(
-              Json.parse(template),
+              Json.parse(aws.stack(cluster).template()),
               "Resources",
               certificate,
               "Properties",

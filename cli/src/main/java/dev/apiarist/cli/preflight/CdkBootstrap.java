@@ -1,6 +1,5 @@
 package dev.apiarist.cli.preflight;
 
-import dev.apiarist.aws.AwsError;
 import dev.apiarist.cli.access.AwsAccess;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,15 +9,8 @@ import java.util.Map;
 public record CdkBootstrap(AwsAccess aws, String qualifier) {
   /** Returns 0 if there is no bootstrap with this qualifier. */
   public long version() {
-    String name = "/cdk-bootstrap/" + qualifier + "/version";
-    return Preflight.unless(
-            "ParameterNotFound",
-            () ->
-                AwsError.call(
-                    "ssm GetParameter",
-                    () ->
-                        aws.clients().forSlowCalls().sdk().ssm().getParameter(it -> it.name(name))))
-        .map(answer -> Long.parseLong(answer.parameter().value()))
+    return Target.parameter(aws, "/cdk-bootstrap/" + qualifier + "/version")
+        .map(Long::parseLong)
         .orElse(0L);
   }
 

@@ -35,7 +35,7 @@ record LaunchChecks(Target target) {
 
   private Optional<String> imageId(Architecture architecture) {
     String source = source(architecture);
-    return source.startsWith("/") ? target.parameter(source) : Optional.of(source);
+    return source.startsWith("/") ? Target.parameter(target.aws, source) : Optional.of(source);
   }
 
   private Optional<Finding> image(Architecture architecture) {

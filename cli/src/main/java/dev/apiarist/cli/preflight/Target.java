@@ -75,6 +75,10 @@ final class Target {
 
   /** Makes a call with the SDK, and translates its exceptions. */
   <T> T call(String name, Function<SdkClients, T> call) {
+    return call(aws, name, call);
+  }
+
+  private static <T> T call(AwsAccess aws, String name, Function<SdkClients, T> call) {
     return AwsError.call(name, () -> call.apply(aws.clients().forSlowCalls().sdk()));
   }
 
@@ -96,10 +100,10 @@ final class Target {
   }
 
   /** Returns the value of an SSM parameter; empty if there is none. */
-  Optional<String> parameter(String name) {
+  static Optional<String> parameter(AwsAccess aws, String name) {
     return Preflight.unless(
             "ParameterNotFound",
-            () -> call("ssm GetParameter", sdk -> sdk.ssm().getParameter(it -> it.name(name))))
+            () -> call(aws, "ssm GetParameter", sdk -> sdk.ssm().getParameter(it -> it.name(name))))
         .map(answer -> answer.parameter().value());
   }
 
