@@ -26,7 +26,7 @@ record BootstrapOffer(Cdk cdk, CdkArguments arguments, String qualifier) {
    */
   void ask(Prompt prompt) {
     // --yes forbids questions, and is no consent to these roles.
-    if (!cdk.programs().hasTerminal() || arguments.hasAny("--yes", "-y", "--toolkit-stack-name")) {
+    if (!cdk.mayAsk(arguments) || arguments.hasAny("--toolkit-stack-name")) {
       return;
     }
     AwsAccess aws = arguments.applyTo(cdk.aws());
@@ -55,7 +55,10 @@ record BootstrapOffer(Cdk cdk, CdkArguments arguments, String qualifier) {
         .formatted(account, region);
   }
 
-  /** A second bootstrap would rename the roles of one with another qualifier. */
+  /**
+   * Whether the region surely has no bootstrap at all. A second bootstrap would rename the roles of
+   * one with another qualifier.
+   */
   private static boolean isNeeded(CdkBootstrap bootstrap) {
     try {
       return AccountLimits.hasFunctionUrls(bootstrap.aws().requiredRegion())

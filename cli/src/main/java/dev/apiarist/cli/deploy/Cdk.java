@@ -54,6 +54,11 @@ record Cdk(AwsAccess aws, Programs programs) {
     }
   }
 
+  /** Whether a command with these arguments may ask the user. */
+  boolean mayAsk(CdkArguments arguments) {
+    return programs.hasTerminal() && !arguments.hasYes();
+  }
+
   /**
    * Runs a command with a cloud assembly.
    *

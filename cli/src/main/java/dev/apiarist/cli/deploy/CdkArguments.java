@@ -63,6 +63,11 @@ record CdkArguments(List<String> stacks, List<String> options) {
     return options.stream().anyMatch(it -> List.of(names).contains(name(it).split("=", 2)[0]));
   }
 
+  /** Whether the user has answered all questions beforehand. */
+  boolean hasYes() {
+    return hasAny("--yes", "-y");
+  }
+
   Optional<String> value(String option) {
     int separate = options.indexOf(option);
     return separate >= 0 && separate + 1 < options.size()

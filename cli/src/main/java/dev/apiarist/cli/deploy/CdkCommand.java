@@ -188,32 +188,39 @@ public final class CdkCommand implements Callable<Integer> {
     }
     passed.addFirst(defaults.id().isEmpty() ? stackId(file) : StandardTemplate.ID);
     IntSupplier command = () -> cdk.run(name, out.toString(), passed);
-    if (name.equals("deploy")) {
-      Account reader = account.withLookupRole(qualifier());
-      IntSupplier deployment = () -> deploy(reader, file, deployed, assembly, arguments, command);
-      if (!StackUpdate.hasCluster(deployed)) {
-        return deployment.getAsInt();
-      }
-      StackUpdate update = new StackUpdate(file.config(), reader, deployed, assembly);
-      NewNodeScript.warning(file.config(), reader).ifPresent(this::say);
-      return update(update, account, arguments, deployment);
+    CdkRun run = new CdkRun(file, account, deployed, assembly, arguments, command);
+    return switch (name) {
+      case "deploy" -> StackUpdate.hasCluster(deployed) ? update(run) : deploy(run, reader(run));
+      case "destroy" -> destroy(run);
+      default -> diff(run);
+    };
+  }
+
+  /** Returns the account with the CDK's read-only role, if the user can assume it. */
+  private Account reader(CdkRun run) {
+    return run.account().withLookupRole(qualifier());
+  }
+
+  private int diff(CdkRun run) {
+    int status = run.command().getAsInt();
+    if (StackUpdate.hasCluster(run.deployed())) {
+      run.compare(reader(run)).warnings().forEach(this::say);
     }
-    if (destroys && file.config().existingSwarm().isPresent()) {
-      OwnManagers.require(Cluster.onAws(cluster, account.aws().clients()));
+    return status;
+  }
+
+  private int destroy(CdkRun run) {
+    Account account = run.account();
+    if (run.config().existingSwarm().isPresent()) {
+      OwnManagers.require(Cluster.onAws(run.cluster(), account.aws().clients()));
     }
-    if (destroys) {
-      say("Removing the cluster deletes its nodes, and all data in their local volumes.");
-      account.deployRoles(deployed).forEach(this::warnOfDeployRole);
-    }
-    status = command.getAsInt();
-    if (name.equals("diff") && StackUpdate.hasCluster(deployed)) {
-      Account reader = account.withLookupRole(qualifier());
-      new StackUpdate(file.config(), reader, deployed, assembly).warnings().forEach(this::say);
-    }
-    if (destroys && status == 0) {
-      account.requireDeleted(cluster);
-      print(KeptResources.explain(assembly, account, deployed));
-    } else if (destroys && !arguments.hasAny("--force", "-f", "--yes", "-y")) {
+    say("Removing the cluster deletes its nodes, and all data in their local volumes.");
+    account.deployRoles(run.deployed()).forEach(this::warnOfDeployRole);
+    int status = run.command().getAsInt();
+    if (status == 0) {
+      account.requireDeleted(run.cluster());
+      print(KeptResources.explain(run.assembly(), account, run.deployed()));
+    } else if (!run.arguments().hasAny("--force", "-f") && !run.arguments().hasYes()) {
       suggestWithoutTerminal("--force");
     }
     return status;
@@ -250,45 +257,40 @@ public final class CdkCommand implements Callable<Integer> {
     }
   }
 
-  private int update(
-      StackUpdate update, Account user, CdkArguments arguments, IntSupplier deployment) {
+  /** Deploys over an existing cluster. Names the harm before, and the remaining steps after. */
+  private int update(CdkRun run) {
+    Account reader = reader(run);
+    StackUpdate update = run.compare(reader);
+    NewNodeScript.warning(run.config(), reader).ifPresent(this::say);
     update.warnings().forEach(this::say);
-    if (!update.warnings().isEmpty()
-        && cdk.programs().hasTerminal()
-        && !arguments.hasAny("--yes", "-y")) {
+    if (!update.warnings().isEmpty() && cdk.mayAsk(run.arguments())) {
       Prompt.standard().requireYes("Deploy this update?");
     }
     String earlierVersion = update.deployedVersion();
-    int status = deployment.getAsInt();
+    int status = deploy(run, reader);
     if (status == 0) {
-      update.remainingSteps(earlierVersion, user.aws()).ifPresent(this::say);
+      update.remainingSteps(earlierVersion, run.account().aws()).ifPresent(this::say);
     }
     return status;
   }
 
-  private int deploy(
-      Account account,
-      ConfigurationFile file,
-      List<StackResource> deployed,
-      CloudAssembly assembly,
-      CdkArguments arguments,
-      IntSupplier command) {
-    String cluster = file.config().cluster().value();
-    boolean isCreation = !StackUpdate.hasCluster(deployed);
+  private int deploy(CdkRun run, Account reader) {
+    CdkArguments arguments = run.arguments();
+    boolean isCreation = !StackUpdate.hasCluster(run.deployed());
     // The CDK's bar redraws its last lines, and would erase others.
     Consumer<String> progress =
         arguments.value("--progress").orElse("").equals("bar") ? _ -> {} : this::say;
     DeploymentWatch watch =
-        new DeploymentWatch(account.aws(), cluster, isCreation, folder.resolve(OUT), progress);
-    int status = watch.during(WATCH_INTERVAL, command, this::print);
+        new DeploymentWatch(reader.aws(), run.cluster(), isCreation, folder.resolve(OUT), progress);
+    int status = watch.during(WATCH_INTERVAL, run.command(), this::print);
     if (status != 0) {
-      print(
-          KeptResources.afterFailure(assembly, account, destroyCommand(file) + account.options()));
-      if (!watch.hasStarted() && !arguments.hasAny("--require-approval", "--yes", "-y")) {
+      String destroy = destroyCommand(run.file()) + reader.options();
+      print(KeptResources.afterFailure(run.assembly(), reader, destroy));
+      if (!watch.hasStarted() && !arguments.hasAny("--require-approval") && !arguments.hasYes()) {
         suggestWithoutTerminal("--require-approval=never");
       }
-    } else if (file.config().notifications().email().isPresent()) {
-      print(new MailSubscription(Cluster.onAws(cluster, account.aws().clients())).note());
+    } else if (run.config().notifications().email().isPresent()) {
+      print(new MailSubscription(Cluster.onAws(run.cluster(), reader.aws().clients())).note());
     }
     return status;
   }

@@ -9,17 +9,28 @@ import dev.apiarist.cli.access.Prompt;
 import dev.apiarist.cli.preflight.Preflight;
 import dev.apiarist.local.account.ImitatedAccount;
 import dev.apiarist.local.account.ImitatedAccount.Trait;
+import dev.apiarist.local.checkout.Checkout;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import picocli.CommandLine;
 
 class BootstrapOfferTest {
   @AutoClose
@@ -69,6 +80,21 @@ class BootstrapOfferTest {
   void changesNothingWithoutAYes() {
     assertThatThrownBy(() -> offer("")).hasMessage("nothing was changed");
     assertThat(started).isEmpty();
+  }
+
+  @Test
+  @ResourceLock("System.in")
+  void deployAsksBeforeItsPreflight(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("apiarist.yaml"), "{cluster: bees, groups: {web: {max: 1}}}");
+    CdkCommand deploy = new CdkCommand("deploy", new Checkout(folder), folder, cdk);
+    new CommandLine(deploy).setErr(new PrintWriter(new StringWriter())).parseArgs();
+    InputStream keyboard = System.in;
+    System.setIn(new ByteArrayInputStream("n\n".getBytes(UTF_8)));
+    try {
+      assertThatThrownBy(deploy::call).hasMessage("nothing was changed");
+    } finally {
+      System.setIn(keyboard);
+    }
   }
 
   @Test
