@@ -37,7 +37,10 @@ public record LoggingStack() implements BundledStack {
     }
   }
 
-  /** A first deployment may have ended after one service, and users may have added others. */
+  /**
+   * Recognises the stack by either of its services. A first deployment may have ended after one
+   * service, and users may have added others.
+   */
   private static boolean isFromOurFile(StackState state) {
     DeployedService store = DeployedService.in(state, STORE);
     DeployedService collector = DeployedService.in(state, COLLECTOR);
@@ -64,7 +67,7 @@ public record LoggingStack() implements BundledStack {
     settings.setInternal("VICTORIALOGS_PIN", data.pinFor(store).constraint());
   }
 
-  /** VictoriaLogs ignores a password without a user. */
+  /** Keeps the login, and warns unless it has both parts: VictoriaLogs ignores a password alone. */
   private static void keepLogin(Settings settings, DeployedService store) {
     String user = settings.keep(USER, store.variable("httpAuth_username"));
     String password = settings.keepSecret(PASSWORD, store.variable("httpAuth_password"));

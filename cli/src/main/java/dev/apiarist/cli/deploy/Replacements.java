@@ -126,6 +126,7 @@ record Replacements(
             .formatted(change));
   }
 
+  /** Reads the port from a rule of the security groups. Only its description identifies it. */
   private Optional<Long> deployedDataPort() {
     return Json.objectAt(before, "Resources").values().stream()
         .map(it -> Json.objectAt(it, "Properties"))

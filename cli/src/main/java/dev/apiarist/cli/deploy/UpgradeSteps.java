@@ -49,7 +49,10 @@ record UpgradeSteps(
     return Optional.of("The cluster still needs these steps:\n  " + String.join("\n  ", steps));
   }
 
-  /** After a return to an earlier version, the bundled stacks stay as they are. */
+  /**
+   * Whether the update has brought another build that is not of an earlier version. After a return,
+   * the bundled stacks stay as they are.
+   */
   private boolean isNewVersion() {
     MinorVersion current = MinorVersion.read(Version.current()).orElseThrow();
     return !before.equals(Version.current())

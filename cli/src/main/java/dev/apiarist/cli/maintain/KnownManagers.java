@@ -32,7 +32,7 @@ record KnownManagers(
       addresses.put(worker.id(), absent.managersOf(worker.id()).orElse(List.copyOf(last.values())));
     }
     Map<String, String> subnets =
-        subnetsByZone(managers, last, subnetsOfZones(managers, workers, backups));
+        subnetsByAddress(managers, last, subnetsByZone(managers, workers, backups));
     backups.forEach(it -> subnets.put(it.address(), it.subnet()));
     return new KnownManagers(addresses, subnets, backups);
   }
@@ -41,7 +41,7 @@ record KnownManagers(
    * Returns the managers' subnet in each zone. New managers show it, and so does a worker in the
    * subnet of a backup.
    */
-  private static Map<String, String> subnetsOfZones(
+  private static Map<String, String> subnetsByZone(
       LostManagers managers, Workers workers, List<Backup> backups) {
     List<String> used = backups.stream().map(Backup::subnet).toList();
     List<Instance> instances =
@@ -57,13 +57,13 @@ record KnownManagers(
     return subnets;
   }
 
-  /** EC2 shows only the zone of a terminated manager. */
-  private static Map<String, String> subnetsByZone(
-      LostManagers managers, Map<InstanceId, String> last, Map<String, String> ofZones) {
+  /** Returns the subnet of each last manager. EC2 shows only the zone of a terminated instance. */
+  private static Map<String, String> subnetsByAddress(
+      LostManagers managers, Map<InstanceId, String> last, Map<String, String> byZone) {
     Map<String, String> subnets = new HashMap<>();
     last.forEach(
         (manager, address) ->
-            zone(managers, manager).map(ofZones::get).ifPresent(it -> subnets.put(address, it)));
+            zone(managers, manager).map(byZone::get).ifPresent(it -> subnets.put(address, it)));
     return subnets;
   }
 

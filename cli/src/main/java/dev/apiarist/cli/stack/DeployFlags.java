@@ -86,7 +86,7 @@ public final class DeployFlags {
   public void deploy(
       Swarm swarm, Cluster cluster, Map<String, String> variables, Terminal out, Request request) {
     ShellCaller caller = ShellCaller.of(System.getenv()).with(variables);
-    waiting.run(swarm, new ContextCluster(cluster), caller, out, it -> deploy(it, request));
+    waiting.run(swarm, new ContextFacts(cluster), caller, out, it -> deploy(it, request));
   }
 
   void deploy(Session session, Request request) {

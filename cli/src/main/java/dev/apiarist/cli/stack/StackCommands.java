@@ -60,7 +60,7 @@ public final class StackCommands {
       try (DockerContext docker = connect()) {
         flags.run(
             Swarm.connect(docker, stack, Time.REAL),
-            new ContextCluster(docker.description(), docker.host(), System.getenv()),
+            new ContextFacts(docker.description(), docker.host(), System.getenv()),
             ShellCaller.of(System.getenv()),
             new Terminal(System.out, Time.REAL),
             session -> command.accept(session, docker));

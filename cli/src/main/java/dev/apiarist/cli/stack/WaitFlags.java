@@ -43,7 +43,7 @@ final class WaitFlags {
 
   /** Runs a command in a session with these flags. */
   void run(
-      Swarm swarm, ContextCluster cluster, Caller caller, Terminal out, Consumer<Session> command) {
+      Swarm swarm, ContextFacts cluster, Caller caller, Terminal out, Consumer<Session> command) {
     Session.Options options =
         new Session.Options(isDryRun, isQuiet, watch, timeout, allowsEmptyVolumes, sendsLogin);
     Interruption interruption = new Interruption();

@@ -118,6 +118,7 @@ final class SecurityGroups extends Construct {
   private static void connect(ISecurityGroup from, ISecurityGroup to, Port overlayData) {
     to.addIngressRule(from, Port.tcp(SWARM_GOSSIP), "Swarm gossip");
     to.addIngressRule(from, Port.udp(SWARM_GOSSIP), "Swarm gossip");
+    // The commands deploy and diff find the deployed swarm.dataPort by this description.
     to.addIngressRule(from, overlayData, "Overlay networks");
     to.addIngressRule(from, ENCRYPTED_OVERLAY, "Encrypted overlay networks");
   }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * The cluster for which {@code ./apiarist connect} has created a Docker context. For any other
  * context, AWS is asked only for the version, and only if the context's host names a cluster.
  */
-final class ContextCluster implements ClusterFacts {
+final class ContextFacts implements ClusterFacts {
   private static final Pattern LIKE_A_BOUND =
       Pattern.compile("(?i)(?!apiarist\\.|traefik\\.).*((?<!ad)min|max).*=\\d+");
   private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -40,13 +40,13 @@ final class ContextCluster implements ClusterFacts {
   private Instant nextLook = Instant.EPOCH;
   private boolean isLaunching;
 
-  ContextCluster(Cluster known) {
+  ContextFacts(Cluster known) {
     cluster = Optional.of(known);
     labels = () -> KnownLabels.of(known);
   }
 
   /** Takes the description and the host of a context. */
-  ContextCluster(String description, String host, Map<String, String> shell) {
+  ContextFacts(String description, String host, Map<String, String> shell) {
     ClusterContext context = new ClusterContext(DockerContext.clusterIn(description), host, shell);
     cluster = context.cluster();
     labels = () -> new KnownLabels(context::version);

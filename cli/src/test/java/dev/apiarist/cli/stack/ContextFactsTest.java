@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ContextClusterTest {
+class ContextFactsTest {
   private final FakeAws aws = new FakeAws();
   private final StubEngine engine = new StubEngine();
-  private final ContextCluster connected =
-      new ContextCluster(
+  private final ContextFacts connected =
+      new ContextFacts(
           "Apiarist cluster bee", "ssh://bee.us-west-2.123456789012.apiarist", aws.shell());
 
   @BeforeEach
@@ -71,8 +71,7 @@ class ContextClusterTest {
 
   @Test
   void neitherAsksNorWarnsOnAPlainSwarm() {
-    assertThat(new ContextCluster("", "ssh://pi", aws.shell()).warnings(engine.swarm("s")))
-        .isEmpty();
+    assertThat(new ContextFacts("", "ssh://pi", aws.shell()).warnings(engine.swarm("s"))).isEmpty();
     assertThat(aws.signers()).isEmpty();
   }
 
@@ -86,7 +85,7 @@ class ContextClusterTest {
     String host = "ssh://bee.us-west-2.123456789012.apiarist";
 
     assertThat(
-            new ContextCluster(description, host, aws.shell())
+            new ContextFacts(description, host, aws.shell())
                 .labels(List.of(node(Map.of(LabelKeys.GROUP, "managers"))))
                 .whyUnknown("apiarist.accept"))
         .hasValueSatisfying(it -> assertThat(it).contains("the cluster runs 0.5"));
@@ -108,7 +107,7 @@ class ContextClusterTest {
 
   @Test
   void noLabelCostsARouteOnAPlainSwarm() {
-    assertThat(new ContextCluster("", "ssh://pi", aws.shell()).labels(List.of(node(Map.of()))))
+    assertThat(new ContextFacts("", "ssh://pi", aws.shell()).labels(List.of(node(Map.of()))))
         .isSameAs(KnownLabels.ALL);
   }
 
