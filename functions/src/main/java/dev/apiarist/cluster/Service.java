@@ -89,6 +89,11 @@ public record Service(
   /** The label that keeps the previous image. A value looks like {@code web:1 before web:2}. */
   public static final String PREVIOUS_IMAGE = LabelKeys.PREFIX + "previousImage";
 
+  /** Returns the value of {@link #PREVIOUS_IMAGE} for a write that keeps the image. */
+  public Optional<String> previousImageLabel() {
+    return previousImage.map(it -> it + " before " + image);
+  }
+
   public Service with(TaskSpecRevision next) {
     return new Service(
         id,

@@ -70,13 +70,13 @@ record SpecEdit(
    * (moby/swarmkit {@code manager/controlapi/service.go}).
    */
   static Map<String, @Nullable Object> withPreviousImage(Map<String, @Nullable Object> service) {
-    Service now = SwarmReader.readService(service);
-    now.previousImage()
+    SwarmReader.readService(service)
+        .previousImageLabel()
         .ifPresent(
             previous -> {
               Map<String, @Nullable Object> spec = Json.objectAt(service, "Spec");
               Map<String, @Nullable Object> labels = Json.objectAt(spec, "Labels");
-              labels.put(Service.PREVIOUS_IMAGE, previous + " before " + now.image());
+              labels.put(Service.PREVIOUS_IMAGE, previous);
               spec.put("Labels", labels);
             });
     return service;

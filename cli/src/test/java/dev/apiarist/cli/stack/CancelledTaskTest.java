@@ -23,6 +23,17 @@ class CancelledTaskTest extends StackScenario {
 
     assertThat(deploy("web:2" + SETTINGS)).contains("is resumed");
     assertThat(stack.running()).hasSize(5).containsOnly("web:2");
+    assertThat(stack.spec("web").service().previousImage().orElseThrow()).contains("web:1");
+  }
+
+  /** Swarm ends its own rollback and that of an operator with the same status. */
+  @Test
+  void repeatsNoUpdateThatWasRolledBack() {
+    stack.engine.containers.cancelOneTaskIn(1);
+
+    assertThat(failToDeploy("web:2 failure_action=rollback" + SETTINGS))
+        .doesNotContain("is resumed");
+    assertThat(stack.running()).containsOnly("web:1");
   }
 
   @Test

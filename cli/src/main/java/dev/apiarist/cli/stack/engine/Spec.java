@@ -235,12 +235,21 @@ public final class Spec {
   }
 
   /**
-   * Swarm ignores an equal specification while the updater of a paused update still waits for its
-   * delay (moby/swarmkit {@code orchestrator/update}: {@code Supervisor.Update}).
+   * Marks it as new, and notes the image that Swarm forgets with this write. Swarm ignores an equal
+   * specification while the updater of a paused update still waits for its delay (moby/swarmkit
+   * {@code orchestrator/update}: {@code Supervisor.Update}).
    */
   public Spec resuming(LiveService paused) {
     String version = Long.toString(paused.service().version());
-    return edit(it -> Json.objectAt(it, "Labels").put(RESUMED, version));
+    return edit(
+        json -> {
+          Map<String, @Nullable Object> labels = Json.objectAt(json, "Labels");
+          labels.put(RESUMED, version);
+          paused
+              .service()
+              .previousImageLabel()
+              .ifPresent(it -> labels.put(Service.PREVIOUS_IMAGE, it));
+        });
   }
 
   /** Returns a changed copy. */

@@ -141,7 +141,7 @@ public final class Watch {
               + aboutOldFault(service, live, state));
       return service.staysWithoutNode(state) && !owner.isNodeLaunching();
     }
-    if (progress.state() == Progress.State.STALLED && service.mayBeResumed()) {
+    if (progress.state() == Progress.State.STALLED && service.mayBeResumed(live)) {
       resumeIfSafe(service, live, progress, starting);
       return false;
     }

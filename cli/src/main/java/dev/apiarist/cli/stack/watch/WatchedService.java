@@ -263,9 +263,10 @@ final class WatchedService {
         && (spec.service().hasHealthCheck() || !task.changed().plus(start).isAfter(now));
   }
 
-  boolean mayBeResumed() {
+  /** Whether a stopped update gets another attempt. An operator may have asked for a rollback. */
+  boolean mayBeResumed(LiveService live) {
     if (wasOnlyCancelled()) {
-      return resumesAfterCancellation < RESUMES_AFTER_CANCELLATION;
+      return !live.isReverted() && resumesAfterCancellation < RESUMES_AFTER_CANCELLATION;
     }
     return !wasResumed && failed.stream().anyMatch(this::mayFail);
   }
