@@ -21,9 +21,16 @@ import java.util.Optional;
  * @param addresses by worker; none if they are unknown
  * @param subnets by address, as far as they are known
  * @param backups all backups, the oldest first
+ * @param hasSpareAddress whether a new manager can have an address beside its own and the backup's
  */
 record KnownManagers(
-    Map<InstanceId, List<String>> addresses, Map<String, String> subnets, List<Backup> backups) {
+    Map<InstanceId, List<String>> addresses,
+    Map<String, String> subnets,
+    List<Backup> backups,
+    boolean hasSpareAddress) {
+  /** These have two addresses: https://docs.aws.amazon.com/ec2/latest/instancetypes/gp.html */
+  private static final String SMALLEST_TYPES = ".*\\.(nano|micro)";
+
   static KnownManagers read(LostManagers managers, Workers workers, List<Backup> backups) {
     Map<InstanceId, String> last = ManagerDirectory.lastKnownByInstance(managers.parameters());
     AbsentWorkers absent = new AbsentWorkers(managers.memory());
@@ -34,7 +41,9 @@ record KnownManagers(
     Map<String, String> subnets =
         subnetsByAddress(managers, last, subnetsByZone(managers, workers, backups));
     backups.forEach(it -> subnets.put(it.address(), it.subnet()));
-    return new KnownManagers(addresses, subnets, backups);
+    boolean hasSpareAddress =
+        managers.group().instanceTypes().stream().noneMatch(it -> it.matches(SMALLEST_TYPES));
+    return new KnownManagers(addresses, subnets, backups, hasSpareAddress);
   }
 
   /**
@@ -91,14 +100,14 @@ record KnownManagers(
 
   /** Whether the manager that restores a backup can have this address, or that is unknown. */
   boolean mayFit(String address, Backup backup) {
-    return subnets.getOrDefault(address, backup.subnet()).equals(backup.subnet());
+    return hasRoomFor(address, backup)
+        && subnets.getOrDefault(address, backup.subnet()).equals(backup.subnet());
   }
 
   /** Says which workers may not find the manager that restores a backup. */
   List<String> warnings(Backup backup, Workers workers) {
     Workers atRisk =
-        workers.only(
-            worker -> of(worker.id()).stream().noneMatch(it -> isInSubnet(it, backup.subnet())));
+        workers.only(worker -> of(worker.id()).stream().noneMatch(it -> surelyFits(it, backup)));
     if (atRisk.isEmpty()) {
       return List.of();
     }
@@ -106,9 +115,7 @@ record KnownManagers(
     Workers uncertain = atRisk.only(it -> !cannotFind(it.id(), backup));
     List<String> lines = new ArrayList<>();
     if (!lost.isEmpty()) {
-      lines.add(
-          "warning: these workers cannot return, because none of their last managers was in %s, the backup's subnet:"
-              .formatted(backup.subnet()));
+      lines.add("warning: these workers cannot return, because " + whyNoReturn(backup) + ":");
       lines.add(lost.describe());
     }
     if (!uncertain.isEmpty()) {
@@ -124,8 +131,18 @@ record KnownManagers(
     return lines;
   }
 
-  private boolean isInSubnet(String address, String subnet) {
-    return subnet.equals(subnets.get(address));
+  private boolean surelyFits(String address, Backup backup) {
+    return hasRoomFor(address, backup) && backup.subnet().equals(subnets.get(address));
+  }
+
+  private boolean hasRoomFor(String address, Backup backup) {
+    return hasSpareAddress || address.equals(backup.address());
+  }
+
+  private String whyNoReturn(Backup backup) {
+    return hasSpareAddress
+        ? "none of their last managers was in %s, the backup's subnet".formatted(backup.subnet())
+        : "they have forgotten the backup's manager, and managers.instanceType is too small for a further address";
   }
 
   private boolean cannotFind(InstanceId worker, Backup backup) {

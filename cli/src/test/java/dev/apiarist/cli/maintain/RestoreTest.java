@@ -42,7 +42,7 @@ class RestoreTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final Instance lost = createManagers();
   private final Backup backup = backupOf(lost);
-  private final Restore restore = restore(new KnownManagers(Map.of(), Map.of(), List.of()));
+  private final Restore restore = restore(new KnownManagers(Map.of(), Map.of(), List.of(), true));
 
   private Backup backupOf(Instance manager) {
     return new Backup(clock.instant(), manager.network().subnet(), manager.privateAddress());
@@ -241,6 +241,15 @@ class RestoreTest {
       assertThat(String.join("\n", known.warnings(backup, workers)))
           .containsSubsequence("cannot return", worker.id().value(), backups.getLast().name());
       assertThat(borrowed(restore(known))).containsExactly(lost.privateAddress());
+    }
+
+    @Test
+    void warnsIfTheInstanceTypeHasNoRoomForThatAddress() {
+      groups.setInstanceTypes(managers.group().name(), List.of("t4g.micro"));
+
+      assertThat(lose(successor).warnings(backup, workers).getFirst())
+          .contains("cannot return", "managers.instanceType");
+      assertThat(lose(successor, lost).warnings(backup, workers)).isEmpty();
     }
 
     @Test
