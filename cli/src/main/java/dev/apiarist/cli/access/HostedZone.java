@@ -6,6 +6,7 @@ import dev.apiarist.aws.XmlElement;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A zone of Route 53. Names have no dot at their end.
@@ -31,6 +32,19 @@ public record HostedZone(String id, String name, boolean isPrivate, List<String>
 
   public boolean contains(String domain) {
     return isWithin(domain, name);
+  }
+
+  /** Returns the name at which the zone hands a domain to other name servers, if it does so. */
+  public Optional<String> delegation(AwsAccess aws, String domain) {
+    if (domain.equals(name)) {
+      return Optional.empty();
+    }
+    String subdomain = domain.substring(0, domain.length() - name.length() - 1);
+    String child = subdomain.substring(subdomain.lastIndexOf('.') + 1) + "." + name;
+    return records(aws, child).stream()
+        .filter(it -> it.type().equals("NS") && isWithin(domain, it.name()))
+        .map(DnsRecord::name)
+        .findFirst();
   }
 
   /**

@@ -31,11 +31,19 @@ record DomainChecks(Target target, IngressConfig ingress, String domain) {
           wrongZone(
               "The zone %s is for %s, and cannot contain %s.".formatted(id, zone.name(), domain)));
     }
+    Optional<String> delegated = zone.delegation(target.aws, domain);
+    if (delegated.isPresent()) {
+      return List.of(
+          wrongZone(
+              "The zone %s delegates %s to other name servers, so nobody would see its records for %s."
+                  .formatted(id, delegated.get(), domain)));
+    }
     if (zone.isPrivate() && createsCertificate()) {
       return List.of(
           wrongZone(
-              "The zone %s is private, so the deployment would wait in vain for the certificate of %s."
-                  .formatted(id, domain)));
+                  "The zone %s is private, so the deployment would wait in vain for the certificate of %s."
+                      .formatted(id, domain))
+              .fix("if public DNS has ACM's record already, deploy with --skip-preflight"));
     }
     List<Finding> findings = new ArrayList<>(records(zone));
     if (zone.isPrivate()) {

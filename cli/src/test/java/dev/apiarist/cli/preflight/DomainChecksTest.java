@@ -134,6 +134,24 @@ class DomainChecksTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"shop.example.com, 1", "eu.shop.example.com, 1", "eshop.example.com, 0"})
+  void stopsIfTheZoneDelegatesTheDomain(String domain, int problems) {
+    ingress.put("domain", domain);
+    try (FakeAws aws = new FakeAws()) {
+      String path = "GET /2013-04-01/hostedzone/" + ZONE;
+      aws.on(path, _ -> xml("<HostedZone><Name>example.com.</Name></HostedZone>"));
+      aws.on(
+          path + "/rrset",
+          _ ->
+              xml(
+                  "<ResourceRecordSets><ResourceRecordSet><Name>shop.example.com.</Name><Type>NS</Type></ResourceRecordSet></ResourceRecordSets>"));
+
+      assertThat(text(aws).lines().filter(it -> it.contains("delegates shop.example.com")))
+          .hasSize(problems);
+    }
+  }
+
   private String text(FakeAws aws) {
     return Preflight.run(new AwsAccess(aws.shell()).withRegion("eu-west-1"), config(ingress))
         .text();
