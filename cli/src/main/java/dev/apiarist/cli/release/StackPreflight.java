@@ -170,7 +170,7 @@ record StackPreflight(
     if (namesBackend) {
       return Proof.BACKEND_HEADER;
     }
-    return routes.keep(page) ? Proof.EXISTING_ROUTE : Proof.NEW_PAGE;
+    return routes.keepPage(page) ? Proof.EXISTING_ROUTE : Proof.NEW_PAGE;
   }
 
   private String routedService(URI page) {

@@ -4,9 +4,13 @@ import dev.apiarist.cluster.Service;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The labels of a service for Traefik, Docker Flow Proxy or Caddy. */
 record ProxyLabels(List<Map.Entry<String, String>> labels) {
+  private static final Pattern TRAEFIK_PATH = Pattern.compile("Path(?:Prefix)?\\([`\"]([^`\"]+)");
+
   static ProxyLabels of(Service service) {
     return new ProxyLabels(
         service.labels().entrySet().stream()
@@ -18,7 +22,7 @@ record ProxyLabels(List<Map.Entry<String, String>> labels) {
     return !labels.isEmpty();
   }
 
-  boolean name(String host) {
+  boolean nameHost(String host) {
     return labels.stream()
         .map(it -> it.getValue().toLowerCase(Locale.ROOT))
         .anyMatch(it -> List.of(it.split("[^\\w.-]+", -1)).contains(host));
@@ -27,6 +31,25 @@ record ProxyLabels(List<Map.Entry<String, String>> labels) {
   /** Whether they can apply to any host. A pattern for hosts counts as any. */
   boolean matchAnyHost() {
     return exist() && labels.stream().noneMatch(ProxyLabels::listsHosts);
+  }
+
+  /** Returns the length of their longest path that matches: 0 without paths, -1 if none does. */
+  int matchedLength(String path) {
+    List<String> prefixes =
+        labels.stream().flatMap(ProxyLabels::paths).map(it -> it.equals("/") ? "" : it).toList();
+    int withoutMatch = prefixes.isEmpty() ? 0 : -1;
+    return prefixes.stream()
+        .filter(path::startsWith)
+        .mapToInt(String::length)
+        .max()
+        .orElse(withoutMatch);
+  }
+
+  private static Stream<String> paths(Map.Entry<String, String> label) {
+    if (label.getKey().startsWith("com.df.servicePath")) {
+      return Stream.of(label.getValue().split("\\s*,\\s*", -1));
+    }
+    return TRAEFIK_PATH.matcher(label.getValue()).results().map(it -> it.group(1));
   }
 
   private static boolean listsHosts(Map.Entry<String, String> label) {

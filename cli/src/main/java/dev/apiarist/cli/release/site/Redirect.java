@@ -6,6 +6,7 @@ import java.net.URI;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,10 +23,7 @@ record Redirect(URI target) {
     try {
       // For a query alone, URI would drop the last part of the path.
       URI target = page.resolve(escaped.startsWith("?") ? page.getRawPath() + escaped : escaped);
-      if (isWeb(target) && target.getHost() == null) {
-        return Optional.empty();
-      }
-      return Optional.of(new Redirect(target));
+      return Optional.of(new Redirect(target)).filter(it -> !it.isWeb() || !it.host().isEmpty());
     } catch (IllegalArgumentException noAddress) {
       return Optional.empty();
     }
@@ -33,16 +31,20 @@ record Redirect(URI target) {
 
   /** Whether it leads to one of these hosts, which may begin with {@code *.}. */
   boolean staysWithin(Collection<String> hosts) {
-    if (!isWeb(target)) {
-      return false;
-    }
-    String host = target.getHost().toLowerCase(Locale.ROOT);
-    return hosts.stream()
-        .anyMatch(it -> it.startsWith("*.") ? host.endsWith(it.substring(1)) : host.equals(it));
+    String host = host();
+    return isWeb()
+        && hosts.stream()
+            .anyMatch(it -> it.startsWith("*.") ? host.endsWith(it.substring(1)) : host.equals(it));
   }
 
-  private static boolean isWeb(URI address) {
-    return String.valueOf(address.getScheme()).matches("(?i)https?");
+  private boolean isWeb() {
+    return String.valueOf(target.getScheme()).matches("(?i)https?");
+  }
+
+  /** {@link URI#getHost} has no result for a name with an underscore. */
+  private String host() {
+    String authority = Objects.requireNonNullElse(target.getRawAuthority(), "");
+    return authority.replaceAll("^.*@|:\\d*$", "").toLowerCase(Locale.ROOT);
   }
 
   private static String escape(String text) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,26 +92,32 @@ public record StackRoutes(
   }
 
   /** Whether the labels give a page to this stack, both before and after the release. */
-  public boolean keep(URI page) {
+  public boolean keepPage(URI page) {
     List<Service> before = present.stream().map(LiveService::service).toList();
     if (useRouter()) {
       return serviceFor(page, before).isPresent() && serviceFor(page).isPresent();
     }
-    return ownsBehindOtherProxy(page.getHost(), before)
-        && ownsBehindOtherProxy(page.getHost(), Routes.after(wanted, removed(), present, now));
+    return ownsBehindOtherProxy(page, before)
+        && ownsBehindOtherProxy(page, Routes.after(wanted, removed(), present, now));
   }
 
-  /** Whether only this stack can get a host. A label that names it wins over one for any host. */
-  private boolean ownsBehindOtherProxy(String host, List<Service> services) {
+  /**
+   * Whether only this stack can get a page. A label that names its host wins over one for any host,
+   * and then the longest path wins.
+   */
+  private boolean ownsBehindOtherProxy(URI page, List<Service> services) {
+    ToIntFunction<Service> length = it -> ProxyLabels.of(it).matchedLength(page.getRawPath());
     List<Predicate<Service>> rules =
         List.of(
-            it -> ProxyLabels.of(it).name(host),
+            it -> ProxyLabels.of(it).nameHost(page.getHost()),
             it -> ProxyLabels.of(it).matchAnyHost(),
             StackRoutes::isProxy);
     for (Predicate<Service> rule : rules) {
-      List<String> candidates = services.stream().filter(rule).map(Service::name).toList();
-      if (!candidates.isEmpty()) {
-        return ownServices().containsAll(candidates);
+      int longest = services.stream().filter(rule).mapToInt(length).max().orElse(-1);
+      if (longest >= 0) {
+        return services.stream()
+            .filter(rule.and(it -> length.applyAsInt(it) == longest))
+            .allMatch(it -> ownServices().contains(it.name()));
       }
     }
     return false;

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Asks a server with the real curl. */
 @Tag("slow")
@@ -182,10 +184,16 @@ class PageCheckTest {
         .contains("answers 500");
   }
 
-  @Test
-  void doesNotFollowARedirectToAnotherSite() {
-    assertThat(check("https://shop.example.com", "302 shop_web https://login.example.org/"))
-        .isEmpty();
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "https://login.example.org/",
+        "https://my_login.example.org/",
+        "http://[2001:db8::1]/",
+        "app:login"
+      })
+  void doesNotFollowARedirectToAnotherSite(String location) {
+    assertThat(check("https://shop.example.com", "302 shop_web " + location)).isEmpty();
     assertThat(requests).hasSize(1);
   }
 

@@ -78,11 +78,11 @@ class StackRoutesTest {
   @Test
   void keepsOnlyAPageThatTheRouterGivesItAlready() {
     String web = WEB.formatted("web", "/");
-    assertThat(routes(web, false).keep(PAGE)).isFalse();
+    assertThat(routes(web, false).keepPage(PAGE)).isFalse();
 
     deploy("shop", web);
 
-    assertThat(routes(web, false).keep(PAGE)).isTrue();
+    assertThat(routes(web, false).keepPage(PAGE)).isTrue();
   }
 
   @ParameterizedTest
@@ -93,6 +93,8 @@ class StackRoutesTest {
           Host(`shop.example.com`)     | Host(`blog.example.com`)     | true
           Host(`shop.example.com`)     | PathPrefix(`/`)              | true
           PathPrefix(`/`)              | Host(`old.shop.example.com`) | true
+          Host(`shop.example.com`)     | Host(`shop.example.com`) && PathPrefix(`/api`) | true
+          Host(`shop.example.com`)     | Host(`shop.example.com`) && PathPrefix(`/`)    | false
           Host(`shop.example.com`)     | Host(`shop.example.com`)     | false
           PathPrefix(`/`)              | HostRegexp(`.+`)             | false
           Host(`new.shop.example.com`) | PathPrefix(`/`)              | false
@@ -102,7 +104,7 @@ class StackRoutesTest {
     deploy("blog", TRAEFIK.formatted(other));
     deploy("shop", TRAEFIK.formatted(own));
 
-    assertThat(routes(TRAEFIK.formatted(own), false).keep(PAGE)).isEqualTo(keeps);
+    assertThat(routes(TRAEFIK.formatted(own), false).keepPage(PAGE)).isEqualTo(keeps);
   }
 
   @Test
@@ -110,6 +112,7 @@ class StackRoutesTest {
     deploy("edge", PROXY);
     deploy("shop", TRAEFIK.formatted("Host(`shop.example.com`)"));
 
-    assertThat(routes(TRAEFIK.formatted("Host(`new.example.com`)"), false).keep(PAGE)).isFalse();
+    assertThat(routes(TRAEFIK.formatted("Host(`new.example.com`)"), false).keepPage(PAGE))
+        .isFalse();
   }
 }
