@@ -41,7 +41,9 @@ record UpgradeSteps(
     }
     nodes().ifPresent(steps::add);
     if (isNewVersion()) {
-      steps.add("Read the upgrade steps since %s in CHANGELOG.md".formatted(before));
+      steps.add(
+          "Read the upgrade steps since %s in CHANGELOG.md"
+              .formatted(before.isEmpty() ? "your earlier version" : before));
     }
     if (steps.isEmpty()) {
       return Optional.empty();
@@ -50,13 +52,13 @@ record UpgradeSteps(
   }
 
   /**
-   * Whether the update has brought another build that is not of an earlier version. After a return,
-   * the bundled stacks stay as they are.
+   * Whether the update may have brought another build that is not of an earlier version. After a
+   * return, the bundled stacks stay as they are.
    */
   private boolean isNewVersion() {
     MinorVersion current = MinorVersion.read(Version.current()).orElseThrow();
     return !before.equals(Version.current())
-        && MinorVersion.read(before).filter(it -> !it.isAfter(current)).isPresent();
+        && MinorVersion.read(before).filter(it -> it.isAfter(current)).isEmpty();
   }
 
   private Optional<String> bundled(String command, String service) {

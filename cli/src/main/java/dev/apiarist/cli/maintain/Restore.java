@@ -142,7 +142,7 @@ final class Restore {
     }
     managers.launchInAllSubnets();
     if (!memory.has(SwarmJoiner.RESTORE, instance.id().value())
-        && awaitsKnownAddress(instance, now)) {
+        && assignKnownAddress(instance, now)) {
       return;
     }
     memory.put(SwarmJoiner.RESTORE, instance.id().value(), backup.name());
@@ -156,7 +156,7 @@ final class Restore {
    * @return whether the order must wait. The manager configures only the addresses that EC2 shows
    *     at its order
    */
-  private boolean awaitsKnownAddress(Instance instance, Instant now) {
+  private boolean assignKnownAddress(Instance instance, Instant now) {
     List<String> present = new ArrayList<>(instance.network().addresses());
     present.add(backup.address());
     List<String> missing = known.missing(present);

@@ -137,9 +137,13 @@ public final class RestoreCommand implements Callable<Integer> {
     Instant start = Instant.now();
 
     restoreManager(managers, backup, known);
-    printNextSteps(journal.recent(DECISIONS, start), changes);
     AbsentWorkers absent = new AbsentWorkers(managers.memory());
-    awaitWorkers(cluster, workers, it -> absent.add(it, known.of(it)));
+    Consumer<InstanceId> noteAbsent = it -> absent.add(it, known.of(it));
+    // Now too, because the wait may be interrupted. The controller forgets each worker that is
+    // Ready.
+    changes.olderWorkers().instances().forEach(it -> noteAbsent.accept(it.id()));
+    printNextSteps(journal.recent(DECISIONS, start), changes);
+    awaitWorkers(cluster, workers, noteAbsent);
   }
 
   /** A dry run is also useful while the swarm works. */

@@ -52,4 +52,9 @@ class UpgradeStepsTest {
   void aReturnLeavesTheBundledStacks() {
     assertThat(steps("99.0.0", "off", OUT_OF_DATE)).doesNotContain("router");
   }
+
+  @Test
+  void anUnknownVersionMayBeAnEarlierOne() {
+    assertThat(steps("", "off", OUT_OF_DATE)).contains("router bees", "your earlier version");
+  }
 }

@@ -33,8 +33,7 @@ class RollbackTest extends StackScenario {
     deploy("web:2");
     failToDeploy("web:3 crashes");
     stack.confirmation = RollbackTest::decline;
-    String warning =
-        "the failed release 3 is already undone. This rollback would withdraw release 2";
+    String warning = "the failed release 3 is already undone. This rollback would undo release 2";
 
     assertThat(rollBack("--dry-run")).contains(warning);
     assertThat(failToRollBack()).contains(warning, "declined: Roll back to release 1?");

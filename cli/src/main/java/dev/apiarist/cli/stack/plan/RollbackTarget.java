@@ -74,7 +74,7 @@ public record RollbackTarget(Situation situation) {
       return Optional.empty();
     }
     return Optional.of(
-        "the failed release %d is already undone. This rollback would withdraw release %d, which has succeeded, and restore release %d"
+        "the failed release %d is already undone. This rollback would undo release %d, which has succeeded, and restore release %d"
             .formatted(newest.number(), good.number(), target.number()));
   }
 
