@@ -25,7 +25,7 @@ test_machines() {
   local void="$ROOT/target/machines/void" reasons status=0
   { [[ "$(id -u)" -eq 0 && "$(uname -m)" == x86_64 ]] && on_debian; } || fail "Real machines need root on Debian or Ubuntu, on x86_64."
   need_packages qemu-system-x86 qemu-utils genisoimage dpkg-dev e2fsprogs iproute2 iptables gcc libc6-dev
-  [[ " $*" == *' '[!-]* ]] || set -- NodeSurvivalIT DefaultNetworkingIT "$@"
+  [[ " $*" == *' '[!-]* ]] || set -- NodeSurvivalIT DefaultNetworkingIT ManagerRestoreIT "$@"
   rm -f "$void"
   test_classes "$@" || status=$?
   [[ -e "$void" ]] || return "$status"

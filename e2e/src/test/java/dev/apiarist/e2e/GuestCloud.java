@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * A small cloud whose workers are real machines. Its manager is a container. All logs stay in a
- * folder of {@code target/machines}.
+ * A small cloud with real machines. Its first manager is a container. All logs stay in a folder of
+ * {@code target/machines}.
  */
 final class GuestCloud implements AutoCloseable {
   static final Path RESULTS = Path.of("../target/machines").toAbsolutePath().normalize();
@@ -74,14 +74,28 @@ final class GuestCloud implements AutoCloseable {
     }
   }
 
-  /** cloud-init names its data source in its last line. */
-  private static void awaitUserData(Guest guest) {
+  /**
+   * Terminates the manager of a cloud without guests, and returns its successor, which is still
+   * booting. The managers need the tag of guests. {@link #docker} and {@link #watched} do not work
+   * afterwards.
+   */
+  Guest replaceManagerWithGuest() {
+    String lost = small.manager();
+    machines.allowAnotherGuest();
+    small.cloud().services().ec2().terminate(lost);
+    await("QEMU", Duration.ofMinutes(3), () -> !guests().isEmpty());
+    return guests().getFirst();
+  }
+
+  /** Waits until a guest has joined. cloud-init names its data source in its last line. */
+  static void awaitUserData(Guest guest) {
     await(
         "the user data of " + guest.instance(),
         JOIN_TIMEOUT,
         () -> !guest.isRunning() || guest.journal().contains("Datasource DataSourceNoCloud"));
-    assertThat(guest.journal().lines().filter(it -> it.contains("apiarist: ")))
-        .anyMatch(it -> it.contains(guest.instance() + " has joined"));
+    assertThat(guest.journal())
+        .withFailMessage(() -> guest.instance() + " has not joined:\n" + guest.journal())
+        .contains(guest.instance() + " has joined");
   }
 
   @Override
@@ -116,6 +130,16 @@ final class GuestCloud implements AutoCloseable {
         .filter(it -> it.isBoundTo(new InstanceId(instance)))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** A guest's stream in CloudWatch Logs. */
+  List<String> logOf(Guest guest) {
+    return small
+        .cloud()
+        .services()
+        .logs()
+        .messages("/apiarist/small/nodes")
+        .getOrDefault(guest.instance(), List.of());
   }
 
   /** Runs a Docker command on the manager, where it is fast, and returns its output. */

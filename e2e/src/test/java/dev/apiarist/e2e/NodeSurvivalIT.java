@@ -227,7 +227,7 @@ class NodeSurvivalIT {
     String first = warnInKernel("the first line on a full disk");
     awaitInLog(first);
     awaitInLog(warnInKernel("the second line on a full disk"));
-    assertThat(log()).filteredOn(it -> it.contains(first)).hasSize(1);
+    assertThat(cloud.logOf(guest)).filteredOn(it -> it.contains(first)).hasSize(1);
   }
 
   /** IPVS and the database's keepalive run 30 times faster, so 50 seconds stand for 25 minutes. */
@@ -334,7 +334,9 @@ class NodeSurvivalIT {
 
     guest.powerOff();
 
-    assertThat(String.join("\n", log().stream().dropWhile(it -> !it.contains(sent)).toList()))
+    assertThat(
+            String.join(
+                "\n", cloud.logOf(guest).stream().dropWhile(it -> !it.contains(sent)).toList()))
         .containsSubsequence(last, "Daemon shutdown complete");
   }
 
@@ -435,17 +437,8 @@ class NodeSurvivalIT {
 
   private static void awaitInLog(String text) {
     await(
-        "the log: " + text, REPORT_TIMEOUT, () -> log().stream().anyMatch(it -> it.contains(text)));
-  }
-
-  /** The node's stream in CloudWatch Logs. */
-  private static List<String> log() {
-    return cloud
-        .small()
-        .cloud()
-        .services()
-        .logs()
-        .messages("/apiarist/small/nodes")
-        .getOrDefault(guest.instance(), List.of());
+        "the log: " + text,
+        REPORT_TIMEOUT,
+        () -> cloud.logOf(guest).stream().anyMatch(it -> it.contains(text)));
   }
 }

@@ -20,16 +20,18 @@ class MachinesLauncherTest extends LauncherCheckout {
         checkout.resolve("local/docker.sh"), "on_debian() { :; }\n", StandardOpenOption.APPEND);
     write("local/src/test/java/NodeSurvivalIT.java", "");
     write("local/src/test/java/DefaultNetworkingIT.java", "");
+    write("local/src/test/java/ManagerRestoreIT.java", "");
     write("target/machines/void", "of an earlier run\n");
   }
 
   @Test
-  void runsBothTestsWithTheProperties() {
+  void runsAllTestsWithTheProperties() {
     Command.Result result = launch("test", "--machines", "-Da=b");
 
     assertThat(result.succeeded()).as(result.error()).isTrue();
     assertThat(result.output())
-        .containsSubsequence("-Da=b", "NodeSurvivalIT", "-Da=b", "DefaultNetworkingIT");
+        .containsSubsequence(
+            "-Da=b", "NodeSurvivalIT", "-Da=b", "DefaultNetworkingIT", "-Da=b", "ManagerRestoreIT");
   }
 
   @Test

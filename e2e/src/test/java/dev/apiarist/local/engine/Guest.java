@@ -102,6 +102,11 @@ public final class Guest {
     return read("journal.log");
   }
 
+  /** Lets the guest use a secondary address. As on EC2, it must configure the address itself. */
+  public void assignAddress(String address) {
+    onHost("assign", address);
+  }
+
   /** Runs an action while the guest cannot reach a port of its local cloud. */
   public void withoutPort(int port, Runnable action) {
     onHost("block", String.valueOf(port));

@@ -67,6 +67,11 @@ public final class GuestMachines implements Machines, AutoCloseable {
     return List.copyOf(guests.values());
   }
 
+  /** Runs the next instance that has the tag as a guest, even if it is a replacement. */
+  public void allowAnotherGuest() {
+    guestsLeft.set(1);
+  }
+
   @Override
   public String start(MachineSpec spec) {
     if (!spec.tags().containsKey("local-guest") || guestsLeft.getAndDecrement() <= 0) {

@@ -67,6 +67,8 @@ configure() {
     systemd-{binfmt,hwdb-update,journal-catalog-update}.service
   # One request of this program takes an emulator about as long as its unit allows.
   printf '[Service]\nTimeoutStopSec=120\n' | install -D -m 644 /dev/stdin "$root/etc/systemd/system/apiarist-logs.service.d/guest.conf"
+  # systemd's default, which the unit of containerd 2 leaves in place.
+  printf '[Service]\nLimitNOFILE=1024:524288\n' | install -D -m 644 /dev/stdin "$root/etc/systemd/system/containerd.service.d/00-guest.conf"
   # QEMU's NVMe disks have a fixed model name. The serial number is the volume's, as on EC2.
   cat >"$root/etc/udev/rules.d/61-ebs-model.rules" <<'END'
 KERNEL=="nvme*n1", ATTRS{serial}=="vol*", SYMLINK+="disk/by-id/nvme-Amazon_Elastic_Block_Store_$attr{serial}"

@@ -18,13 +18,21 @@ connect() {
     net.ipv4.neigh.{tap0,eth0}.proxy_delay=0
   filter -A ! -d "$subnet" -m recent --set --rdest || : # only for packets.log
   filter -A ! -d "$subnet" -j DROP
-  filter -A ! -s "$address" -j DROP # as on EC2. The host would send its answer elsewhere
+  in_link iptables -w -t mangle -N sources
+  in_link iptables -w -t mangle -A sources -j DROP # as on EC2. The host would send its answer elsewhere
+  filter -A -j sources
   filter -A ! -d "$gateway" -j ACCEPT
   filter -A -p tcp ! --syn -j ACCEPT
   for port in $(ss -Hltn | grep -oP "[ :]\\Q$gateway\\E]?:\\K[0-9]+" | sort -u); do filter -A -p tcp --dport "$port" -j ACCEPT; done
   filter -A -j DROP
   in_link ip link set tap0 up
-  in_link ip route add "$address/32" dev tap0
+  assign "$address"
+}
+
+# assign <address>: lets the guest receive and send packets with this address.
+assign() {
+  in_link iptables -w -t mangle -I sources -s "$1" -j RETURN
+  in_link ip route add "$1/32" dev tap0
 }
 
 # The host name is as long as on Amazon Linux.
@@ -75,6 +83,7 @@ case "$1" in
     connect
     create_disks
     ;;
+  assign) assign "$2" ;;
   run) run ;;
   ssh) run_ssh "root@$address" "$2" ;;
   end-ssh) run_ssh -O exit "$address" ;;
