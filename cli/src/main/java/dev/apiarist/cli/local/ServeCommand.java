@@ -37,6 +37,7 @@ public final class ServeCommand implements Callable<Integer> {
                 checkout.state(),
                 machines,
                 Clock.systemUTC()));
+    new AccountFile(checkout).limit(cloud);
     Endpoints endpoints =
         new Endpoints(
             cloud.awsEndpoint().toString(),

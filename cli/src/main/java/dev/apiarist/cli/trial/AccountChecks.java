@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.ssm.model.SendCommandRequest;
 /** What AWS itself says about the cluster: logs, metrics, instances and the stack. */
 final class AccountChecks {
   /** Amazon Linux offers only a few versions of Docker. */
-  static final String DOCKER_29 = "image: {from: ubuntu-24.04, docker: \"29.7\"}\n";
+  static final String DOCKER_29 = "image: {from: ubuntu-24.04, docker: \"29.8\"}\n";
 
   private static final Pattern DENIAL =
       Pattern.compile("AccessDenied|UnauthorizedOperation|is not authorized to perform");

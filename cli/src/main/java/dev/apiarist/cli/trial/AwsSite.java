@@ -6,10 +6,7 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ConfigurationFile;
 import dev.apiarist.cli.access.Terminal;
-import dev.apiarist.cli.preflight.Finding;
-import dev.apiarist.cli.preflight.Finding.Level;
 import dev.apiarist.cli.preflight.MonthlyCost;
-import dev.apiarist.cli.preflight.Preflight;
 import dev.apiarist.cli.preflight.Report;
 import dev.apiarist.program.Polling;
 import java.nio.file.Path;
@@ -21,35 +18,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** A trial in the account and region of the shell. */
-record AwsSite(String name, AwsAccess aws, Path folder, Programs programs) implements Site {
+record AwsSite(String name, TrialSize size, AwsAccess aws, Path folder, Programs programs)
+    implements Site {
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
   @Override
   public void prepare(ConfigurationFile configuration) {
-    Report report = preflight(configuration);
-    System.out.print(report.text());
     requirePrograms();
-    if (report.stops()) {
-      throw new CommandException("fix these problems first. Nothing was created");
-    }
-    System.out.print(offer(report));
-  }
-
-  Report preflight(ConfigurationFile configuration) {
-    Report report = Preflight.run(aws, configuration.config());
-    List<Finding> findings = report.findings().stream().map(AwsSite::forTrial).toList();
-    return new Report(report.account(), report.region(), findings, report.cost());
-  }
-
-  /** The checks fill all groups at once, and the user cannot edit the trial's configuration. */
-  private static Finding forTrial(Finding finding) {
-    boolean lacksCpus = finding.level() == Level.WARNING && finding.text().startsWith("vCPUs of");
-    return new Finding(
-        lacksCpus ? Level.PROBLEM : finding.level(),
-        finding.text(),
-        finding.fixes().stream()
-            .filter(steps -> steps.stream().noneMatch(it -> it.matches("(set|remove): .*")))
-            .toList());
+    System.out.print(offer(new TrialPreflight(aws, size).require(configuration)));
   }
 
   private String offer(Report report) {

@@ -1,9 +1,11 @@
 package dev.apiarist.cli.trial;
 
 import static dev.apiarist.cli.trial.TrialCluster.check;
+import static java.util.stream.Collectors.toMap;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -23,10 +25,40 @@ final class Checks {
   /** Gets a node of another size than its own. AWS's Free plan allows both. */
   static final String SIZED = "sized";
 
+  /** Gets its only node from an alarm, and runs the project of {@code init}. */
+  static final String WEB = "web";
+
+  /** The check that builds an image on this machine. */
+  static final String GUIDE = "guide";
+
   /** Each check that uses the load balancer needs this one. */
   static final String LOAD_BALANCER = "load-balancer";
 
   private static final String DOCKER = "docker";
+  private static final String ALARM = "alarm";
+
+  /** The keys of {@link #WEB}, except for its type. */
+  private static final String WEB_KEYS =
+      "min: 1, max: 1, zone: 1, scaling: {pendingTasks: 1, upAfter: 1m}";
+
+  /** The checks that need no other group than {@link #WEB}, in the small trial's order. */
+  private static final List<String> SMALL =
+      List.of(
+          "nodes",
+          DOCKER,
+          ALARM,
+          GUIDE,
+          "join-time",
+          "node-logs",
+          "use-reports",
+          "metadata",
+          "backup",
+          "doctor",
+          "up-to-date",
+          "systemd",
+          "permissions",
+          "functions");
+
   private static final String NO_IMAGE = "the local cloud has no image of ";
 
   private Checks() {}
@@ -45,19 +77,49 @@ final class Checks {
       work: {max: 2, instanceType: t4g.small, zone: 1}
       busy: {max: 2, instanceType: t4g.small, tags: {%2$s}}
       sized: {max: 1, instanceType: t4g.micro, sizes: [t4g.small], capacity: {consolidateAfter: 1m}}
+      web: {%6$s, instanceTypes: [m7i-flex.large, t3.medium]}
     %3$s
     capacity: {scaleDown: on, consolidateAfter: 10s, relieve: on, useInterval: %4$ss}
     timeouts: {watch: 10s, downGrace: %5$s}
-    services: {queues: [%1$s], cloudWatch: true}
+    services: {queues: [%1$s, %1$s-jobs], cloudWatch: true}
     storage: {volumes: true}
-    roles: {trial: {groups: [front]}}
+    roles: {trial: {groups: [front]}, %1$s-worker: {groups: [web]}}
     """
         .formatted(
             cluster,
             isLocal ? "local-cpu-share: " + LoadChecks.LOCAL_CPU_PERCENT + "%" : "",
-            checks.stream().map(Check::name).anyMatch(LOAD_BALANCER::equals) ? ingress : "",
+            includes(checks, LOAD_BALANCER) ? ingress : "",
             useInterval(isLocal).toSeconds(),
-            isLocal ? "1m" : "3m");
+            isLocal ? "1m" : "3m",
+            WEB_KEYS);
+  }
+
+  /** Like the size {@code small} of {@code init}, with the Free plan's types and shorter waits. */
+  static String smallConfiguration(String cluster, List<Check> checks) {
+    return """
+    cluster: %1$s
+    managers: {count: 1, instanceType: t4g.small}
+    groups:
+      web: {%2$s, instanceType: m7i-flex.large}
+    %3$s
+    capacity: {scaleDown: on, consolidateAfter: 10s}
+    timeouts: {watch: 10s}
+    network: {flowLogs: rejected}
+    logs: {containers: cloudwatch}
+    services: {queues: [%1$s-jobs]}
+    storage: {volumes: true}
+    roles: {%1$s-worker: {groups: [web]}}
+    """
+        .formatted(cluster, WEB_KEYS, includes(checks, GUIDE) ? "ingress: {group: web}" : "");
+  }
+
+  static boolean includes(List<Check> checks, String name) {
+    return checks.stream().map(Check::name).anyMatch(name::equals);
+  }
+
+  /** Returns the names of the checks that are not among the chosen ones. */
+  static List<String> leftOut(List<Check> chosen) {
+    return all().stream().map(Check::name).filter(name -> !includes(chosen, name)).toList();
   }
 
   /** How long a minute of measuring takes. */
@@ -75,7 +137,8 @@ final class Checks {
             lane("busy", List.of(measuredUse())),
             lane("services", services()),
             lane("sized", sized()),
-            List.of(manager()),
+            lane(WEB, List.of(alarm())),
+            List.of(guide().after(DOCKER, LOAD_BALANCER), manager()),
             lane("monitoring", monitoring()),
             lane("example", List.of(example())),
             lane("release", List.of(release(), role())),
@@ -83,6 +146,14 @@ final class Checks {
             end())
         .flatMap(List::stream)
         .toList();
+  }
+
+  /** The checks of the small trial. They run one after another, because they share one worker. */
+  static List<Check> small() {
+    Map<String, Check> byName = all().stream().collect(toMap(Check::name, it -> it));
+    // Here the guide's own page is the only one behind the load balancer.
+    byName.put(GUIDE, guide());
+    return lane("", SMALL.stream().map(byName::get).toList());
   }
 
   private static List<Check> lane(String name, List<Check> checks) {
@@ -100,7 +171,7 @@ final class Checks {
                 DOCKER,
                 5,
                 NodeChecks::connect,
-                "docker reaches a manager, on AWS through Session Manager. Three managers have a leader.")
+                "docker reaches a manager, on AWS through Session Manager. The managers have a leader.")
             .after("nodes"),
         check(
                 "doctor",
@@ -260,6 +331,24 @@ final class Checks {
                 SurvivalChecks::reboot,
                 "A node survives a reboot under the same ID. On AWS, its task gets its grace period.")
             .after("sizes"));
+  }
+
+  private static Check alarm() {
+    return check(
+            ALARM,
+            30,
+            AlarmCheck::run,
+            "A CloudWatch alarm adds a node to an empty group. The node joins, and is later drained and removed.")
+        .after(DOCKER);
+  }
+
+  private static Check guide() {
+    return check(
+            GUIDE,
+            30,
+            it -> new GuideCheck(it).run(),
+            "The project of ./apiarist init is built, pushed and released twice, with its database, queue and secrets.")
+        .after(DOCKER);
   }
 
   private static Check manager() {

@@ -28,6 +28,9 @@ import software.amazon.awssdk.services.ssm.model.Parameter;
 /**
  * What can outlive a trial's stack, and how to find and delete it. Each service is asked itself,
  * because the tagging API also lists deleted resources. That API only says what the trial owns.
+ *
+ * <p>{@code release} tags nothing. The repository, the queue and the secrets of {@link GuideCheck}
+ * count as the trial's by their exact names.
  */
 final class Leftovers {
   /** After this time, a deletion of the stack no longer waits for the controller. */
@@ -158,8 +161,14 @@ final class Leftovers {
         new Kind(
             "queue",
             () -> Stream.of(trial, prefix).flatMap(it -> queues(it).stream()).toList(),
-            this::isOwned,
+            it -> isOwned(it) || lastPart(it).equals(trial + "-jobs"),
             it -> call(Api.SQS, "DeleteQueue", Map.of("QueueUrl", it))),
+        new Kind(
+            "image repository",
+            this::repositories,
+            _ -> true,
+            it -> call(Api.ECR, "DeleteRepository", Map.of("repositoryName", it, "force", true))),
+        new Kind("secret", this::generatedSecrets, _ -> true, this::deleteParameter),
         new Kind(
             "bucket",
             () -> buckets(prefix + "-"),
@@ -177,14 +186,22 @@ final class Leftovers {
             () -> logGroups("/aws/lambda/" + prefix + "-", "/apiarist/" + trial + "/"),
             this::isOwned,
             it -> call(Api.LOGS, "DeleteLogGroup", Map.of("logGroupName", it))),
-        new Kind("parameter", this::parameters, _ -> true, this::deleteParameter));
+        new Kind(
+            "parameter",
+            () -> parameters("/apiarist/" + trial),
+            _ -> true,
+            this::deleteVolumeParameter));
   }
 
   /** Only the parameters of volumes may outlive the stack. Any other one shows a fault. */
-  private void deleteParameter(String name) {
+  private void deleteVolumeParameter(String name) {
     if (!name.startsWith("/apiarist/" + trial + "/volumes/")) {
       throw new CommandException("it has no tag. Run: aws ssm delete-parameter --name " + name);
     }
+    deleteParameter(name);
+  }
+
+  private void deleteParameter(String name) {
     AwsError.call("ssm DeleteParameters", () -> sdk.ssm().deleteParameters(it -> it.names(name)));
   }
 
@@ -275,9 +292,25 @@ final class Leftovers {
         .toList();
   }
 
-  private List<String> parameters() {
-    var pages =
-        sdk.ssm().getParametersByPathPaginator(it -> it.path("/apiarist/" + trial).recursive(true));
+  private List<String> repositories() {
+    try {
+      call(Api.ECR, "DescribeRepositories", Map.of("repositoryNames", List.of(trial)));
+      return List.of(trial);
+    } catch (DependencyException failed) {
+      if (failed.hasAwsCode("RepositoryNotFoundException")) {
+        return List.of();
+      }
+      throw failed;
+    }
+  }
+
+  private List<String> generatedSecrets() {
+    List<String> generated = List.of("/" + trial + "/db-owner", "/" + trial + "/db-app");
+    return parameters("/" + trial).stream().filter(generated::contains).toList();
+  }
+
+  private List<String> parameters(String path) {
+    var pages = sdk.ssm().getParametersByPathPaginator(it -> it.path(path).recursive(true));
     return AwsError.call(
         "ssm GetParametersByPath",
         () -> pages.stream().flatMap(it -> it.parameters().stream()).map(Parameter::name).toList());
@@ -313,6 +346,7 @@ final class Leftovers {
 
   /** A service whose SDK client does not ship. */
   private record Api(String service, String version, String target) {
+    static final Api ECR = new Api("ecr", "1.1", "AmazonEC2ContainerRegistry_V20150921");
     static final Api KMS = new Api("kms", "1.1", "TrentService");
     static final Api LOGS = new Api("logs", "1.1", "Logs_20140328");
     static final Api SQS = new Api("sqs", "1.0", "AmazonSQS");

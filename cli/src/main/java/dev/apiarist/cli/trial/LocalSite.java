@@ -1,11 +1,17 @@
 package dev.apiarist.cli.trial;
 
+import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ConfigurationFile;
 import dev.apiarist.cli.access.Server;
+import dev.apiarist.cli.access.ServiceControlPolicy;
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.local.AccountFile;
 import dev.apiarist.cli.local.CloudStarter;
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.local.account.ImitatedAccount;
+import dev.apiarist.local.account.ImitatedAccount.Trait;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.engine.Docker;
 import dev.apiarist.local.engine.ResourceCleanup;
@@ -14,15 +20,27 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A local cloud that a trial starts for itself. A file with the trial's name marks it. */
-record LocalSite(String name, Checkout checkout, Programs programs) implements Site {
+record LocalSite(String name, TrialSize size, Checkout checkout, Programs programs)
+    implements Site {
+  /** The account for which the small trial is made. */
+  static final Set<Trait> NEW_ACCOUNT = Set.of(Trait.NEW, Trait.FREE_PLAN, Trait.FIXED_POLICIES);
+
   @Override
   public void prepare(ConfigurationFile configuration) {
     requireNoCloud();
     System.out.println("The trial " + name + " runs in the local cloud, at no cost.");
+    if (size == TrialSize.SMALL) {
+      System.out.println("It imitates a new account: 5 vCPUs, the Free plan and one region.");
+      try (ImitatedAccount account = new ImitatedAccount(NEW_ACCOUNT)) {
+        account.bootstrap();
+        new TrialPreflight(new AwsAccess(account.shell()), size).require(configuration);
+      }
+    }
   }
 
   @Override
@@ -52,7 +70,25 @@ record LocalSite(String name, Checkout checkout, Programs programs) implements S
   public void create(ConfigurationFile configuration, Instant expiry, Terminal screen) {
     requireNoCloud();
     Checkout.writePrivately(mark(), "");
+    if (size == TrialSize.SMALL) {
+      new AccountFile(checkout).write(NEW_ACCOUNT);
+    }
     new CloudStarter(checkout, screen, List.of()).run(configuration);
+    if (size == TrialSize.SMALL) {
+      requireImitation();
+    }
+  }
+
+  /** Without the account's limits, a passed trial would say nothing about them. */
+  private void requireImitation() {
+    try {
+      cluster().aws().aws().query("iam", "2010-05-08", "ListOpenIDConnectProviders", Map.of());
+    } catch (DependencyException refused) {
+      if (ServiceControlPolicy.hasRefused(refused.reason())) {
+        return;
+      }
+    }
+    throw new CommandException("the local cloud does not imitate a new account");
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -37,7 +38,11 @@ final class NodeChecks {
 
   static void connect(TrialCluster cluster) {
     cluster.awaitOutput("connect", cluster.name());
-    cluster.awaitNodes(Checks.FRONT, 2);
+    for (Pool group : Pool.of(cluster.state().autoScaling().groups())) {
+      if (group.min() > 0) {
+        cluster.awaitNodes(group.name(), group.min());
+      }
+    }
     awaitQuorum(cluster);
     keepVersions(cluster, "versions.txt");
   }
@@ -49,15 +54,17 @@ final class NodeChecks {
   }
 
   private static void awaitQuorum(TrialCluster cluster) {
-    cluster.awaitNodes(MANAGERS, 3);
+    int managers = cluster.state().group(MANAGERS).desired();
+    cluster.awaitNodes(MANAGERS, managers);
     cluster.until(
-        "three managers are reachable, and one leads",
+        "all managers are reachable, and one leads",
         () -> {
           List<Node> nodes = cluster.state().swarm().nodes();
           long reachable = nodes.stream().filter(Node::isReachableManager).count();
           long leaders = nodes.stream().filter(Node::isLeader).count();
           return Observation.of(
-              reachable == 3 && leaders == 1, reachable + " reachable, " + leaders + " leading");
+              reachable == managers && leaders == 1,
+              reachable + " reachable, " + leaders + " leading");
         });
   }
 

@@ -37,13 +37,18 @@ final class Programs {
 
   /** Runs {@code ./apiarist} as a user does, in a folder that also gets its temporary files. */
   static void apiarist(Path folder, Consumer<String> lines, String... arguments) {
+    require(apiarist(folder, List.of(arguments)), "./apiarist " + arguments[0], lines);
+  }
+
+  /** Runs a program that must succeed. */
+  static void require(ProcessBuilder program, String name, Consumer<String> lines) {
     try {
-      int status = run(apiarist(folder, List.of(arguments)), lines);
+      int status = run(program, lines);
       if (status != 0) {
-        throw new CommandException("./apiarist " + arguments[0] + " ended with status " + status);
+        throw new CommandException(name + " ended with status " + status);
       }
     } catch (IOException failed) {
-      throw new UncheckedIOException("cannot run ./apiarist " + arguments[0], failed);
+      throw new UncheckedIOException("cannot run " + name, failed);
     }
   }
 

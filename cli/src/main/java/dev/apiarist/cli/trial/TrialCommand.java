@@ -38,6 +38,12 @@ public final class TrialCommand implements Callable<Integer> {
   @Option(names = "--local", description = "Use the local cloud instead of AWS.")
   private boolean local;
 
+  @Option(
+      names = "--small",
+      description =
+          "Use at most two instances, which fit a new account's 5 vCPUs and its Free plan. Fewer checks run.")
+  private boolean small;
+
   @Option(names = "--yes", description = "Start without asking.")
   private boolean yes;
 
@@ -84,8 +90,8 @@ public final class TrialCommand implements Callable<Integer> {
     try {
       Site site =
           local
-              ? new LocalSite(name, Checkout.here(), new Programs())
-              : new AwsSite(name, new AwsAccess(System.getenv()), folder, new Programs());
+              ? new LocalSite(name, size(), Checkout.here(), new Programs())
+              : new AwsSite(name, size(), new AwsAccess(System.getenv()), folder, new Programs());
       if (clean != null) {
         if (!site.exists()) {
           System.out.printf(
@@ -96,8 +102,11 @@ public final class TrialCommand implements Callable<Integer> {
         return new TrialRun(site, folder, Path.of(""), System.out).remove() ? 0 : 1;
       }
       Path file = folder.resolve("apiarist.yaml");
-      Files.writeString(file, Checks.configuration(name, local, checks));
+      Files.writeString(file, size().configuration(name, local, checks));
       ConfigurationFile configuration = ConfigurationFile.read(file);
+      if (Checks.includes(checks, Checks.GUIDE)) {
+        GuideCheck.requireEngine();
+      }
       site.prepare(configuration);
       if (!local && !yes && !confirm()) {
         throw new CommandException("nothing was created. To start without this question: --yes");
@@ -114,9 +123,13 @@ public final class TrialCommand implements Callable<Integer> {
     }
   }
 
+  private TrialSize size() {
+    return small ? TrialSize.SMALL : TrialSize.WHOLE;
+  }
+
   private List<Check> selected() {
     try {
-      return Runner.select(Checks.all(), only, skip);
+      return Runner.select(size().checks(), only, skip);
     } catch (CommandException unknown) {
       throw new ParameterException(spec.commandLine(), unknown.getMessage(), unknown);
     }

@@ -46,7 +46,7 @@ final class TrialRun {
   private final Terminal screen;
   private final Evidence evidence = new Evidence();
   private final Runner runner = new Runner(this::report);
-  private boolean hasAllChecks;
+  private List<String> leftOut = List.of();
   private List<String> kept = List.of();
 
   /**
@@ -70,7 +70,7 @@ final class TrialRun {
 
   /** Returns whether the trial has passed. */
   boolean run(ConfigurationFile configuration, List<Check> checks) {
-    hasAllChecks = checks.size() == Checks.all().size();
+    leftOut = Checks.leftOut(checks);
     save("running");
     evidence.add("apiarist.yaml", configuration.text());
     CompletableFuture.delayedExecutor(LIMIT.toMinutes(), MINUTES)
@@ -101,10 +101,11 @@ final class TrialRun {
     results.stream()
         .filter(it -> it.outcome() == Outcome.FAILED)
         .forEach(it -> screen.plain(it.line()));
-    if (!hasAllChecks) {
+    if (!leftOut.isEmpty()) {
       screen.plain(
           "You chose %d of %d checks. The figures also count deploy, evidence and clean-up."
               .formatted(checks.size(), Checks.all().size()));
+      screen.plain("Left out: " + String.join(", ", leftOut));
     }
     writeArchive();
     screen.plain("Result: %s\nEvidence for a bug report: %s".formatted(file("json"), file("zip")));
@@ -206,7 +207,9 @@ final class TrialRun {
                 "status",
                 status,
                 "allChecks",
-                hasAllChecks,
+                leftOut.isEmpty(),
+                "leftOut",
+                leftOut,
                 "version",
                 Version.current().toString(),
                 "place",

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -31,6 +32,9 @@ class TrialCleanupTest {
   private static final String MANAGERS = "apiarist-" + TRIAL + "-managers";
   private static final String BUCKET = "apiarist-" + TRIAL + "-backups";
   private static final String QUEUE = "https://sqs/1/" + TRIAL;
+  private static final String REPOSITORY = "repository " + TRIAL;
+  private static final List<String> RELEASED =
+      List.of(REPOSITORY, QUEUE + "-jobs", "/" + TRIAL + "/db-app", "/" + TRIAL + "/db-owner");
   private static final String TARGETS = "arn:aws:elasticloadbalancing:::targetgroup/x/7d";
   private static final String LOGS = "/aws/lambda/apiarist-" + TRIAL + "-setup";
   private static final String GROUP =
@@ -87,12 +91,21 @@ class TrialCleanupTest {
           delete(UrlEncoding.decodeForm(it.text()).get("TargetGroupArn"));
           return xml("DeleteTargetGroup", "");
         });
-    aws.on(
-        "POST /",
-        call ->
-            call.text().contains("gone")
-                ? HttpAnswer.text(400, "application/json", "{\"__type\": \"NotFoundException\"}")
-                : HttpAnswer.text(200, "application/json", json(call)));
+    aws.on("POST /", call -> answer(call));
+  }
+
+  private HttpAnswer answer(HttpCall call) {
+    if (call.text().contains("gone")) {
+      return error("NotFoundException");
+    }
+    if (call.text().contains("repositoryNames") && !account.contains(REPOSITORY)) {
+      return error("RepositoryNotFoundException");
+    }
+    return HttpAnswer.text(200, "application/json", json(call));
+  }
+
+  private static HttpAnswer error(String code) {
+    return HttpAnswer.text(400, "application/json", Json.write(Map.of("__type", code)));
   }
 
   @AfterEach
@@ -116,6 +129,24 @@ class TrialCleanupTest {
         .filteredOn(it -> it.getOrDefault("Action", "").matches("Describe(Inst|Vol|Snap|Auto).*"))
         .isNotEmpty()
         .allMatch(request -> request.containsValue(TRIAL), "is filtered by the trial's tag");
+  }
+
+  @Test
+  void deletesWhatTheReleaseHasCreatedButNoOtherSecret() {
+    account.addAll(RELEASED);
+    account.add("/" + TRIAL + "/mine");
+
+    assertThat(remove().problems()).isEmpty();
+    assertThat(account).containsExactly("/" + TRIAL + "/mine");
+  }
+
+  @Test
+  void sparesTheProjectOfANamesake() {
+    account.clear();
+    account.addAll(RELEASED);
+
+    assertThat(remove().problems()).contains("left: image repository " + TRIAL);
+    assertThat(account).containsExactlyInAnyOrderElementsOf(RELEASED);
   }
 
   @Test
@@ -351,6 +382,10 @@ class TrialCleanupTest {
               "\"%s\"",
               "https://sqs/1/" + Json.textAt(request, "", "QueueNamePrefix"));
       case "DeleteQueue" -> delete(Json.textAt(request, "", "QueueUrl"));
+      case "DeleteRepository" ->
+          Objects.equals(Json.at(request, "force"), true)
+              ? delete("repository " + Json.textAt(request, "", "repositoryName"))
+              : "{}";
       case "DescribeKey" ->
           "{\"KeyMetadata\": {\"KeyId\": \"key-1\", \"KeyState\": \"%s\"}}"
               .formatted(account.contains("key-1") ? "Enabled" : "PendingDeletion");

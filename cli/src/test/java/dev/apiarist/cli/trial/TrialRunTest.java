@@ -69,7 +69,9 @@ class TrialRunTest {
         .containsExactly("create after running", "update to " + YAML + "b", "remove with evidence");
     assertThat(Json.textAt(result(), "", "status")).isEqualTo("passed");
     assertThat(Json.textsAt(result(), "kept")).containsExactly("a key");
-    assertThat(screen.toString(UTF_8)).contains("You chose 1 of " + Checks.all().size());
+    assertThat(screen.toString(UTF_8))
+        .contains("You chose 1 of " + Checks.all().size(), "Left out: nodes, docker, ");
+    assertThat(Json.textsAt(result(), "leftOut")).contains("nodes");
   }
 
   @Test
@@ -214,7 +216,7 @@ class TrialRunTest {
   void leavesTheUsersLocalCloudAlone() throws IOException {
     Checkout checkout = new Checkout(folder);
     checkout.createState();
-    Site site = new LocalSite(NAME, checkout, new Programs());
+    Site site = new LocalSite(NAME, TrialSize.WHOLE, checkout, new Programs());
     run = new TrialRun(site, folder, folder, new PrintStream(screen, true, UTF_8));
 
     assertThat(run(check("a", _ -> {}), check("b", _ -> {}).onlyOnAws("it has no b"))).isFalse();

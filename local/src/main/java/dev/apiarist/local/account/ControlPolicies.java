@@ -8,6 +8,8 @@ import dev.apiarist.local.aws.AwsService;
 import dev.apiarist.local.aws.HttpCall;
 import dev.apiarist.local.aws.SigV4;
 import dev.apiarist.local.cloud.LocalCloud;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,6 +20,16 @@ record ControlPolicies(AwsService service, AccountState state) implements AwsSer
   @Override
   public String signingName() {
     return service.signingName();
+  }
+
+  @Override
+  public String permissionPrefix() {
+    return service.permissionPrefix();
+  }
+
+  @Override
+  public Map<String, List<String>> conditionKeys(AwsRequest request) {
+    return service.conditionKeys(request);
   }
 
   @Override

@@ -103,8 +103,11 @@ public final class ImitatedAccount implements AutoCloseable {
     return cloud;
   }
 
-  /** Makes a running local cloud refuse launches beyond the account's present quota of vCPUs. */
+  /** Makes a running local cloud obey the account's policies, and its present quota of vCPUs. */
   public void limit(LocalCloud cloud) {
+    AwsEndpoint ofCloud = cloud.services().endpoint();
+    ofCloud.add(new AccountApi("iam", state));
+    ofCloud.wrap(service -> new ControlPolicies(service, state));
     cloud
         .services()
         .autoScaling()

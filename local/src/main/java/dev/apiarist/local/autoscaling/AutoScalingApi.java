@@ -84,25 +84,31 @@ public record AutoScalingApi(AutoScaling autoScaling) implements AwsService {
             required(form, "LifecycleHookName"),
             required(form, "InstanceId"));
       }
-      case "UpdateAutoScalingGroup" -> {
-        Map<String, String> form =
-            request.form(
-                Set.of(
-                    GROUP,
-                    TEMPLATE + ID,
-                    TEMPLATE + VERSION,
-                    MIXED + ID,
-                    MIXED + VERSION,
-                    OVERRIDES));
-        // The types stay the same.
-        String template = form.containsKey(MIXED + ID) ? MIXED : TEMPLATE;
-        autoScaling.useTemplate(
-            required(form, GROUP),
-            new TemplateVersion(required(form, template + ID), required(form, template + VERSION)));
-      }
+      case "UpdateAutoScalingGroup" -> updateGroup(request);
       default -> throw request.unsupported();
     }
     return AwsResponse.xml(answer.end());
+  }
+
+  /** Changes either a group's bounds or its launch template. */
+  private void updateGroup(AwsRequest request) {
+    if (request.form().containsKey("MinSize")) {
+      Map<String, String> form = request.form(Set.of(GROUP, "MinSize", "MaxSize"));
+      autoScaling.resizeGroup(
+          required(form, GROUP),
+          Integer.parseInt(required(form, "MinSize")),
+          Integer.parseInt(required(form, "MaxSize")));
+      return;
+    }
+    Map<String, String> form =
+        request.form(
+            Set.of(
+                GROUP, TEMPLATE + ID, TEMPLATE + VERSION, MIXED + ID, MIXED + VERSION, OVERRIDES));
+    // The types stay the same.
+    String template = form.containsKey(MIXED + ID) ? MIXED : TEMPLATE;
+    autoScaling.useTemplate(
+        required(form, GROUP),
+        new TemplateVersion(required(form, template + ID), required(form, template + VERSION)));
   }
 
   private void describeGroups(AwsRequest request, XmlWriter answer) {

@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Serves all AWS services on one port. The SigV4 credential scope of a request names its service.
@@ -37,6 +38,11 @@ public final class AwsEndpoint implements AutoCloseable {
   /** Adds a service. */
   public void add(AwsService service) {
     services.put(service.signingName(), service);
+  }
+
+  /** Puts another service in front of each present one. */
+  public void wrap(UnaryOperator<AwsService> wrapper) {
+    services.replaceAll((_, service) -> wrapper.apply(service));
   }
 
   /**

@@ -35,7 +35,7 @@ public final class BootstrappedAccount implements AutoCloseable {
   /** Opens the account's endpoint on loopback. */
   public BootstrappedAccount() {
     Stream.concat(
-            Stream.of("dynamodb", "elasticloadbalancing", "sns", "sqs", "tagging"),
+            Stream.of("dynamodb", "ecr", "elasticloadbalancing", "sns", "sqs", "tagging"),
             AccountApi.SERVICES.stream().filter(it -> !it.matches("cloudformation|sts")))
         .forEach(name -> add(new InventoryApi(inventory, new AccountApi(name, state))));
     add(new InventoryApi(inventory, new AccountEc2(state)));

@@ -77,6 +77,8 @@ record InventoryApi(Inventory inventory, AwsService others) implements AwsServic
       case "DescribeTargetGroups" -> query(request, "TargetGroups", Stream.empty());
       case "GetParametersByPath" -> json("Parameters", Stream.empty());
       case "ListBackups" -> json("BackupSummaries", Stream.empty());
+      case "DescribeRepositories" ->
+          throw new AwsException(400, "RepositoryNotFoundException", "it does not exist");
       case "Query" -> json("Items", Stream.empty());
       default -> others.handle(request);
     };
