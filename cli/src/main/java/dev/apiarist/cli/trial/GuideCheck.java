@@ -19,14 +19,15 @@ import java.util.Optional;
 record GuideCheck(TrialCluster cluster) {
   private static final String POSTGRES_IMAGE = "POSTGRES_IMAGE";
 
-  /** A missing engine would only show after the deployment. */
-  static void requireEngine() {
+  /**
+   * Says why this machine cannot build an image. The check would show it only after the deployment.
+   */
+  static Optional<String> whyNoEngine() {
     try {
       var _ = LocalDocker.connect();
+      return Optional.empty();
     } catch (CommandException | ProgramException missing) {
-      throw new CommandException(
-          "%s\n  Start Docker, or add --skip %s".formatted(missing.getMessage(), Checks.GUIDE),
-          missing);
+      return Optional.of(String.valueOf(missing.getMessage()));
     }
   }
 

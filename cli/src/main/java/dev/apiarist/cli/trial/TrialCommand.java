@@ -13,8 +13,10 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -101,12 +103,10 @@ public final class TrialCommand implements Callable<Integer> {
         }
         return new TrialRun(site, folder, Path.of(""), System.out).remove() ? 0 : 1;
       }
+      checks = runnable(checks, GuideCheck::whyNoEngine);
       Path file = folder.resolve("apiarist.yaml");
       Files.writeString(file, size().configuration(name, local, checks));
       ConfigurationFile configuration = ConfigurationFile.read(file);
-      if (Checks.includes(checks, Checks.GUIDE)) {
-        GuideCheck.requireEngine();
-      }
       site.prepare(configuration);
       if (!local && !yes && !confirm()) {
         throw new CommandException("nothing was created. To start without this question: --yes");
@@ -125,6 +125,23 @@ public final class TrialCommand implements Callable<Integer> {
 
   private TrialSize size() {
     return small ? TrialSize.SMALL : TrialSize.WHOLE;
+  }
+
+  /**
+   * Leaves the guide out of the whole trial on a machine without an engine, which the other checks
+   * do not need. A trial that is meant for the guide is refused.
+   */
+  List<Check> runnable(List<Check> checks, Supplier<Optional<String>> whyNoEngine) {
+    Optional<String> why =
+        Checks.includes(checks, Checks.GUIDE) ? whyNoEngine.get() : Optional.empty();
+    if (why.isEmpty()) {
+      return checks;
+    }
+    if (small || only.contains(Checks.GUIDE)) {
+      throw new CommandException(why.get() + "\n  Start Docker, or add --skip " + Checks.GUIDE);
+    }
+    System.out.println("Warning: the check " + Checks.GUIDE + " is left out: " + why.get());
+    return Runner.select(checks, List.of(), List.of(Checks.GUIDE));
   }
 
   private List<Check> selected() {
