@@ -2,6 +2,7 @@ package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.change.DataPin;
@@ -16,13 +17,39 @@ import java.util.function.Consumer;
  *
  * @param constraint where the user wants the service to run
  */
-record DataNodes(List<Node> nodes, String constraint, Consumer<String> warn) {
+record DataNodes(
+    List<Node> nodes,
+    Optional<ClusterTemplate> template,
+    String constraint,
+    Consumer<String> warn) {
   DataPin pinFor(DeployedService service) {
+    requireNode(service);
     return service
         .live()
         .filter(it -> DataPin.isNeededBy(it.service()))
         .flatMap(live -> nodeWithData(live).map(node -> pin(live.name(), node)))
         .orElse(DataPin.NONE);
+  }
+
+  /** Refuses a new constraint that would stop a running task, and let no other one start. */
+  private void requireNode(DeployedService service) {
+    if (service.runningTasks() == 0 || service.constraints().contains(constraint)) {
+      return;
+    }
+    if (!namesGroup()
+        && nodes.stream().noneMatch(it -> Constraint.areMet(it, List.of(constraint)))) {
+      throw new CommandException(
+          "%s would stop, because no node meets %s. Correct the constraint, or first add such a node"
+              .formatted(service.live().orElseThrow().name(), constraint));
+    }
+  }
+
+  /** A group of the cluster may be empty now, and get a node for the waiting task. */
+  private boolean namesGroup() {
+    Set<String> groups = template.map(ClusterTemplate::groups).orElse(Set.of());
+    return Constraint.parseAll(List.of(constraint)).orElse(List.of()).stream()
+        .filter(it -> it.isEqual() && it.label().startsWith(LabelKeys.PREFIX))
+        .anyMatch(it -> groups.stream().anyMatch(it.value()::equalsIgnoreCase));
   }
 
   /** A new stack has no pin yet, and neither has one of an earlier version. */

@@ -4,8 +4,11 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.local.engine.DemoImages;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * VictoriaLogs, with Vector on every node. Users may have a stack of their own with this name, so
@@ -17,6 +20,14 @@ public record LoggingStack() implements BundledStack {
   private static final String CONSTRAINT = "LOGGING_CONSTRAINT";
   private static final String USER = "LOGS_USER";
   private static final String PASSWORD = "LOGS_PASSWORD";
+  private static final String NUMBER = "[-+]?[\\d._]++(e[-+]?\\d++)?";
+
+  /** https://docs.victoriametrics.com/victorialogs/#list-of-command-line-flags */
+  private static final Pattern SIZE = Pattern.compile("(?i)" + NUMBER + "([kmgt]i?b)?");
+
+  /** A final {@code m} could mean minutes or months, so VictoriaLogs refuses it. */
+  private static final Pattern DURATION =
+      Pattern.compile("(?i:" + NUMBER + "(ms|[smhdwyi])?)+(?<!m)");
 
   @Override
   public String name() {
@@ -57,24 +68,41 @@ public record LoggingStack() implements BundledStack {
     DeployedService store = DeployedService.in(state, STORE);
     settings.keepImage("VICTORIALOGS_IMAGE", store);
     settings.keepImage("VECTOR_IMAGE", DeployedService.in(state, COLLECTOR));
-    settings.keep("LOGS_RETENTION", store.flag("-retentionPeriod"));
-    settings.keep("LOGS_DISK", store.flag("-retention.maxDiskSpaceUsageBytes"));
+    keepLimits(settings, store);
     settings.keep("ENDPOINT_MODE", store.endpointMode());
     settings.keep("PORT_MODE", store.portMode());
     keepLogin(settings, store);
     String constraint = settings.keep(CONSTRAINT, store.constraints().stream().findFirst());
-    DataNodes data = new DataNodes(state.nodes(), constraint, settings::warn);
+    DataNodes data = new DataNodes(state.nodes(), template, constraint, settings::warn);
     settings.setInternal("VICTORIALOGS_PIN", data.pinFor(store).constraint());
+  }
+
+  /** Keeps the limits, and refuses values with which VictoriaLogs would not start. */
+  private static void keepLimits(Settings settings, DeployedService store) {
+    String retention = settings.keep("LOGS_RETENTION", store.flag("-retentionPeriod"));
+    if (!DURATION.matcher(retention).matches()) {
+      throw new CommandException(
+          "LOGS_RETENTION=%s: set a duration such as 30d, 8w or 1y".formatted(retention));
+    }
+    String disk = settings.keep("LOGS_DISK", store.flag("-retention.maxDiskSpaceUsageBytes"));
+    if (!SIZE.matcher(disk).matches()) {
+      throw new CommandException("LOGS_DISK=%s: set a size such as 500MB or 10GiB".formatted(disk));
+    }
   }
 
   /** Keeps the login, and warns unless it has both parts: VictoriaLogs ignores a password alone. */
   private static void keepLogin(Settings settings, DeployedService store) {
-    String user = settings.keep(USER, store.variable("httpAuth_username"));
-    String password = settings.keepSecret(PASSWORD, store.variable("httpAuth_password"));
-    if (user.isEmpty() || password.isEmpty()) {
+    List<String> missing = new ArrayList<>();
+    if (settings.keep(USER, store.variable("httpAuth_username")).isEmpty()) {
+      missing.add(USER);
+    }
+    if (settings.keepSecret(PASSWORD, store.variable("httpAuth_password")).isEmpty()) {
+      missing.add(PASSWORD);
+    }
+    if (!missing.isEmpty()) {
       settings.warn(
-          "without %s and %s, every container can read all logs and write false logs"
-              .formatted(USER, PASSWORD));
+          "without %s, every container can read all logs and write false logs"
+              .formatted(String.join(" and ", missing)));
     }
   }
 }

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LoggingStackTest {
   private static final String STORE = "victorialogs";
@@ -92,5 +94,41 @@ class LoggingStackTest {
     assertThat(stack.running("vector"))
         .hasSizeGreaterThan(3)
         .allMatch(stack.live("vector")::isCurrent);
+  }
+
+  @Test
+  void warnsOnlyOfTheMissingPartOfTheLogin() {
+    assertThat(stack.deploy()).contains("without LOGS_USER and LOGS_PASSWORD,");
+    assertThat(stack.deploy("LOGS_USER=logs")).contains("without LOGS_PASSWORD,");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"LOGS_DISK=banana", "LOGS_DISK=10G", "LOGS_RETENTION=30days", "LOGS_RETENTION=3m"})
+  void refusesALimitThatVictoriaLogsCannotRead(String setting) {
+    assertThatThrownBy(() -> stack.deploy(setting)).hasMessageStartingWith(setting);
+    assertThat(stack.engine.swarm.services()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"LOGS_DISK=1.5gb", "LOGS_DISK=1e9", "LOGS_RETENTION=1d12h", "LOGS_RETENTION=3M"})
+  void acceptsUnusualLimits(String setting) {
+    assertThat(stack.deploy(setting)).contains("sets " + setting);
+  }
+
+  @Test
+  void refusesToStopItsTaskForAConstraintThatNoNodeMeets() {
+    stack.deploy();
+    stack.beforeWrite =
+        () -> {
+          throw new IllegalStateException("writes");
+        };
+    String setting = "LOGGING_CONSTRAINT=node.labels.apiarist.group == ";
+
+    assertThatThrownBy(() -> stack.deploy(setting + "nosuch"))
+        .hasMessageStartingWith("logging_victorialogs would stop, because no node meets");
+    // The cluster has this group, but it is empty.
+    assertThatThrownBy(() -> stack.deploy(setting + "front")).hasMessage("writes");
   }
 }

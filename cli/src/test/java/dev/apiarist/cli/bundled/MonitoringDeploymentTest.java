@@ -145,4 +145,12 @@ class MonitoringDeploymentTest {
         .contains("summary=$$value \\U000000B0C")
         .doesNotContain("scrapePort");
   }
+
+  @Test
+  void refusesToStopItsTasksForAConstraintThatNoNodeMeets() {
+    stack.deploy();
+
+    assertThatThrownBy(() -> stack.deploy("MONITORING_CONSTRAINT=node.hostname == nosuch"))
+        .hasMessageStartingWith("monitoring_prometheus would stop");
+  }
 }
