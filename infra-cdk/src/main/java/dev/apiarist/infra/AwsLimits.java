@@ -3,8 +3,12 @@ package dev.apiarist.infra;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.infra.config.ConfigException;
+import dev.apiarist.infra.config.IngressConfig;
 import dev.apiarist.infra.config.NodeAccess;
 import dev.apiarist.json.Json;
+import dev.apiarist.node.ExistingSwarm;
+import dev.apiarist.settings.Section;
+import dev.apiarist.settings.ServiceRole;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Compares a cluster's lists with AWS's limits. A quota that an account can raise gives a warning.
  * Any other limit throws a {@link ConfigException}.
  */
-record AwsLimits(Consumer<String> warnings) {
+public record AwsLimits(Consumer<String> warnings) {
   /** https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html */
   private static final int POLICIES_QUOTA = 10;
 
@@ -24,6 +28,15 @@ record AwsLimits(Consumer<String> warnings) {
   private static final int SECURITY_GROUPS_QUOTA = 5;
 
   private static final int MAX_SECURITY_GROUPS = 16;
+  private static final int RULES_QUOTA = 60;
+
+  /** The quota of rules, multiplied by that of security groups, cannot exceed this. */
+  private static final int MAX_RULES = 1000;
+
+  /** The managers' security group always has these rules for the cluster itself. */
+  private static final int OWN_MANAGER_RULES = 11;
+
+  private static final int RULES_PER_EXISTING_GROUP = 5;
 
   /** https://docs.aws.amazon.com/autoscaling/ec2/userguide/ec2-auto-scaling-quotas.html */
   private static final int MAX_TARGET_GROUPS = 50;
@@ -35,10 +48,46 @@ record AwsLimits(Consumer<String> warnings) {
   /** Stands for the ARN of a resource, in an estimate. */
   private static final String USUAL_REFERENCE = "x".repeat(80);
 
-  void checkGroups(ClusterConfig config) {
+  /** Checks the limits that need no template. */
+  public void checkLists(ClusterConfig config) {
     check("managers", config.managers().access());
     for (GroupConfig group : config.groups()) {
       check("groups." + group.name(), group.access());
+    }
+    for (ServiceRole role : ServiceRole.readAll(Section.lenient("", config.settings()))) {
+      checkPolicies("roles." + role.name(), role.policies().stream().distinct().toList());
+    }
+    config.ingress().ifPresent(this::checkClients);
+    config.existingSwarm().ifPresent(this::checkExistingGroups);
+  }
+
+  private void checkClients(IngressConfig ingress) {
+    int blocks = ingress.from().size();
+    int rules = blocks * ingress.rulesPerBlock();
+    checkRules(
+        rules,
+        "ingress.from: %d blocks need %d rules, %d each (one for each port and protocol, and one for ICMP)"
+            .formatted(blocks, rules, ingress.rulesPerBlock()));
+  }
+
+  private void checkExistingGroups(ExistingSwarm swarm) {
+    int groups = swarm.securityGroups().size();
+    int rules = OWN_MANAGER_RULES + groups * RULES_PER_EXISTING_GROUP;
+    checkRules(
+        rules,
+        "swarm.securityGroups: with %d entries, the managers need at least %d rules (%d for each, and %d of their own)"
+            .formatted(groups, rules, RULES_PER_EXISTING_GROUP, OWN_MANAGER_RULES));
+  }
+
+  private void checkRules(int rules, String need) {
+    if (rules > MAX_RULES) {
+      throw new ConfigException(
+          "%s, but a security group has at most %d: list fewer".formatted(need, MAX_RULES));
+    }
+    if (rules > RULES_QUOTA) {
+      warnings.accept(
+          "%s, but a security group has %d by default: list fewer, or raise the quota \"Inbound or outbound rules per security group\""
+              .formatted(need, RULES_QUOTA));
     }
   }
 
@@ -60,10 +109,14 @@ record AwsLimits(Consumer<String> warnings) {
           "%s %d by default: list fewer, or raise the quota \"Security groups per network interface\""
               .formatted(count, SECURITY_GROUPS_QUOTA));
     }
-    if (access.policies().size() > POLICIES_QUOTA) {
+    checkPolicies(group, access.policies());
+  }
+
+  private void checkPolicies(String owner, List<String> policies) {
+    if (policies.size() > POLICIES_QUOTA) {
       warnings.accept(
           "%s.policies: has %d entries, but IAM may allow only %d: list fewer, or check the quota \"Managed policies per role\""
-              .formatted(group, access.policies().size(), POLICIES_QUOTA));
+              .formatted(owner, policies.size(), POLICIES_QUOTA));
     }
   }
 

@@ -56,17 +56,32 @@ public final class Synthesis {
       Path out,
       Consumer<String> warnings) {
     AwsLimits limits = new AwsLimits(warnings);
-    limits.checkGroups(config);
+    limits.checkLists(config);
     App app = app(out);
     SwarmStack stack = add(app, config, id, artifact);
-    app.synth();
+    Path template = out.resolve(stack.getTemplateFile());
+    write(app, template, limits);
     stack.getNode().getMetadata().stream()
         .map(it -> String.valueOf(it.getData()))
         .filter(it -> it.contains(OWN_WARNING))
         .forEach(it -> warnings.accept(it.substring(0, it.indexOf(OWN_WARNING))));
-    Path template = out.resolve(stack.getTemplateFile());
     requireDeployable(template, limits);
     return template;
+  }
+
+  /** The CDK's validation also refuses a template that is too large, but names no key. */
+  private static void write(App app, Path template, AwsLimits limits) {
+    try {
+      Files.deleteIfExists(template);
+      app.synth();
+    } catch (IOException undeletable) {
+      throw new UncheckedIOException(undeletable);
+    } catch (RuntimeException failed) {
+      if (Files.exists(template)) {
+        requireDeployable(template, limits);
+      }
+      throw failed;
+    }
   }
 
   /** Writes the cloud assembly of a stack whose ID is its name. */
@@ -87,7 +102,7 @@ public final class Synthesis {
                 Locale.ROOT,
                 "the cluster is too large for one CloudFormation stack: its template has %,d bytes"
                     + " and %d resources, but at most %,d and %d are possible. Use fewer groups or"
-                    + " sizes, or fewer tags, alarms and ports",
+                    + " sizes, or fewer tags, alarms and ports, or fewer swarm.securityGroups",
                 bytes,
                 resources,
                 MAX_BYTES,

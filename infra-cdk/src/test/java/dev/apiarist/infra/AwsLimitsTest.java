@@ -41,6 +41,28 @@ class AwsLimitsTest {
     String yaml =
         "{cluster: shop-production-europe, groups: {web: {max: 2, %s}}, roles: {%s}}"
             .formatted(group, repeat("r%d: {}", roles));
+    synthesise(yaml);
+  }
+
+  private void check(String keys) {
+    new AwsLimits(warnings::add).checkLists(ConfigReader.parse("shop.yaml", cluster(keys)));
+  }
+
+  private static String cluster(String keys) {
+    return "{cluster: shop, groups: {web: {min: 1, max: 2}}, %s}".formatted(keys);
+  }
+
+  private static String clients(int blocks, String ports) {
+    return "ingress: {group: web, ports: [%s], from: [%s]}"
+        .formatted(ports, repeat("10.%d.0.0/16", blocks));
+  }
+
+  private static String existingSwarm(int groups) {
+    return "network: {vpcId: vpc-0123456789abcdef0, subnets: [subnet-0aaaaaaaaaaaaaaaa]}, swarm: {join: [10.0.0.5], %s}"
+        .formatted(list("securityGroups", groups));
+  }
+
+  private void synthesise(String yaml) {
     Synthesis.synthesise(
         ConfigReader.parse("shop.yaml", yaml),
         Optional.empty(),
@@ -82,5 +104,36 @@ class AwsLimitsTest {
     assertThatThrownBy(() -> synthesise("min: 1", 160))
         .isInstanceOf(ConfigException.class)
         .hasMessageContainingAll("the IAM role", "web", "at most 10240");
+  }
+
+  @Test
+  void warnsOfClientsAboveTheQuotaOfRulesAndRefusesThemAboveItsMaximum() {
+    check(clients(20, "80, 443"));
+    check(clients(21, "80, 443"));
+
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .startsWith("ingress.from: 21 blocks need 63 rules, 3 each");
+    assertThatThrownBy(() -> check(clients(251, "80, 53/tcp+udp")))
+        .hasMessageContainingAll("1004 rules", "at most 1000");
+  }
+
+  @Test
+  void warnsOfTheRolesPoliciesAndOfTheSwarmsSecurityGroups() {
+    check("roles: {app: {%s}}, %s".formatted(list("policies", 10), existingSwarm(9)));
+    check("roles: {app: {%s}}, %s".formatted(list("policies", 30), existingSwarm(12)));
+
+    assertThat(warnings)
+        .satisfiesExactly(
+            it -> assertThat(it).startsWith("roles.app.policies: has 30"),
+            it -> assertThat(it).startsWith("swarm.securityGroups:").contains("71 rules"));
+  }
+
+  @Test
+  void namesTheKeyIfTheSwarmsSecurityGroupsMakeTheTemplateTooLarge() {
+    assertThatThrownBy(() -> synthesise(cluster(existingSwarm(30))))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("too large", "swarm.securityGroups");
   }
 }

@@ -46,8 +46,6 @@ public record IngressConfig(
    */
   private static final int MOST_RULES = 50;
 
-  private static final int MOST_RULES_OF_A_GROUP = 60;
-
   /** A range is open for TCP and UDP. */
   private static final int RULES_OF_RANGE = 2;
 
@@ -85,12 +83,8 @@ public record IngressConfig(
     if (publish.isPresent()) {
       requireFree(publish.get(), ports);
     }
-    int rules = from.size() * (1 + countRules(ports) + (publish.isPresent() ? RULES_OF_RANGE : 0));
-    if (rules < 1 || rules > MOST_RULES_OF_A_GROUP) {
-      throw new Conflict(
-          from.isEmpty() ? List.of() : List.of("ingress.ports"),
-          "from: %d blocks for %d ports need %d rules: a security group has at most %d"
-              .formatted(from.size(), ports.size(), rules, MOST_RULES_OF_A_GROUP));
+    if (from.isEmpty()) {
+      throw new Conflict(List.of(), "from: is empty: list at least one block, such as 0.0.0.0/0");
     }
     require(DOMAIN, "domain", domain, "a domain such as shop.example.com");
     require(ZONE, "zone", zone, "the ID of a Route 53 zone such as Z0123456789ABC");
@@ -145,8 +139,13 @@ public record IngressConfig(
     return port.equals(HTTPS) && (certificate.isPresent() || zone.isPresent());
   }
 
+  /** The rules that each block of {@code from} needs: those of the ports, and one for ICMP. */
+  public int rulesPerBlock() {
+    return 1 + countRules(ports) + (publish.isPresent() ? RULES_OF_RANGE : 0);
+  }
+
   /** The region of the existing certificate. */
-  Optional<String> certificateRegion() {
+  public Optional<String> certificateRegion() {
     return certificate.map(arn -> CERTIFICATE.matcher(arn).replaceFirst("$1"));
   }
 
