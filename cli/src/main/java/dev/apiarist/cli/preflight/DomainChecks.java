@@ -18,6 +18,21 @@ record DomainChecks(Target target, IngressConfig ingress, String domain) {
         : new DomainChecks(target, ingress.get(), ingress.get().domain().orElseThrow()).check();
   }
 
+  /** A load balancer can use only a certificate of its own region. */
+  static List<Finding> certificate(Target target) {
+    Optional<String> region = target.config.ingress().flatMap(IngressConfig::certificateRegion);
+    if (region.isEmpty() || region.get().equals(target.region())) {
+      return List.of();
+    }
+    return List.of(
+        Finding.problem(
+                "ingress.certificate is in %s, but the cluster is in %s."
+                    .formatted(region.get(), target.region()))
+            .fix(
+                "request a certificate from ACM in " + target.region(),
+                "set ingress.certificate to its ARN"));
+  }
+
   private List<Finding> check() {
     String id = ingress.zone().orElseThrow();
     Optional<HostedZone> found =

@@ -6,7 +6,9 @@ import dev.apiarist.cli.access.ClusterStack.StackResource;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ServiceControlPolicy;
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.infra.AwsLimits;
 import dev.apiarist.infra.config.ClusterConfig;
+import dev.apiarist.infra.config.ConfigException;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
 import dev.apiarist.settings.UsePolicy.Relieve;
@@ -118,6 +120,7 @@ public final class Preflight {
     NameChecks names = new NameChecks(target);
     Map<String, Callable<List<Finding>>> checks = new LinkedHashMap<>();
     checks.put("the settings", () -> settings(target.config));
+    checks.put("AWS's fixed limits", () -> fixedLimits(target.config));
     checks.put("the region", access::region);
     checks.put("the CDK's bootstrap", access::bootstrap);
     checks.put("the CDK's roles", access::roles);
@@ -139,6 +142,7 @@ public final class Preflight {
     checks.put("the routes of your subnets", subnets::routes);
     checks.put("the DNS of your VPC", subnets::dns);
     checks.put("the domain", () -> DomainChecks.run(target));
+    checks.put("the certificate", () -> DomainChecks.certificate(target));
     checks.put("other clusters of this name", names::otherCluster);
     checks.put("what an earlier stack has left", names::leftovers);
     return checks;
@@ -153,6 +157,16 @@ public final class Preflight {
             Finding.warning("capacity.relieve: on has no effect, because nodes report no use.")
                 .fix("set: metrics: {usage: true}"))
         : List.of();
+  }
+
+  /** Leaves the warnings to {@code synth}, so that {@code deploy} prints them once. */
+  private static List<Finding> fixedLimits(ClusterConfig config) {
+    try {
+      new AwsLimits(_ -> {}).checkLists(config);
+      return List.of();
+    } catch (ConfigException refused) {
+      return List.of(Finding.problem(refused.getMessage() + "."));
+    }
   }
 
   private static List<Finding> await(String subject, Supplier<List<Finding>> check) {

@@ -160,4 +160,16 @@ class DomainChecksTest {
   private static HttpAnswer xml(String members) {
     return HttpAnswer.text(200, "text/xml", "<Response>" + members + "</Response>");
   }
+
+  @Test
+  void stopsForACertificateOfAnotherRegion() {
+    ingress.remove("zone");
+    ingress.put("certificate", CERTIFICATE.replace("us-east-1", "eu-west-1"));
+
+    assertThat(check(ingress))
+        .singleElement()
+        .extracting(Finding::describe)
+        .asString()
+        .startsWith("Problem: ingress.certificate is in eu-west-1");
+  }
 }

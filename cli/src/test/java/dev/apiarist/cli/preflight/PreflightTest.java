@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,14 @@ class PreflightTest {
     try (ImitatedAccount account = new ImitatedAccount(Set.of(traits))) {
       return Preflight.run(new AwsAccess(account.shell()), config(keys));
     }
+  }
+
+  @Test
+  void stopsForAListAboveAFixedLimit() {
+    List<String> ids = IntStream.range(0, 17).mapToObj("sg-%08d"::formatted).toList();
+
+    assertThat(run("groups: {web: {max: 1, securityGroups: %s}}".formatted(ids)).text())
+        .contains("Problem: groups.web.securityGroups: a node has 18");
   }
 
   @ParameterizedTest
