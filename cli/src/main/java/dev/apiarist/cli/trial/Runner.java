@@ -40,6 +40,12 @@ final class Runner {
    * @param skipped are left out, with the checks that need them
    */
   static List<Check> select(List<Check> all, List<String> names, List<String> skipped) {
+    return select(all, names, skipped, "--list");
+  }
+
+  /** Names these flags, which list all checks, if a check is unknown. */
+  static List<Check> select(
+      List<Check> all, List<String> names, List<String> skipped, String listFlags) {
     List<String> known = all.stream().map(Check::name).toList();
     List<String> unknown =
         Stream.concat(names.stream(), skipped.stream())
@@ -53,7 +59,8 @@ final class Runner {
             .toList();
     if (!unknown.isEmpty()) {
       throw new CommandException(
-          "there is no check " + String.join(" or ", unknown) + ": ./apiarist trial --list");
+          "there is no check %s: ./apiarist trial %s"
+              .formatted(String.join(" or ", unknown), listFlags));
     }
     Set<String> wanted = new HashSet<>(names.isEmpty() ? known : names);
     for (Check check : all.reversed()) {

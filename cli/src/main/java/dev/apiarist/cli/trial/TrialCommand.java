@@ -146,7 +146,7 @@ public final class TrialCommand implements Callable<Integer> {
 
   private List<Check> selected() {
     try {
-      return Runner.select(size().checks(), only, skip);
+      return Runner.select(size().checks(), only, skip, small ? "--small --list" : "--list");
     } catch (CommandException unknown) {
       throw new ParameterException(spec.commandLine(), unknown.getMessage(), unknown);
     }

@@ -16,4 +16,15 @@ class TrialCommandTest {
     assertThat(command.execute("--local", "--list", "--only", "doctr,backups")).isEqualTo(2);
     assertThat(errors.toString()).contains("doctr (did you mean doctor?) or backups");
   }
+
+  @Test
+  void pointsToTheListOfTheSmallTrial() {
+    StringWriter errors = new StringWriter();
+
+    new CommandLine(new TrialCommand())
+        .setErr(new PrintWriter(errors))
+        .execute("--small", "--list", "--only", "grafana");
+
+    assertThat(errors.toString()).contains("no check grafana", "trial --small --list");
+  }
 }
