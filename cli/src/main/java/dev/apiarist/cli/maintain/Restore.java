@@ -42,6 +42,7 @@ final class Restore {
   private final PrintStream out;
   private final Map<InstanceId, Instant> firstAttempts = new HashMap<>();
   private String lastMessage = "";
+  private boolean hasBegun;
 
   Restore(
       LostManagers managers,
@@ -66,10 +67,14 @@ final class Restore {
     Map<InstanceId, Instance> instances =
         InstanceDescriptions.read(managers.instances(), members).found();
     ControllerMemory memory = new ControllerMemory(leases, now);
-    Optional<Instance> restored =
-        instances.values().stream().filter(it -> hasAddress(it) && !it.isTerminating()).findFirst();
-    if (restored.isPresent() && isInService(members, restored.get())) {
+    if (isRestored(members, instances)) {
+      out.println(result());
       return true;
+    }
+    if (!hasBegun) {
+      hasBegun = true;
+      out.println("restoring " + backup.name());
+      out.println("If you interrupt this command, run it again to go on.");
     }
     List<Instance> launching =
         members.stream()
@@ -83,6 +88,21 @@ final class Restore {
         .min(Comparator.comparing(instance -> !hasAddress(instance)))
         .ifPresentOrElse(instance -> order(instance, memory, now), () -> relaunch(launching));
     return false;
+  }
+
+  private boolean isRestored(List<Group.Member> members, Map<InstanceId, Instance> instances) {
+    return instances.values().stream()
+        .anyMatch(it -> hasAddress(it) && !it.isTerminating() && isInService(members, it));
+  }
+
+  private String result() {
+    String done =
+        hasBegun ? "The swarm is restored on one manager." : "The swarm is restored already.";
+    if (managers.group().desired() <= 1) {
+      return done;
+    }
+    return done
+        + " The other managers join now, and then replace the restored one unless it runs replicas.";
   }
 
   /** Launches new managers in the subnet of the backup's manager, if all others have none there. */

@@ -160,8 +160,6 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private static void restoreManager(LostManagers managers, Backup backup, KnownManagers known) {
-    System.out.println("restoring " + backup.name());
-    System.out.println("If you interrupt this command, run it again to go on.");
     managers.launchInAllSubnets();
     Restore restore = new Restore(managers, managers.leases(), backup, known, System.out);
     Instant end = Instant.now().plus(TIMEOUT);
@@ -171,8 +169,6 @@ public final class RestoreCommand implements Callable<Integer> {
       }
       pause();
     }
-    System.out.println(
-        "The swarm is restored on one manager. The other managers join now, and then replace the restored one unless it runs replicas.");
   }
 
   private static void printNextSteps(List<Decision> decisions, LaterChanges changes) {

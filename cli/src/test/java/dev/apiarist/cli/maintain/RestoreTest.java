@@ -108,6 +108,23 @@ class RestoreTest {
   }
 
   @Test
+  void saysThatARepeatedRunHasNothingToRestore() {
+    groups.setDesiredCapacity(managers.group().name(), 1);
+    loseManagers();
+    restore.step(clock.instant());
+    enterService(new InstanceId(ordered().getFirst()));
+    restore.step(clock.instant());
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .startsWith("restoring ")
+        .endsWith("on one manager.\n");
+    out.reset();
+
+    restore(new KnownManagers(Map.of(), Map.of(), List.of(), true)).step(clock.instant());
+
+    assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("The swarm is restored already.\n");
+  }
+
+  @Test
   void keepsToItsBackupWhileItsManagerExists() {
     loseManagers();
     restore.step(clock.instant());
