@@ -24,29 +24,36 @@ for secret in "$(dirname "$ROUTES_TOKEN_FILE")"/dfp_users_*; do
     /^  user /p"
 done >"$users"
 
-# Replaces routes.cfg if there are new routes and HAProxy accepts them. Their entity tag is a part of their hash. The
-# request also carries the headers $report and $recent with counters, if there are any.
-report='' recent=''
-pull() {
+# ask FILE HEADER HEADER saves the routes, unless they are those of routes.cfg. Their entity tag is a part of their hash.
+# The headers carry reports, and may be empty.
+ask() {
   tag="$(sha256sum routes.cfg 2>/dev/null | cut -c 1-32)"
-  if ! timeout 10 wget -q -O new.cfg --header "If-None-Match: \"$tag\"" ${report:+--header "$report"} \
-    ${recent:+--header "$recent"} \
-    --header "Authorization: Bearer $(cat "$ROUTES_TOKEN_FILE")" "$WEBHOOK_URL/v1/routes?format=haproxy" 2>errors; then
-    grep -v ' 304 ' errors >&2
-    return 1
-  fi
-  haproxy -c -q -f new.cfg && mv new.cfg routes.cfg
+  timeout 10 wget -q -O "$1" --header "If-None-Match: \"$tag\"" ${2:+--header "$2"} ${3:+--header "$3"} \
+    --header "Authorization: Bearer $(cat "$ROUTES_TOKEN_FILE")" "$WEBHOOK_URL/v1/routes?format=haproxy" 2>errors && return
+  grep -v ' 304 ' errors >&2
+  return 1
+}
+
+# Replaces routes.cfg if there are new routes and HAProxy accepts them.
+report='' recent=''
+pull() { ask new.cfg "$report" "$recent" && haproxy -c -q -f new.cfg && mv new.cfg routes.cfg; }
+
+# statistics [OPTIONS] prints those of HAProxy as CSV.
+statistics() {
+  address=$(sed -n '/^frontend request\.counters$/{n;s/.* //p;}' haproxy.cfg)
+  [ -z "$address" ] || timeout 3 wget -q -O - "http://$address/;csv${1:-}"
 }
 
 # sample WORDS COLUMNS prints the time and these columns of HAProxy's statistics, as "100.25 web=0/7,api=0/0,". It takes the
 # backends that haproxy.cfg names after the WORDS, and prints nothing without them.
 sample() {
   sed -n "s/^$1 \(.*\)/^\1,BACKEND,/p" haproxy.cfg >counted
-  address=$(sed -n '/^frontend request\.counters$/{n;s/.* //p;}' haproxy.cfg)
-  [ -s counted ] && [ -n "$address" ] || return 0
-  counters=$(timeout 3 wget -q -O - "http://$address/;csv" | grep -f counted | cut -d , -f "1,$2" | sed 's/,/=/' | tr ',\n' '/,')
+  [ -s counted ] || return 0
+  counters=$(statistics | grep -f counted | cut -d , -f "1,$2" | as_counters)
   [ -z "$counters" ] || echo "$(cut -d ' ' -f 1 /proc/uptime) $counters"
 }
+
+as_counters() { sed 's/,/=/' | tr ',\n' '/,'; }
 
 # header NAME SAMPLE... prints a report, if all samples exist.
 header() {
@@ -54,6 +61,40 @@ header() {
   shift
   for each; do [ -n "$each" ] || return 0; done
   echo "$name: $(cat /proc/sys/kernel/hostname) $*"
+}
+
+has_sleepers() { grep -q '^backend .*\.waiting$' haproxy.cfg; }
+
+# Prints the report about services that may sleep: see ActivityReport.java. The columns are scur and lastsess.
+activity() {
+  has_sleepers || return 0
+  sed -n 's/^backend \(.*\)\.waiting$/^\1,\n^\1.waiting,/p' haproxy.cfg >sleepers
+  header X-Apiarist-Activity "$(($(now) - counts_since))" "$(statistics | grep -f sleepers | cut -d , -f 1,2,5,56 |
+    grep -v -e ',BACKEND,' -e ',t[0-9]*,0,-1$' | cut -d , -f 1,3,4 | as_counters)"
+}
+
+# After a reload, an old process keeps its streams, and the statistics lack them.
+has_old_process() { [ "$(grep -l "^PPid:[[:space:]]*$proxy\$" /proc/[0-9]*/status 2>/dev/null | grep -c .)" -gt 1 ]; }
+
+is_request_waiting() { statistics ';scope=.waiting' | cut -d , -f 2,56 | grep -q '^asleep,[0-2]$'; }
+
+# A signal interrupts `wait`, but not `sleep`.
+pause() {
+  sleep "$1" &
+  wait $!
+}
+
+# Takes five seconds, and reports at once when a request waits for a sleeping service.
+watch_sleepers() {
+  if has_old_process; then counts_since=$(now); fi
+  reported=''
+  for _ in 1 2 3 4 5; do
+    pause 1
+    if [ -z "$reported" ] && is_request_waiting; then
+      reported=yes
+      ask /dev/null "$(activity)" ''
+    fi
+  done
 }
 
 addresses() { timeout 2 getent ahostsv4 "$1" 2>/dev/null | sed -n 's/[[:space:]]*STREAM.*//p'; }
@@ -122,10 +163,9 @@ cp routes.cfg haproxy.cfg
 haproxy -W -db -f "$users" -f haproxy.cfg &
 proxy=$!
 trap leave TERM USR1 # HAProxy's images set USR1 as their stop signal
-turn=0 requests='' responses='' second='' third='' newest=''
+turn=0 requests='' responses='' second='' third='' newest='' counts_since=$(now)
 while kill -0 "$proxy"; do
-  sleep 5 &
-  wait $!
+  if has_sleepers; then watch_sleepers; else pause 5; fi
   watch_routers
   first=$second second=$third third=$newest
   newest=$(sample '# count' 8) # stot
@@ -142,11 +182,12 @@ while kill -0 "$proxy"; do
       responses=$(sample backend 20,44,49 | sed 's|=\([0-9]*\)/\([^,]*\)|=\2/\1|g')
       report=$(header X-Apiarist-Responses "$earlier" "$responses")
       ;;
+    2) report=$(activity) ;;
     *) report= ;;
   esac
   turn=$((turn + 1))
   if pull; then
-    turn=0 requests='' responses='' newest='' # a reload resets the counters
+    turn=0 requests='' responses='' newest='' counts_since=$(now) # a reload resets the counters
     cp routes.cfg haproxy.cfg
     kill -USR2 "$proxy"
   fi

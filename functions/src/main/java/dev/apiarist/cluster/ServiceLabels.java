@@ -22,7 +22,7 @@ public final class ServiceLabels {
 
   private static final String SINGLE =
       """
-      scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter autoscale
+      scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter autoscale sleepAfter
       requests cpu memory warmUp cron runTimeout reschedule protect evacuate kind migration accept
       evacuating surge relieved previousImage promotedFrom resumed runUntil dataPin
       scrapePort scrapeInterval scrapeTimeout scrapeType metricsPath errorAlarm

@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.cluster.port.ContainerInspection;
 import dev.apiarist.cluster.port.RegistryLogin;
 import dev.apiarist.cluster.port.SwarmClient;
@@ -272,6 +273,14 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
     } catch (DependencyException failed) {
       throw edit.reportedFailure(failed);
     }
+  }
+
+  @Override
+  public boolean changeSleep(Service seen, int replicas) {
+    Service now =
+        SwarmReader.readService(
+            change(SpecEdit.service(seen.id().value(), new SleepEdit(seen, replicas))));
+    return now.replicas().orElse(-1) == replicas && Sleep.isMarked(now) == (replicas == 0);
   }
 
   @Override

@@ -80,6 +80,7 @@ final class ReplicaEdit implements SpecEdit.Edit {
   private static void edit(
       Map<String, @Nullable Object> tree, Optional<Surge> surge, int replicas) {
     SurgeEdit.replicated(tree).put("Replicas", replicas);
+    SleepEdit.removeLabel(tree);
     surge
         .map(it -> it.withReplicas(replicas))
         .ifPresentOrElse(it -> SurgeEdit.write(tree, it), () -> SurgeEdit.removeLabel(tree));

@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.change.Relief;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.json.Json;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Hashes what users have specified for their services, in fields of any engine version. */
 final class SpecHashes {
   private static final Set<String> NOTES =
-      Set.of(Surge.LABEL, Relief.Last.LABEL, Service.PREVIOUS_IMAGE);
+      Set.of(Surge.LABEL, Relief.Last.LABEL, Service.PREVIOUS_IMAGE, Sleep.LABEL);
 
   private SpecHashes() {}
 

@@ -3,6 +3,7 @@ package dev.apiarist.http;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
+import dev.apiarist.controller.load.RouterActivity;
 import dev.apiarist.controller.load.RouterRates;
 import dev.apiarist.controller.load.RouterResponses;
 import dev.apiarist.controller.load.RouterThresholds;
@@ -10,6 +11,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.pass.LoadWakes;
 import dev.apiarist.request.InvalidRequestException;
 import dev.apiarist.request.RequestFingerprint;
+import dev.apiarist.routing.ActivityReport;
 import dev.apiarist.routing.RecentRequests;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.routing.ResponseCounters;
@@ -122,6 +124,10 @@ final class ConfigurationEndpoint {
           .header(RecentRequests.HEADER)
           .flatMap(header -> RecentRequests.read(header, routes))
           .ifPresent(recent -> RouterThresholds.check(recent, memory, wakes, clock.instant()));
+      request
+          .header(ActivityReport.HEADER)
+          .flatMap(header -> ActivityReport.read(header, routes, clock.instant()))
+          .ifPresent(report -> RouterActivity.store(report, memory, wakes, clock.instant()));
     } catch (DependencyException failed) {
       // The router needs its routes anyway, and the controller notices a missing report.
     }

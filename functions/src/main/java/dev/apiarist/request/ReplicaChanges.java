@@ -78,6 +78,8 @@ public record ReplicaChanges(
     LABELS,
     /** The label {@code apiarist.scaleMin}. */
     MINIMUM,
+    /** The label {@code apiarist.sleepAfter}, also for the wake. */
+    SLEEP,
     /** An alarm or an alert. It is repeated while its cause lasts. */
     ALARM,
     /** A person or a program, also through a route that replicates a task. */
@@ -94,11 +96,13 @@ public record ReplicaChanges(
     /**
      * Returns the limits that this purpose ignores. No request waits for a whole deployment, which
      * keeps the replicas that it finds. A call does not wait for a long job either, because nothing
-     * would repeat the call. Labels keep requested replicas for their own window.
+     * would repeat the call. Labels keep requested replicas for their own window. Sleep overrides
+     * the other labels.
      */
     private Set<Limit> ignoredLimits() {
       return switch (this) {
         case LABELS -> EnumSet.of(Limit.UPDATE, Limit.LABELS, Limit.MORE_REQUESTED);
+        case SLEEP -> EnumSet.of(Limit.UPDATE, Limit.LABELS, Limit.COOL_DOWN);
         case MINIMUM -> EnumSet.of(Limit.COOL_DOWN);
         case ALARM -> EnumSet.of(Limit.STACK_LOCK, Limit.OLDER_MANAGERS);
         case CALL ->

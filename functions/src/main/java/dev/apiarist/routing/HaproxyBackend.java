@@ -1,11 +1,14 @@
 package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.load.Sleep;
+import dev.apiarist.cluster.load.SleepLabel;
 import dev.apiarist.routing.RouteLabels.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Where the requests of a route go.
@@ -15,6 +18,7 @@ import java.util.Optional;
  * @param speaksPlainHttp1 whether the containers get HTTP/1 without TLS
  * @param text its sections in HAProxy's configuration
  * @param limitsAccess whether it refuses or redirects some requests
+ * @param maySleep whether the text has a {@link WaitingBackend} too
  * @param clientTimeout how long a visitor may be silent; empty for the default
  */
 record HaproxyBackend(
@@ -25,6 +29,7 @@ record HaproxyBackend(
     String text,
     boolean limitsAccess,
     boolean requiresHttps,
+    boolean maySleep,
     Optional<String> clientTimeout) {
   /** {@link HaproxyConfiguration} sets the header, unless a trusted proxy has. */
   private static final String IS_HTTPS = "{ req.hdr(x-forwarded-proto,1) -i https }";
@@ -55,14 +60,16 @@ record HaproxyBackend(
     }
     lines.addAll(limits);
     replacePaths(labels, lines);
-    lines.add(serverTemplate(labels, port));
+    boolean maySleep = SleepLabel.read(labels.service()).isPresent();
+    long tasks = mostTasks(labels.service());
     String text =
         users.map(UserList::text).orElse("")
-            + "backend "
-            + name
-            + "\n  "
-            + String.join("\n  ", lines)
-            + "\n";
+            + section(name, with(lines, serverTemplate(labels, port, servers(tasks), "libc,none")));
+    if (maySleep) {
+      text +=
+          WaitingBackend.text(
+              name, with(lines, serverTemplate(labels, port, WaitingBackend.SERVERS, "none")));
+    }
     // The request of a two-way stream never ends.
     Optional<String> clientTimeout =
         speaksHttp2(labels) ? labels.timeout("timeoutServer") : Optional.empty();
@@ -74,7 +81,16 @@ record HaproxyBackend(
         text,
         !limits.isEmpty(),
         redirects(labels) || labels.isOn("denyHttp"),
+        maySleep,
         clientTimeout);
+  }
+
+  static String section(String name, List<String> lines) {
+    return "backend " + name + "\n  " + String.join("\n  ", lines) + "\n";
+  }
+
+  private static List<String> with(List<String> lines, String last) {
+    return Stream.concat(lines.stream(), Stream.of(last)).toList();
   }
 
   private static List<String> options(RouteLabels labels, String name) {
@@ -122,11 +138,12 @@ record HaproxyBackend(
         || labels.isOn("redirectUnlessHttpsProto");
   }
 
-  private static String serverTemplate(RouteLabels labels, String port) {
-    Service service = labels.service();
+  /** {@code firstAddress} says how HAProxy finds the tasks while it starts. */
+  private static String serverTemplate(
+      RouteLabels labels, String port, long servers, String firstAddress) {
     String line =
-        "server-template t %d tasks.%s:%s resolvers docker init-addr libc,none check inter 1s fall 1 rise 1"
-                .formatted(servers(service.tasks().orElse(0)), service.name(), port)
+        "server-template t %d tasks.%s:%s resolvers docker init-addr %s check inter 1s fall 1 rise 1"
+                .formatted(servers, labels.service().name(), port, firstAddress)
             + labels
                 .option("maxConnections", Format.CONNECTIONS)
                 .map(" maxconn "::concat)
@@ -140,6 +157,11 @@ record HaproxyBackend(
 
   private static boolean speaksHttp2(RouteLabels labels) {
     return labels.option("protocol", Format.PROTOCOL).equals(Optional.of("h2"));
+  }
+
+  /** A sleeping service counts with its former replicas, so that a sleep reloads no router. */
+  private static long mostTasks(Service service) {
+    return Sleep.of(service).map(Sleep::replicas).orElse(service.tasks().orElse(0));
   }
 
   /**

@@ -221,7 +221,9 @@ final class HaproxyConfiguration {
   }
 
   private static String rules(HttpRoute route) {
-    String rule = "  use_backend %s if %s\n".formatted(route.backend().name(), condition(route));
+    String rule =
+        waitingRule(route)
+            + "  use_backend %s if %s\n".formatted(route.backend().name(), condition(route));
     if (!guardsPath(route)) {
       return rule;
     }
@@ -236,8 +238,21 @@ final class HaproxyConfiguration {
     return !route.path().isEmpty() && route.backend().limitsAccess();
   }
 
+  private static String waitingRule(HttpRoute route) {
+    if (!route.backend().maySleep()) {
+      return "";
+    }
+    String name = route.backend().name();
+    String withoutTasks = target(route) + "{ nbsrv(" + name + ") eq 0 } ";
+    return "  use_backend %s%s if %s\n"
+        .formatted(name, WaitingBackend.SUFFIX, condition(route, withoutTasks));
+  }
+
   private static String condition(HttpRoute route) {
-    String target = target(route);
+    return condition(route, target(route));
+  }
+
+  private static String condition(HttpRoute route, String target) {
     String path = route.path().isEmpty() ? "" : target + "{ path " + route.path() + " } || ";
     return path + target + "{ path_beg " + route.prefix() + " }";
   }

@@ -25,8 +25,13 @@ public record ResponseCounters(
    * @param configuration the current one of HAProxy
    */
   public static Optional<ResponseCounters> read(String header, String configuration) {
+    // A request that has waited in vain for a sleeping service is no error of that service.
+    List<String> backends =
+        CounterSamples.backends(configuration, "backend ").stream()
+            .filter(it -> !WaitingBackend.isOne(it))
+            .toList();
     return CounterSamples.read(header)
-        .map(samples -> of(samples, CounterSamples.backends(configuration, "backend ")))
+        .map(samples -> of(samples, backends))
         .filter(it -> !it.responses.isEmpty());
   }
 

@@ -2,9 +2,12 @@ package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.load.SleepLabel;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -61,6 +64,21 @@ public final class RouterConfiguration {
     } catch (IllegalArgumentException refused) {
       return false;
     }
+  }
+
+  /** Returns after how long without a request a service sleeps; empty if it never does. */
+  public static Optional<Duration> sleepAfter(Service service) {
+    Optional<Duration> time = SleepLabel.read(service);
+    return time.isPresent() && hasHaproxyRoute(service) ? time : Optional.empty();
+  }
+
+  /** Says why the label {@code sleepAfter} of a service has no effect. */
+  public static Optional<String> whyNoSleep(Service service) {
+    if (SleepLabel.read(service).isPresent() && !hasHaproxyRoute(service)) {
+      return Optional.of(
+          "needs a route of HAProxy, such as apiarist.port=80 with apiarist.servicePath=/");
+    }
+    return SleepLabel.problem(service);
   }
 
   public static boolean needsTasks(Service service) {

@@ -64,7 +64,7 @@ public final class ServiceRoutes {
    * {@code ambiguous.path}, and {@code web} for a request that it refuses before any route.
    */
   public static String serviceOfBackend(String backend) {
-    return backend.replaceFirst("\\.\\d+$", "");
+    return backend.replaceFirst("(\\.\\d+)?(\\" + WaitingBackend.SUFFIX + ")?$", "");
   }
 
   /** Returns the problems of each service of a swarm, by its name. */

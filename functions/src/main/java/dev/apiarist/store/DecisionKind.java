@@ -32,6 +32,7 @@ public enum DecisionKind {
   SCALE_DOWN,
   SCALE_NODES,
   SCALE_SERVICE,
+  SLEEP,
   SUBSCRIPTION,
   TAKEOVER,
   UPDATE,

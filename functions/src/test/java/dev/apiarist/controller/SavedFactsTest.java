@@ -61,6 +61,9 @@ class SavedFactsTest {
           """
           {
             "ABSENT_WORKER": {"managers": "10.0.0.1 10.0.1.1"},
+            "ASLEEP": {},
+            "NO_WAKE": {"since": "2027-01-04T10:00:00Z"},
+            "ROUTER_ACTIVITY": {"at": "2027-01-04T10:00:00Z", "since": "2027-01-04T09:00:00Z", "lastRequests": {"wiki": "2027-01-04T09:30:00Z"}},
             "EVENTS_CHECKED": {},
             "SCHEDULED_EVENT": {"code": "instance-stop", "notBefore": "2027-01-18T02:00:00Z"},
             "LAST_DESIRED": {"desired": 3},

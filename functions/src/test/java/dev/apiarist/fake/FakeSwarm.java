@@ -18,6 +18,7 @@ import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.cluster.port.ContainerInspection;
 import dev.apiarist.cluster.port.ManagerEngine;
 import dev.apiarist.cluster.port.RegistryLogin;
@@ -448,6 +449,21 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   }
 
   @Override
+  public boolean changeSleep(Service seen, int replicas) {
+    failIfRequested();
+    if (service(seen.id()).version() == seen.version()) {
+      Map<String, String> labels = new LinkedHashMap<>(seen.labels());
+      labels.remove(Sleep.LABEL);
+      if (replicas == 0) {
+        labels.put(Sleep.LABEL, Sleep.beginning(seen).labelValue());
+      }
+      edit(seen.id(), it -> it.replicas(OptionalInt.of(replicas)).labels(labels));
+    }
+    Service now = service(seen.id());
+    return now.replicas().orElse(-1) == replicas && Sleep.isMarked(now) == (replicas == 0);
+  }
+
+  @Override
   public boolean changeDataPin(Service seen, DataPin pin) {
     failIfRequested();
     if (service(seen.id()).version() == seen.version()) {
@@ -481,6 +497,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   private void endSurge(Service service, OptionalInt replicas) {
     Map<String, String> labels = new LinkedHashMap<>(service.labels());
     labels.remove(Surge.LABEL);
+    labels.remove(Sleep.LABEL);
     edit(service.id(), it -> it.replicas(replicas).surge(Optional.empty()).labels(labels));
   }
 

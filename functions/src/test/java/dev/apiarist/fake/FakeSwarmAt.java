@@ -135,6 +135,11 @@ record FakeSwarmAt(FakeSwarm swarm, List<String> addresses) implements SwarmClie
   }
 
   @Override
+  public boolean changeSleep(Service seen, int replicas) {
+    return connected().changeSleep(seen, replicas);
+  }
+
+  @Override
   public boolean changeDataPin(Service seen, DataPin pin) {
     return connected().changeDataPin(seen, pin);
   }

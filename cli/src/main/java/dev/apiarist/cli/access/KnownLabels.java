@@ -26,6 +26,7 @@ public final class KnownLabels {
           0.4 autoscale cron warmUp
           0.5 errorAlarm kind migration resumed runTimeout runUntil
           0.6 accept dataPin protocol redirectStatus repeatRequests reuseConnections
+          0.7 sleepAfter
           """);
 
   /** For a swarm without Apiarist, where no label costs a route. */

@@ -53,12 +53,15 @@ public record ServiceWrites(
     END_OF_SURGE,
     END_OF_OVERDUE_SURGE,
     DATA_PIN,
+    SLEEP,
+    /** Removes the mark from a service that somebody else has woken. */
+    END_OF_SLEEP,
     CONSTRAINT_CLEANUP;
 
     /** A write that a deployment may need, or that has a deadline, must not wait for the lock. */
     private Set<Cause> waitsFor() {
       return switch (this) {
-        case RELIEF, REBALANCING -> EnumSet.allOf(Cause.class);
+        case RELIEF, REBALANCING, SLEEP, END_OF_SLEEP -> EnumSet.allOf(Cause.class);
         case REPEATED_SCALE_DOWN ->
             EnumSet.of(Cause.UPDATE, Cause.SURGE, Cause.DEPLOYMENT, Cause.FINISHING_TASK);
         case LONGER_SURGE, END_OF_SURGE ->

@@ -113,9 +113,16 @@ public final class ScalingLabels {
     return sources.stream().map(ServiceLabels::withoutNumber).anyMatch(source::equals);
   }
 
-  /** Whether it may go to zero replicas, because something can start it again. */
+  /**
+   * Whether it may go to zero replicas, because something can start it again. A service that may
+   * sleep keeps its last replica for requests.
+   */
   public boolean scalesToZero() {
-    return startsFromZero() && !losesDataAtZero(service);
+    return startsFromZero() && !losesDataAtZero(service) && !maySleep();
+  }
+
+  private boolean maySleep() {
+    return SleepLabel.read(service).isPresent();
   }
 
   /** Whether its labels allow zero replicas, and can ask for more without a task. */
@@ -247,7 +254,11 @@ public final class ScalingLabels {
       report(source, "needs a scaleMin of at most scaleMax");
     } else {
       scales = service.replicas().isPresent() && max.get() > 0 && whyHeld(service).isEmpty();
-      if (scales && min.get() == 0 && !scalesToZero() && !losesDataAtZero(service)) {
+      if (scales
+          && min.get() == 0
+          && !startsFromZero()
+          && !losesDataAtZero(service)
+          && !maySleep()) {
         report("scaleMin", "counts as 1: only a queue, metric or schedule starts a service again");
       }
     }

@@ -12,6 +12,7 @@ import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
+import dev.apiarist.cluster.load.Sleep;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,7 @@ public interface SwarmClient {
   boolean renewRegistryLogin(Service seen, RegistryLogin login);
 
   /**
-   * Changes only the replicas of a service.
+   * Changes only the replicas of a service. That ends its {@link Sleep}.
    *
    * <p>The registry credentials of its image are kept. Without a conflict this takes one read and
    * one update.
@@ -152,6 +153,15 @@ public interface SwarmClient {
    *     SWARM_UNREACHABLE} when an update was sent but its result is unknown
    */
   Service changeReplicas(String nameOrId, ReplicaChoice choice);
+
+  /**
+   * Begins the {@link Sleep} of a service, or ends it, with one update. Does nothing if the service
+   * has changed since it was seen.
+   *
+   * @param replicas 0 to begin it
+   * @return whether the service has these replicas now, and is marked only while it sleeps
+   */
+  boolean changeSleep(Service seen, int replicas);
 
   /** Returns the networks that services can use, except the ingress network. */
   List<Network> networks();

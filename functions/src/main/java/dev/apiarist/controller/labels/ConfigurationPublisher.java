@@ -4,6 +4,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.controller.load.MemoryEffect;
 import dev.apiarist.controller.load.ServiceLoads;
+import dev.apiarist.controller.load.ServiceSleeper;
 import dev.apiarist.controller.load.UseDemand;
 import dev.apiarist.json.Json;
 import dev.apiarist.monitoring.PrometheusFiles;
@@ -126,6 +127,8 @@ public final class ConfigurationPublisher {
       IneffectiveLabels.of(service, labels)
           .forEach(why -> into(refused).accept(service.name(), why));
       MemoryEffect.problem(service, labels, state.memory())
+          .ifPresent(why -> into(refused).accept(service.name(), why));
+      ServiceSleeper.problem(service, state.memory())
           .ifPresent(why -> into(refused).accept(service.name(), why));
       ServiceLoads.problems(service, clients.loadSources())
           .forEach(why -> into(refused).accept(service.name(), why));

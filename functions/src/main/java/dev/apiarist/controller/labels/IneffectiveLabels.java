@@ -7,7 +7,9 @@ import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.load.CronLabel;
 import dev.apiarist.cluster.load.LoadTarget;
 import dev.apiarist.cluster.load.ScalingLabels;
+import dev.apiarist.cluster.load.SleepLabel;
 import dev.apiarist.controller.load.ErrorAlarm;
+import dev.apiarist.routing.RouterConfiguration;
 import dev.apiarist.settings.KeySuggestion;
 import dev.apiarist.settings.Quantities;
 import java.util.List;
@@ -32,7 +34,7 @@ public final class IneffectiveLabels {
 
   private static final Pattern SCALING =
       Pattern.compile(
-          "(apiarist|com\\.df)\\.(scale.+|autoscale|cpu|memory|warmUp|queue.*|metric([A-Z.].+)?|requests|schedule.*|cron|runTimeout)");
+          "(apiarist|com\\.df)\\.(scale.+|autoscale|cpu|memory|warmUp|queue.*|metric([A-Z.].+)?|requests|schedule.*|cron|runTimeout|sleepAfter)");
 
   private static final Set<String> SWITCHES =
       Set.of("evacuate", "reschedule", "notify", "alertPersistent", "migration");
@@ -132,6 +134,9 @@ public final class IneffectiveLabels {
     }
     if (name.equals(ErrorAlarm.LABEL)) {
       return ErrorAlarm.problem(service, value);
+    }
+    if (name.equals(SleepLabel.NAME)) {
+      return RouterConfiguration.whyNoSleep(service);
     }
     if (name.equals("kind")) {
       return expected(Workload.Kind.read(value).isPresent(), "server, worker or job", value);

@@ -19,7 +19,7 @@ record RouterReports<T>(Kind<T> kind, Function<T, Instant> time, ControllerMemor
   static final Duration MAX_AGE = Duration.ofMinutes(2);
 
   // These two limit the writes that a router's token can cause.
-  private static final Duration MIN_INTERVAL = Duration.ofSeconds(15);
+  static final Duration MIN_INTERVAL = Duration.ofSeconds(15);
   static final int MAX_ROUTERS = 1000;
 
   /**
@@ -28,19 +28,29 @@ record RouterReports<T>(Kind<T> kind, Function<T, Instant> time, ControllerMemor
    * @param next builds the report from the router's last one
    */
   void storeIfDue(String router, Function<Optional<T>, T> next) {
+    var _ = storeIfDue(router, MIN_INTERVAL, next);
+  }
+
+  /** Takes another time between two writes, and returns whether the report was stored. */
+  boolean storeIfDue(String router, Duration interval, Function<Optional<T>, T> next) {
     Optional<T> last = memory.fetch(kind, router);
     T report = next.apply(last);
     if (last.isEmpty()) {
-      addIfThereIsRoom(router, report);
-    } else if (!time.apply(report).isBefore(time.apply(last.get()).plus(MIN_INTERVAL))) {
+      return addIfThereIsRoom(router, report);
+    }
+    boolean isDue = !time.apply(report).isBefore(time.apply(last.get()).plus(interval));
+    if (isDue) {
       memory.renew(kind, router, report);
     }
+    return isDue;
   }
 
-  private void addIfThereIsRoom(String router, T report) {
-    if (memory.subjects(kind).size() < MAX_ROUTERS) {
+  private boolean addIfThereIsRoom(String router, T report) {
+    boolean hasRoom = memory.subjects(kind).size() < MAX_ROUTERS;
+    if (hasRoom) {
       memory.put(kind, router, report);
     }
+    return hasRoom;
   }
 
   /**

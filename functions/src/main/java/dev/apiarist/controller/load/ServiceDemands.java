@@ -21,6 +21,13 @@ record ServiceDemands(ClusterClients clients, ClusterState state, ServiceLoads l
     return of(service, labels, labels.cpuTarget().stream().toList());
   }
 
+  /** Leaves out CPU, memory and requests, which sleep overrides. */
+  List<ReplicaDemand> withoutTraffic(Service service, ScalingLabels labels) {
+    List<ReplicaDemand> demands = new ArrayList<>(loads.withoutRequests(service));
+    labels.schedules().forEach(scheduled -> demands.add(demand(scheduled)));
+    return demands;
+  }
+
   /**
    * Whether its tasks lack CPU or memory. Workers of a queue never count: they may take all that
    * they get.

@@ -81,9 +81,19 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
    * because the same tasks work them all off.
    */
   public List<ReplicaDemand> of(Service service) {
+    return of(service, LoadTarget.labelsOf(service));
+  }
+
+  List<ReplicaDemand> withoutRequests(Service service) {
+    return of(
+        service,
+        LoadTarget.labelsOf(service).stream().filter(it -> !it.equals("requests")).toList());
+  }
+
+  private List<ReplicaDemand> of(Service service, List<String> labels) {
     List<ReplicaDemand> demands = new ArrayList<>();
     Map<String, ReplicaDemand> queues = new LinkedHashMap<>();
-    for (String label : LoadTarget.labelsOf(service)) {
+    for (String label : labels) {
       target(
           service,
           label,

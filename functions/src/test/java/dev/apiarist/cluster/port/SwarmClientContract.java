@@ -16,6 +16,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
 import java.time.Instant;
@@ -264,6 +265,32 @@ public abstract class SwarmClientContract {
       assertThat(after.updateStatus()).isEqualTo(Service.UpdateStatus.COMPLETED);
       swarm().changeReplicas(id.value(), now -> OptionalInt.of(0));
       assertThat(swarm().service("scaled").replicas()).hasValue(0);
+    }
+
+    @Test
+    void sleepAndWakeWithOneUpdateEach() {
+      createService("sleeper", 2, Map.of("kept", "yes"), List.of("node.id==x"));
+      Service awake = swarm().service("sleeper");
+
+      assertThat(swarm().changeSleep(awake, 0)).isTrue();
+      Service asleep = swarm().service("sleeper");
+      assertThat(Sleep.of(asleep).orElseThrow().replicas()).isEqualTo(2);
+      assertThat(Sleep.of(asleep).orElseThrow().precedesDeployment(asleep)).isFalse();
+
+      assertThat(swarm().changeSleep(awake, 3)).as("after another change").isFalse();
+      assertThat(swarm().changeSleep(asleep, 3)).isTrue();
+      assertThat(swarm().service("sleeper").replicas()).hasValue(3);
+      assertThat(swarm().service("sleeper").labels()).isEqualTo(awake.labels());
+    }
+
+    @Test
+    void wakeWhenTheyAreScaled() {
+      createService("called", 1, Map.of("kept", "yes"), List.of("node.id==x"));
+      assertThat(swarm().changeSleep(swarm().service("called"), 0)).isTrue();
+
+      swarm().changeReplicas("called", _ -> OptionalInt.of(1));
+
+      assertThat(Sleep.isMarked(swarm().service("called"))).isFalse();
     }
 
     @Test

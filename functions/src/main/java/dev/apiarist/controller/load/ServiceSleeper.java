@@ -1,0 +1,226 @@
+package dev.apiarist.controller.load;
+
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.ServiceWrites.Write;
+import dev.apiarist.cluster.load.ScalingLabels;
+import dev.apiarist.cluster.load.Sleep;
+import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.Guard;
+import dev.apiarist.replicas.ReplicaDemand;
+import dev.apiarist.request.ReplicaChanges;
+import dev.apiarist.request.ReplicaChanges.Purpose;
+import dev.apiarist.request.ReplicaChanges.Refusal;
+import dev.apiarist.request.ScalingPolicy;
+import dev.apiarist.request.ScalingRecord;
+import dev.apiarist.routing.RouterConfiguration;
+import dev.apiarist.settings.Quantities;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.ControllerMemory.Kind;
+import dev.apiarist.store.Decision.Outcome;
+import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Subject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Takes a service with {@code apiarist.sleepAfter} to zero replicas when it gets no requests, and
+ * wakes it again. A swarm without that label costs no call.
+ */
+public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaults rules) {
+  /** By service ID: since when a request could have failed to wake it. */
+  private static final Kind<Instant> NO_WAKE =
+      Kind.since("NO_WAKE", Duration.ofDays(1)).in("rules");
+
+  /** A new or restarted router needs some time for its first report. */
+  private static final Duration TIME_TO_REPORT = Duration.ofMinutes(2);
+
+  private static final String NO_ROUTER = "not every router can wake it";
+
+  /** Says why the routers keep a service awake, and what to do. */
+  public static Optional<String> problem(Service service, ControllerMemory memory) {
+    if (RouterConfiguration.sleepAfter(service).isEmpty() || !lacksRouters(service, memory)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "it stays awake, because "
+            + NO_ROUTER
+            + ": deploy or update HAProxy with ./apiarist router");
+  }
+
+  private static boolean lacksRouters(Service service, ControllerMemory memory) {
+    String id = service.id().value();
+    return memory.has(NO_WAKE, id) && memory.hasLasted(TIME_TO_REPORT, NO_WAKE, id);
+  }
+
+  /** Wakes the services that have a request, or have been changed. It runs in every pass. */
+  public void wake(ClusterState state, Guard guard) {
+    List<Service> marked = state.services().stream().filter(Sleep::isMarked).toList();
+    if (marked.isEmpty()) {
+      return;
+    }
+    SwarmActivity activity = SwarmActivity.read(state, clients.now());
+    for (Service service : marked) {
+      guard.run(Subject.of(service), () -> wakeIfCalled(state, service, activity));
+    }
+  }
+
+  /** Lets idle services fall asleep, and wakes those with other work. It runs once a minute. */
+  public void review(ClusterState state, Guard guard) {
+    List<Service> sleepers =
+        state.services().stream()
+            .filter(it -> RouterConfiguration.sleepAfter(it).isPresent())
+            .toList();
+    if (sleepers.isEmpty()) {
+      return;
+    }
+    SwarmActivity activity = SwarmActivity.read(state, clients.now());
+    for (Service service : sleepers) {
+      guard.run(Subject.of(service), () -> review(state, service, activity));
+    }
+  }
+
+  private void wakeIfCalled(ClusterState state, Service service, SwarmActivity activity) {
+    if (Sleep.of(service).isEmpty()) {
+      removeOutdatedMark(state, service);
+      return;
+    }
+    Optional<String> cause = whyWake(service, activity);
+    if (cause.isPresent()) {
+      wake(state, service, cause.get());
+    } else {
+      state.memory().put(RouterActivity.ASLEEP, service.name(), true);
+    }
+  }
+
+  private static Optional<String> whyWake(Service service, SwarmActivity activity) {
+    Optional<Duration> sleepAfter = RouterConfiguration.sleepAfter(service);
+    if (sleepAfter.isEmpty()) {
+      return Optional.of("its labels no longer let it sleep");
+    }
+    if (Sleep.of(service).orElseThrow().precedesDeployment(service)) {
+      return Optional.of("it has been deployed");
+    }
+    if (activity.hasRequestWithin(sleepAfter.get(), service)) {
+      return Optional.of("it has a request");
+    }
+    return Optional.empty();
+  }
+
+  /** Somebody has given it replicas. With the mark, a later stop by its user would be a sleep. */
+  private void removeOutdatedMark(ClusterState state, Service service) {
+    state.memory().forget(RouterActivity.ASLEEP, service.name());
+    int replicas = service.replicas().orElse(0);
+    if (replicas > 0 && state.writes().allow(service, Write.END_OF_SLEEP)) {
+      write(state, service, replicas, "it is awake: somebody has given it replicas");
+    }
+  }
+
+  private void review(ClusterState state, Service service, SwarmActivity activity) {
+    if (activity.canWake(service)) {
+      state.memory().forget(NO_WAKE, service.id().value());
+    } else {
+      state.memory().since(NO_WAKE, service.id().value(), clients.now());
+    }
+    if (Sleep.of(service).isEmpty()) {
+      sleepIfIdle(state, service, activity);
+    } else if (lacksRouters(service, state.memory())) {
+      wake(state, service, NO_ROUTER);
+    } else {
+      work(state, service).stream()
+          .filter(it -> it.tasks() > 0)
+          .findFirst()
+          .ifPresent(it -> wake(state, service, it.reason()));
+    }
+  }
+
+  private void sleepIfIdle(ClusterState state, Service service, SwarmActivity activity) {
+    Duration sleepAfter = RouterConfiguration.sleepAfter(service).orElseThrow();
+    boolean sleeps =
+        activity.isIdleFor(sleepAfter, service)
+            && hasRunFor(sleepAfter, service, state.tasksOf(service))
+            && state.gate().whyWait(pools(state, service), Duration.ZERO).isEmpty()
+            && state.writes().allow(service, Write.SLEEP)
+            && whyNot(state, service, 0).isEmpty()
+            && work(state, service).stream().allMatch(it -> it.isKnown() && it.tasks() == 0);
+    if (sleeps) {
+      // First, because the webhook must know it when the next request waits.
+      state.memory().put(RouterActivity.ASLEEP, service.name(), true);
+      // Its window would bring these replicas back after the wake.
+      state.memory().forget(ScalingRecord.SCALING, service.id().value());
+      String idle = Quantities.DURATION.write(sleepAfter);
+      write(state, service, 0, "it falls asleep: it has had no request for " + idle);
+    }
+  }
+
+  /**
+   * Whether all its tasks have run for this time since its last deployment. So a service that
+   * cannot start stays awake, and raises the usual alarm.
+   */
+  private boolean hasRunFor(Duration time, Service service, List<Task> tasks) {
+    Instant latest = clients.now().minus(time);
+    long settled =
+        tasks.stream()
+            .filter(it -> it.isDesired() && it.isRunning())
+            .filter(it -> it.statusUpdatedAt().filter(latest::isBefore).isEmpty())
+            .count();
+    return settled > 0
+        && settled == service.replicas().orElse(0)
+        && service.deployedAt().filter(latest::isBefore).isEmpty();
+  }
+
+  /** Returns the groups whose windows count: those of its tasks' nodes. */
+  private static List<String> pools(ClusterState state, Service service) {
+    return state.tasksOf(service).stream()
+        .flatMap(it -> it.node().flatMap(state::node).stream())
+        .map(it -> it.nodeLabels().getOrDefault(LabelKeys.GROUP, ""))
+        .toList();
+  }
+
+  /** Returns what its schedules, queues and metrics ask for. */
+  private List<ReplicaDemand> work(ClusterState state, Service service) {
+    ScalingLabels labels = rules.labelsOf(service);
+    if (!labels.scales()) {
+      return List.of();
+    }
+    ServiceLoads loads =
+        ServiceLoads.read(clients.loadSources(), state, List.of(service), clients.now());
+    return new ServiceDemands(clients, state, loads).withoutTraffic(service, labels);
+  }
+
+  private void wake(ClusterState state, Service service, String cause) {
+    int wanted = Sleep.of(service).orElseThrow().replicasAtWake(rules.labelsOf(service));
+    Optional<Refusal> refusal = whyNot(state, service, wanted);
+    int replicas = refusal.map(Refusal::allowed).orElse(wanted);
+    if (replicas > 0) {
+      write(state, service, replicas, "it wakes: " + cause);
+    } else {
+      String why = "it does not wake: " + refusal.map(Refusal::why).orElse("scaleMax is 0");
+      clients
+          .journalWriter(DecisionKind.SLEEP)
+          .recordOnce(Subject.of(service), Outcome.WAITING, why, Map.of(), Duration.ofHours(1));
+    }
+    state.memory().forget(RouterActivity.ASLEEP, service.name());
+  }
+
+  private Optional<Refusal> whyNot(ClusterState state, Service service, int replicas) {
+    return ReplicaChanges.inPass(clients, state, rules).whyNot(service, replicas, Purpose.SLEEP);
+  }
+
+  /** If somebody else has changed the service meanwhile, the next pass decides again. */
+  private void write(ClusterState state, Service service, int to, String what) {
+    if (state.swarm().changeSleep(service, to)) {
+      Map<String, ?> inputs = Map.of("from", service.replicas().orElse(0), "to", to);
+      clients
+          .journalWriter(DecisionKind.SLEEP)
+          .record(Subject.of(service), Outcome.DONE, what, inputs);
+    }
+    state.inProgress().put(service.name(), what);
+    state.refresh(service);
+  }
+}

@@ -1,0 +1,56 @@
+package dev.apiarist.routing;
+
+import java.util.List;
+
+/**
+ * The second backend of a service that may sleep. It gets the requests while the first has no task.
+ * Its backup server refuses every connection, and HAProxy waits a second before each retry. A retry
+ * takes a task as soon as one passes its check. So a wake needs no reload.
+ */
+final class WaitingBackend {
+  /** Ends its name. stacks/ingress/entrypoint.sh knows this, and the name of the backup server. */
+  static final String SUFFIX = ".waiting";
+
+  /** Enough for the first requests. Later ones go to the first backend. */
+  static final int SERVERS = 4;
+
+  private static final int SECONDS = 25;
+  private static final int MOST_REQUESTS = 250;
+
+  private static final String PAGE =
+      "<!DOCTYPE html><meta charset=utf-8><meta http-equiv=refresh content=5><title>Starting</title>"
+          + "<p>This service is starting. The page reloads itself.";
+
+  /**
+   * Only a refused connection is repeated, so no task gets a request twice. With {@code MAXCONN},
+   * half of the router's connections stay free for other services.
+   */
+  private static final String WAIT =
+      """
+        retries %d
+        retry-on conn-failure
+        option abortonclose
+        http-error status 503 content-type text/html string "%s" hdr Retry-After 5 hdr Cache-Control no-store
+        http-request deny deny_status 503 if { be_conn gt %d }
+        .if "${MAXCONN-0}"
+        http-request deny deny_status 503 if { be_conn gt 1 } { fe_conn,mul(2) gt "${MAXCONN-0}" }
+        .endif
+        server asleep 127.0.0.1:1 backup
+      """
+          .formatted(SECONDS, PAGE, MOST_REQUESTS);
+
+  private WaitingBackend() {}
+
+  /**
+   * Returns its section.
+   *
+   * @param lines the rules of the first backend, and the servers for its tasks
+   */
+  static String text(String backend, List<String> lines) {
+    return HaproxyBackend.section(backend + SUFFIX, lines) + WAIT;
+  }
+
+  static boolean isOne(String backend) {
+    return backend.endsWith(SUFFIX);
+  }
+}
