@@ -2,6 +2,7 @@ package dev.apiarist.cli.stack.engine;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.load.Sleep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,7 +61,8 @@ public record Changes(Set<String> paths) {
 
   /** Whether nothing but the number of tasks differs. */
   public boolean isOnlyScaling() {
-    return Set.of("Mode.Replicated.Replicas", "Labels." + Surge.LABEL).containsAll(paths);
+    return Set.of("Mode.Replicated.Replicas", "Labels." + Surge.LABEL, "Labels." + Sleep.LABEL)
+        .containsAll(paths);
   }
 
   public boolean isOnlyLabels() {

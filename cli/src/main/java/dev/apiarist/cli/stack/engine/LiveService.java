@@ -7,6 +7,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.cluster.change.LocalData;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.json.Json;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.snapshot.SwarmReader;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -130,6 +132,11 @@ public final class LiveService {
 
   public String updateMessage() {
     return Json.textAt(json, "its update has stopped", "UpdateStatus", "Message");
+  }
+
+  /** Returns its replicas, or those before its sleep. */
+  public OptionalInt replicasWhenAwake() {
+    return Sleep.of(service).map(it -> OptionalInt.of(it.replicas())).orElseGet(service::replicas);
   }
 
   /** Returns how many tasks must run or complete. */

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate.HostPort;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.MountReader;
 import dev.apiarist.snapshot.SwarmReader;
@@ -159,6 +160,17 @@ public final class Spec {
   /** Has no effect in a mode without replicas. */
   public Spec withReplicas(int replicas) {
     return edit(it -> Json.objectAt(it, "Mode", "Replicated").put("Replicas", replicas));
+  }
+
+  /** Returns it as it was before its {@link Sleep}. Without replicas, it would be switched off. */
+  public Spec awake() {
+    if (!Sleep.isMarked(service())) {
+      return this;
+    }
+    return Sleep.of(service())
+        .map(it -> withReplicas(it.replicas()))
+        .orElse(this)
+        .edit(it -> Json.objectAt(it, "Labels").remove(Sleep.LABEL));
   }
 
   public Spec withImage(Image image) {

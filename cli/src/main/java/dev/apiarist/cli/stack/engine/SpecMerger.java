@@ -4,10 +4,12 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.load.ScalingLabels;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.json.Json;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param scaling knows the keys of the labels with the bounds
  */
 public record SpecMerger(ServiceDefaults scaling) {
-  /** Returns the specification to write. The service is empty if it is new. */
+  /** Returns the specification to write, which ends a sleep. The service is empty if it is new. */
   public Spec next(Spec wanted, Optional<LiveService> live) {
     Spec checked = live.map(it -> keepHealthCheckOff(wanted, it.spec())).orElse(wanted);
-    Spec next = scaled(checked, live.map(LiveService::service)).edit(SpecMerger::addJobDefaults);
+    Spec next =
+        scaled(checked.awake(), live.map(LiveService::service)).edit(SpecMerger::addJobDefaults);
     return live.map(it -> keepEquivalents(next, it.spec())).orElse(next);
   }
 
@@ -109,7 +112,7 @@ public record SpecMerger(ServiceDefaults scaling) {
     if (written == 0 && min > 0) {
       return new Replicas(0, "The stack file switches the service off");
     }
-    int now = present.map(it -> it.replicas().orElse(written)).orElse(written);
+    int now = present.map(it -> presentReplicas(it, labels).orElse(written)).orElse(written);
     String advice = "To keep them, set the label apiarist.scaleMax to %d or more".formatted(now);
     if (labels.min().isEmpty() && labels.max().isEmpty()) {
       return new Replicas(written, advice);
@@ -118,6 +121,13 @@ public record SpecMerger(ServiceDefaults scaling) {
     int kept = now == 0 && labels.min().isEmpty() ? written : now;
     return new Replicas(
         Math.min(Math.max(kept, min), labels.max().orElse(Integer.MAX_VALUE)), advice);
+  }
+
+  /** A sleeping service counts with the replicas of its wake. */
+  private static OptionalInt presentReplicas(Service service, ScalingLabels labels) {
+    return Sleep.of(service)
+        .map(it -> OptionalInt.of(it.replicasAtWake(labels)))
+        .orElseGet(service::replicas);
   }
 
   private static void addJobDefaults(Map<String, @Nullable Object> spec) {

@@ -151,7 +151,7 @@ public final class RollbackPlanner {
     }
     Spec spec =
         withItsData(saved.spec(), sharers.isEmpty() ? removed.get() : sharers.getFirst())
-            .withReplicas(removed.get().service().replicas().orElse(1));
+            .withReplicas(removed.get().replicasWhenAwake().orElse(1));
     situation
         .volumes()
         .risk(spec, removed.get(), true)
@@ -207,7 +207,7 @@ public final class RollbackPlanner {
       return deployed
           .before()
           .find(live.name())
-          .map(it -> it.service().replicas())
+          .map(LiveService::replicasWhenAwake)
           .orElse(own)
           .orElse(1);
     }
@@ -218,7 +218,7 @@ public final class RollbackPlanner {
                 .filter(it -> it.number() > target.number() || !target.hasSucceeded())
                 .flatMap(it -> it.find(live.name()).stream())
                 .anyMatch(it -> !it.spec().service().replicas().equals(own));
-    return (isReleased ? own : live.service().replicas()).orElse(1);
+    return (isReleased ? own : live.replicasWhenAwake()).orElse(1);
   }
 
   /** A service that works is not stopped for an image that its node may be unable to pull. */

@@ -13,6 +13,7 @@ import dev.apiarist.cli.stack.watch.Progress;
 import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
+import dev.apiarist.cluster.load.Sleep;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -87,14 +88,22 @@ record ServicePlanner(
         new SpecChecks(situation)
             .refusalOfWrite(next)
             .or(() -> situation.volumes().risk(next, live, restarts)));
-    String verb = restarts ? "will restart: " : "will change: ";
     Change change = changes.affectsTasks() ? Change.UPDATE : Change.START;
     return new Step.Write(
         spec,
         wanted.login(),
         isForced,
         expect(wanted, kind, change, !keepsOldFault(wanted, live)),
-        (isRollback ? "will be restored: " : verb) + live.spec().describeChangesTo(next));
+        describeUpdate(live, next, restarts));
+  }
+
+  private String describeUpdate(LiveService live, Spec next, boolean restarts) {
+    boolean wakes = Sleep.of(live.service()).isPresent() && next.service().replicas().orElse(0) > 0;
+    if (wakes && live.spec().changesTo(next).isOnlyScaling()) {
+      return "is unchanged, and will wake";
+    }
+    String verb = restarts ? "will restart: " : "will change: ";
+    return (isRollback ? "will be restored: " : verb) + live.spec().describeChangesTo(next);
   }
 
   private boolean keepsOldFault(WantedService wanted, LiveService live) {

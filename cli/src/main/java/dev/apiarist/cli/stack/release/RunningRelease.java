@@ -132,7 +132,7 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
 
   private Release.Entry entry(LiveService live) {
     return new Release.Entry(
-        live.spec(),
+        live.spec().awake(),
         Optional.of(kind(live)).filter(_ -> works(live)),
         saved(live).map(Release.Entry::dependsOn).orElse(Set.of()),
         !works(live));
