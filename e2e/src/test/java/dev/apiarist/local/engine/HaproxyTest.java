@@ -14,6 +14,7 @@ import dev.apiarist.program.Command;
 import dev.apiarist.program.Polling;
 import dev.apiarist.program.ProgramException;
 import dev.apiarist.request.RequestFingerprint;
+import dev.apiarist.routing.ActivityReport;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.routing.ResponseCounters;
 import dev.apiarist.routing.RouterConfiguration;
@@ -42,19 +43,23 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the entry point of {@code stacks/ingress} with this machine's HAProxy. */
@@ -81,6 +86,7 @@ class HaproxyTest {
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final List<RequestCounters> requests = new CopyOnWriteArrayList<>();
   private final List<ResponseCounters> responses = new CopyOnWriteArrayList<>();
+  private final List<ActivityReport> activity = new CopyOnWriteArrayList<>();
   private final List<String> recent = new CopyOnWriteArrayList<>();
   private final List<HttpServer> servers = new ArrayList<>();
   private final List<Service> services = new ArrayList<>();
@@ -751,6 +757,96 @@ class HaproxyTest {
   }
 
   /** Starts a service that answers with its name and the path that it gets. */
+  @Nested
+  class ForAServiceThatMaySleep {
+    private final int taskPort = EngineFixture.freePort();
+
+    private void addSleeper(Map<String, String> more) {
+      Map<String, String> labels = new HashMap<>(more);
+      labels.putAll(Map.of("apiarist.servicePath", "/wiki", "apiarist.sleepAfter", "5m"));
+      route("wiki", labels, taskPort);
+      assertThat(Polling.until(LIMIT, () -> !activity.isEmpty())).isTrue();
+    }
+
+    private void startTask(HttpHandler handler) throws IOException {
+      serve(new InetSocketAddress(InetAddress.getLoopbackAddress(), taskPort), handler);
+    }
+
+    private CompletableFuture<HttpResponse<String>> ask(String path) {
+      URI address = URI.create("http://127.0.0.1:" + port + path);
+      return client.sendAsync(
+          HttpRequest.newBuilder(address).version(HttpClient.Version.HTTP_1_1).build(),
+          HttpResponse.BodyHandlers.ofString());
+    }
+
+    private ActivityReport nextReport() {
+      int before = activity.size();
+      assertThat(Polling.until(LIMIT, () -> activity.size() > before)).isTrue();
+      return activity.getLast();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"roundrobin, HTTP_1_1", "source, HTTP_2"})
+    @Tag(SHORT_PAUSES)
+    void holdsOnlyARequestThatPassesItsRules(String balance, HttpClient.Version protocol)
+        throws IOException {
+      version = protocol;
+      addSleeper(
+          Map.of(
+              "apiarist.users", "ann:secret",
+              "apiarist.balance", balance,
+              "apiarist.sessionType", "sticky-server"));
+      assertThat(curl(port, "/wiki")).endsWith("401");
+      assertThat(nextReport().lastRequests()).containsEntry("wiki", Instant.EPOCH);
+
+      var answer = CompletableFuture.supplyAsync(() -> curl(port, "/wiki", "-u", "ann:secret"));
+      assertThat(
+              Polling.until(
+                  LIMIT, () -> !activity.getLast().lastRequests().containsValue(Instant.EPOCH)))
+          .isTrue();
+      startTask(exchange -> answer(exchange, "wiki"));
+
+      assertThat(answer.join()).isEqualTo("wiki /wiki200");
+    }
+
+    @Test
+    @Tag(SHORT_PAUSES)
+    void keepsConnectionsFreeForOtherServices() {
+      addSleeper(Map.of());
+
+      var answers = Stream.generate(() -> ask("/wiki")).limit(70).toList();
+      HttpResponse<?> first =
+          (HttpResponse<?>)
+              CompletableFuture.anyOf(answers.toArray(CompletableFuture<?>[]::new)).join();
+
+      assertThat(first.statusCode()).isEqualTo(503);
+      assertThat(first.headers().firstValue("Retry-After")).hasValue("5");
+      assertThat(get("/hello/v1")).isEqualTo("hello1 /hello/v1");
+      assertThat(answers).as("those that still wait").anyMatch(it -> !it.isDone());
+    }
+
+    @Test
+    @Tag(SHORT_PAUSES)
+    void isNotIdleWhileAnOldProcessHasAStream() throws IOException {
+      CompletableFuture<HttpExchange> stream = new CompletableFuture<>();
+      startTask(stream::complete);
+      addSleeper(Map.of());
+      var _ = ask("/wiki");
+      stream.join();
+
+      service("hello3", Map.of("com.df.servicePath", "/hello/v3"));
+      await("/hello/v3", "hello3 /hello/v3");
+      Instant afterReload = Instant.now().plusSeconds(2);
+      nextReport();
+
+      assertThat(nextReport().since()).isAfter(afterReload);
+      send(stream.join(), 200, "");
+      nextReport();
+      Instant afterStream = Instant.now();
+      assertThat(nextReport().since()).isBefore(afterStream.plusSeconds(2));
+    }
+  }
+
   private void service(String name, Map<String, String> labels) throws IOException {
     route(name, labels, serve(exchange -> answer(exchange, name)));
   }
@@ -777,7 +873,8 @@ class HaproxyTest {
     String text = RouterConfiguration.haproxy(services, (service, why) -> {});
     for (Map.Entry<String, Integer> each : ports.entrySet()) {
       text =
-          text.replace("t 20 tasks." + each.getKey() + ":8080", "t 1 127.0.0.1:" + each.getValue());
+          text.replaceAll(
+              "t \\d+ tasks\\." + each.getKey() + ":8080", "t 1 127.0.0.1:" + each.getValue());
     }
     routes =
         text.replace("bind :80\n", "bind 127.0.0.1:" + port + "\n")
@@ -826,6 +923,9 @@ class HaproxyTest {
     report(exchange, ResponseCounters.HEADER)
         .flatMap(header -> ResponseCounters.read(header, routes))
         .ifPresent(responses::add);
+    report(exchange, ActivityReport.HEADER)
+        .flatMap(header -> ActivityReport.read(header, routes, Instant.now()))
+        .ifPresent(activity::add);
     report(exchange, "X-Apiarist-Recent").ifPresent(recent::add);
     String tag = "\"" + RequestFingerprint.of(routes) + "\"";
     if (!"Bearer secret".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
