@@ -33,7 +33,7 @@ final class WaitingBackend {
         http-error status 503 content-type text/html string "%s" hdr Retry-After 5 hdr Cache-Control no-store
         http-request deny deny_status 503 if { be_conn gt %d }
         .if "${MAXCONN-0}"
-        http-request deny deny_status 503 if { be_conn gt 1 } { fe_conn,mul(2) gt "${MAXCONN-0}" }
+        http-request deny deny_status 503 if { be_conn gt 1 } { fe_conn(web),mul(2) gt "${MAXCONN-0}" }
         .endif
         server asleep 127.0.0.1:1 backup
       """
