@@ -15,7 +15,7 @@ x-apiarist:
       domain: shop.example.com
       github: {repository: my-company/shop, branch: "main"}   # the workflow names the branch too
     local: {stack: "shop", domain: shop.example.com}
-    # staging: {cluster: "shop", region: eu-central-1, stack: shop-staging, domain: staging.shop.example.com}
+    # staging: {cluster: "shop", region: eu-central-1, stack: shop-staging, domain: staging.shop.example.com, variables: {SLEEP_AFTER: 30m}}
 
 x-app: &app
   build: {context: ., args: [BASE_IMAGE]}
@@ -64,6 +64,7 @@ services:
         apiarist.scaleMin: "2"
         apiarist.scaleMax: "16"      # fits the `max` of the group web in apiarist.yaml
         apiarist.reschedule: "true"  # spreads the tasks again after a failure or a release
+        # apiarist.sleepAfter: ${SLEEP_AFTER:-}   # lets staging sleep until a request wakes it; needs a cluster of 0.7
 
   worker:
     <<: *app

@@ -22,6 +22,7 @@ import dev.apiarist.cluster.group.CostCeiling;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.cluster.load.CronLabel;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
 import dev.apiarist.controller.volume.VolumeNote;
@@ -297,6 +298,9 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             "desired", service.replicas().isPresent() ? service.replicas().getAsInt() : null,
             "incomplete", incomplete,
             "finished", cluster.hasFinished(service));
+    if (Sleep.of(service).isPresent()) {
+      shown.put("asleep", true);
+    }
     List<Task> maySleep = service.maySleep() && !incomplete ? tasks : List.of();
     maySleep.stream()
         .flatMap(task -> task.wakesAt().stream())

@@ -9,6 +9,7 @@ import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.load.Sleep;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,18 +28,22 @@ record RunningTask(String name, Node node, String container) {
     LiveService service = TaskCommands.service(swarm, name.split("\\.", 2)[0]);
     List<RunningTask> running = of(service, swarm);
     if (running.isEmpty()) {
-      throw new CommandException(
-          """
-          %1$s has no running task
-            -> to see why: docker service ps --no-trunc %1$s
-            -> %2$s
-          """
-              .formatted(service.name(), alternative(service)));
+      throw new CommandException(whyNone(service) + "\n  -> " + alternative(service) + "\n");
     }
     return running.stream()
         .filter(it -> name.equals(service.name()) || name.equals(it.name))
         .findFirst()
         .orElseThrow(() -> notAmong(running, name));
+  }
+
+  private static String whyNone(LiveService live) {
+    Optional<Sleep> sleep = Sleep.of(live.service());
+    if (sleep.isPresent()) {
+      return "%1$s is asleep\n  -> to wake it, request one of its pages, or run: docker service scale %1$s=%2$d"
+          .formatted(live.name(), sleep.get().replicas());
+    }
+    return "%1$s has no running task\n  -> to see why: docker service ps --no-trunc %1$s"
+        .formatted(live.name());
   }
 
   private static String alternative(LiveService live) {

@@ -273,6 +273,8 @@ public final class StatusText {
       List<String> row = cells(service, uncounted, "service", "mode", "running", "desired");
       if (Boolean.TRUE.equals(Json.at(service, "finished"))) {
         row.set(2, "finished");
+      } else if (Boolean.TRUE.equals(Json.at(service, "asleep"))) {
+        row.set(2, "asleep");
       } else if (RunTexts.isWaiting(service)) {
         row.set(2, "waiting for a node");
       } else if (Json.at(service, "nextRun") != null

@@ -101,6 +101,9 @@ record ServiceView(
     if (isFinished) {
       tally = "finished";
       rests = "It has finished.";
+    } else if (status.is("asleep")) {
+      tally = "asleep";
+      rests = "It is asleep.";
     } else if (RunTexts.isWaiting(status.value())) {
       tally = "waiting";
       rests = "Its run is waiting for a node.";

@@ -161,6 +161,18 @@ class ExecCommandTest {
       assertThatThrownBy(() -> find("web"))
           .hasMessageContainingAll("web has no running task", "./apiarist run -i web");
     }
+
+    @Test
+    void ofASleepingServiceNeedsAWake() {
+      manager.on(
+          "/services/web",
+          "{'ID':'db1','Spec':{'Name':'web','Labels':{'dev.apiarist.asleep':'2 a'},'Mode':{'Replicated':{'Replicas':0}}}}");
+      tasks();
+
+      assertThatThrownBy(() -> find("web"))
+          .hasMessageContainingAll(
+              "web is asleep", "docker service scale web=2", "./apiarist run -i web");
+    }
   }
 
   @Nested

@@ -145,6 +145,19 @@ class ProjectTest {
         .containsOnlyKeys(path.substring(1));
   }
 
+  /** The functions of 0.6 drop the route of a service with this label, even if it is empty. */
+  @Test
+  void offersSleepForStagingOnlyInComments() {
+    String file = Objects.requireNonNull(with(Map.of()).files().get("stack.yml"));
+    Object chosen = parse(file.replaceAll("# (staging|apiarist.sleepAfter):", "$1:"));
+
+    assertThat(parse(file).toString()).doesNotContain("sleepAfter");
+    assertThat(Json.objectAt(chosen, "services", "web", "deploy", "labels"))
+        .containsEntry("apiarist.sleepAfter", "${SLEEP_AFTER:-}");
+    assertThat(Json.objectAt(chosen, "x-apiarist", "destinations", "staging", "variables"))
+        .containsEntry("SLEEP_AFTER", "30m");
+  }
+
   /** A new account cannot launch a second node. The router reserves nothing. */
   @Test
   void releasesOnTheOneNodeOfASmallCluster() {

@@ -160,6 +160,17 @@ class StatusCommandTest {
   }
 
   @Test
+  void showsWhichServicesAreAsleep() {
+    String wiki =
+        """
+        {"services": [{"service": "wiki", "mode": "replicated", "running": 0, "desired": 0, "asleep": true}]}
+        """;
+
+    assertThat(StatusText.services(status(wiki), address -> address))
+        .containsPattern("wiki +replicated +asleep +0");
+  }
+
+  @Test
   void showsWhichServicesHaveFinished() {
     assertThat(
             StatusText.services(

@@ -14,6 +14,8 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.load.Sleep;
+import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +57,21 @@ class RunTest {
   void needsTheNameOfAService(String name) {
     assertThatThrownBy(() -> ServiceCopy.of(swarm(), name))
         .hasMessageContaining("no service is called");
+  }
+
+  @Test
+  void copiesASleepingServiceWithoutItsLabelsAndLetsItSleep() {
+    stack.deployByHand("web:1 replicas=0 label=apiarist.port=80 label=apiarist.sleepAfter=5m");
+    Spec web = stack.spec("web").edit(it -> Json.objectAt(it, "Labels").put(Sleep.LABEL, "2 a"));
+    engine.services.put(web.json());
+    List<String> labels = new ArrayList<>();
+    engine.time.after(10, () -> labels.addAll(engine.swarm.service(name()).labels().keySet()));
+
+    assertThat(run("completes=20")).isZero();
+
+    assertRanOnce();
+    assertThat(labels).containsExactly("apiarist.runUntil");
+    assertThat(Sleep.of(stack.spec("web").service())).isPresent();
   }
 
   @Test

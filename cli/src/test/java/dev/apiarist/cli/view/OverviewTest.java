@@ -254,6 +254,19 @@ class OverviewTest {
   }
 
   @Test
+  void showsThatAServiceIsAsleep() {
+    Overview cluster =
+        read(
+            """
+            {"status": {"services": [{"service": "wiki", "running": 0, "desired": 0, "asleep": true,
+              "scaling": "it is asleep until a request wakes it"}]}}
+            """);
+
+    assertThat(cluster.services).map(ServiceView::tally).containsExactly("asleep");
+    assertThat(says(cluster, "wiki")).first().isEqualTo("It is asleep.");
+  }
+
+  @Test
   void showsAServiceThatHasFinishedBelowTheOthers() {
     Overview cluster =
         read(

@@ -13,6 +13,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.group.NodeTemplate;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.Quantities;
@@ -153,7 +154,7 @@ final class ServiceChecks {
   }
 
   private static int fewestReplicas(Service service) {
-    int replicas = service.replicas().orElse(0);
+    int replicas = Sleep.of(service).map(Sleep::replicas).orElse(service.replicas().orElse(0));
     return Math.min(
         replicas, service.label("scaleMin").flatMap(Quantities.INTEGER::read).orElse(replicas));
   }

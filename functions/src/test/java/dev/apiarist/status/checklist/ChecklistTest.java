@@ -59,6 +59,8 @@ class ChecklistTest {
           ["CMD"] -> null | health-check unknown
           "Replicas": 2 -> "Replicas": 1 | replicas failed
           "a": "b" -> "apiarist.scaleMin": "1" | replicas failed
+          "Replicas": 2 -> "Replicas": 0; "a": "b" -> "dev.apiarist.asleep": "2 a" | ''
+          "Replicas": 2 -> "Replicas": 0; "a": "b" -> "dev.apiarist.asleep": "1 a" | replicas failed
           start-first -> stop-first | start-first failed
           Limits -> Other | memory-limit failed
           NanoCPUs -> Other | reservations failed
