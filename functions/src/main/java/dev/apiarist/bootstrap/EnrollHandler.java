@@ -47,10 +47,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Handles the requests of booting instances that become nodes. STS verifies the caller, and its
- * Auto Scaling group defines its role and labels. Every request can be repeated. Refusals and
- * permanent failures are recorded in the journal. For temporary failures, the response says when to
- * try again.
+ * Handles the requests that instances send to the function {@code enroll}. A request's {@code
+ * phase} says what the instance wants. A booting instance sends these, in this order:
+ *
+ * <ol>
+ *   <li>{@code configure}: the user data fetches the node script.
+ *   <li>{@code certificate}: a manager gets the TLS certificate for its Docker API. A worker sends
+ *       {@code images} instead, and learns which images to pull.
+ *   <li>{@code join}: {@link SwarmJoiner} says how to join the swarm, or to create it.
+ *   <li>{@code joined} or {@code initialised}: a manager confirms the new node. After an error, the
+ *       instance sends {@code failed} instead.
+ * </ol>
+ *
+ * <p>The other phases serve recoveries, and the programs that run on a node after it has joined.
+ *
+ * <p>STS verifies the caller, and its Auto Scaling group defines its role and labels. Every request
+ * can be repeated. Refusals and permanent failures are recorded in the journal. For temporary
+ * failures, the response says when to try again.
  */
 public final class EnrollHandler {
   private static final String CA_CERTIFICATE = "ca-certificate";
@@ -63,6 +76,7 @@ public final class EnrollHandler {
   private static final EnrollResponse IN_WARM_POOL =
       new EnrollResponse.Wait(RETRY, "it is in a warm pool and can join when it enters service");
 
+  /** The phases that only managers may send, each with the reason that a worker is given. */
   private static final Map<String, String> REFUSED_FOR_WORKERS =
       Map.of(
           "leave", "a worker can leave without permission",
@@ -120,7 +134,7 @@ public final class EnrollHandler {
     Subject subject = Subject.of(caller.get().instance());
     try {
       EnrollResponse response = handle(caller.get(), body);
-      // The controller has recorded why a volume is refused.
+      // Record each refusal, except that of a volume, which the controller has recorded.
       return response instanceof EnrollResponse.Refused refused
               && refused.refusal() != Refusal.VOLUME_REFUSED
           ? refuse(subject, refused)
@@ -130,6 +144,7 @@ public final class EnrollHandler {
     }
   }
 
+  /** Parses a request, and runs its phase behind the check that this phase needs. */
   private EnrollResponse handle(CallerIdentity claimed, String body) {
     EnrollRequest request;
     CallerIdentity caller;
@@ -156,27 +171,33 @@ public final class EnrollHandler {
               (group, _) ->
                   new EnrollResponse.Text("application/json", Map.of(), roles(caller, group)));
       case "certificate" ->
-          ifAuthorized(caller, instance -> certify(instance, request.text("csr")));
-      case "images" -> instanceAuthorizer.ifListed(caller, this::images);
+          ifIdentifiedAndNotWarm(caller, instance -> certify(instance, request.text("csr")));
+      case "images" -> instanceAuthorizer.ifListed(caller, this::listImages);
       case "join" ->
           ifIdentified(
               caller,
-              instance -> instance.warm() ? prepared(instance) : joiner.nextAction(instance));
+              instance ->
+                  instance.warm()
+                      ? notePreparedForWarmPool(instance)
+                      : joiner.nextAction(instance));
       case "initialised", "joined" ->
           instanceAuthorizer.ifListed(
               caller, instance -> instance.warm() ? IN_WARM_POOL : confirmJoin(instance, request));
       case "leave" ->
-          ifAuthorized(caller, instance -> leaveCheck.leave(instance, request.text("node")));
+          ifIdentifiedAndNotWarm(
+              caller, instance -> leaveCheck.leave(instance, request.text("node")));
       case "failed" ->
           ifIdentified(caller, instance -> recordFailure(instance, request.text("reason")));
       case "wake" -> wake();
       case "load" -> wakeForLoad(caller);
       case "backup" -> backup(caller, request);
-      case "gossip" -> ifAuthorized(caller, it -> noteGossip(it, request));
-      case "restored" -> ifAuthorized(caller, new RestoreCleanup(clients)::run);
-      case "stopping" -> stopping(caller);
+      case "gossip" -> ifIdentifiedAndNotWarm(caller, it -> noteGossip(it, request));
+      case "restored" -> ifIdentifiedAndNotWarm(caller, new RestoreCleanup(clients)::run);
+      case "stopping" -> keepVolumesWhileStopping(caller);
       case "volume" ->
-          request.isTrue("released") ? release(caller, request) : mount(caller, request);
+          request.isTrue("released")
+              ? releaseVolume(caller, request)
+              : mountVolume(caller, request);
       default ->
           new EnrollResponse.Refused(
               Refusal.MALFORMED,
@@ -185,13 +206,17 @@ public final class EnrollHandler {
     };
   }
 
-  /** Handles a request that has to wait until an instance has left its warm pool. */
-  private EnrollResponse ifAuthorized(
+  /** Like {@link #ifIdentified}, but an instance in a warm pool is told to wait. */
+  private EnrollResponse ifIdentifiedAndNotWarm(
       CallerIdentity caller, Function<JoiningInstance, EnrollResponse> action) {
     return ifIdentified(
         caller, instance -> instance.warm() ? IN_WARM_POOL : action.apply(instance));
   }
 
+  /**
+   * Runs an action if the instance is in a group of the cluster and passes the {@link
+   * IdentityCheck}.
+   */
   private EnrollResponse ifIdentified(
       CallerIdentity caller, Function<JoiningInstance, EnrollResponse> action) {
     return instanceAuthorizer.ifListed(
@@ -203,13 +228,19 @@ public final class EnrollHandler {
                 .orElseGet(() -> action.apply(instance)));
   }
 
-  /** Checks only the IAM role: managers may send this every second, and it is harmless. */
+  /**
+   * Wakes the controller after a change in the swarm. Only the IAM role is checked, because
+   * managers may send this every second, and it is harmless.
+   */
   private EnrollResponse wake() {
     controller.wake();
     return new EnrollResponse.Accepted();
   }
 
-  /** Checks only the IAM role too. The figures are in the node's own report. */
+  /**
+   * Wakes the controller after a rise in load, at a limited rate. Only the IAM role is checked,
+   * because the controller reads the figures from the node's report, and not from this request.
+   */
   private EnrollResponse wakeForLoad(CallerIdentity caller) {
     LoadWakes.Sender sender =
         caller.role() == Node.Role.MANAGER ? LoadWakes.Sender.MANAGER : LoadWakes.Sender.WORKER;
@@ -220,12 +251,14 @@ public final class EnrollHandler {
         .orElseGet(EnrollResponse.Accepted::new);
   }
 
+  /** Stores which nodes a manager cannot reach with the gossip of the overlay networks. */
   private EnrollResponse noteGossip(JoiningInstance manager, EnrollRequest request) {
     new GossipAlarm(clients.memory()).note(manager.id(), printable(request.text("unreached")));
     return new EnrollResponse.Accepted();
   }
 
-  private EnrollResponse mount(CallerIdentity caller, EnrollRequest request) {
+  /** Asks the controller for a block volume. Answers with the volume once the instance has it. */
+  private EnrollResponse mountVolume(CallerIdentity caller, EnrollRequest request) {
     String instance = caller.instance().value();
     VolumeNote note = volumes.mount(instance, request.text("name"), request.isTrue("canFormat"));
     if (note.instance().equals(instance)) {
@@ -236,9 +269,12 @@ public final class EnrollHandler {
         : new EnrollResponse.Wait(Duration.ofSeconds(1), note.reason());
   }
 
-  /** Does not ask Auto Scaling, because an instance that is being terminated may send it too. */
-  private EnrollResponse stopping(CallerIdentity caller) {
-    if (!proof(caller).map(BooleanSupplier::getAsBoolean).orElse(false)) {
+  /**
+   * Keeps an instance's block volumes attached while it stops its tasks. Auto Scaling is not asked,
+   * because an instance that is being terminated may send this too.
+   */
+  private EnrollResponse keepVolumesWhileStopping(CallerIdentity caller) {
+    if (!proofCheck(caller).map(BooleanSupplier::getAsBoolean).orElse(false)) {
       return new EnrollResponse.Refused(
           Refusal.FOREIGN, "the request does not prove that this instance is stopping its tasks");
     }
@@ -246,23 +282,32 @@ public final class EnrollHandler {
     return new EnrollResponse.Accepted();
   }
 
-  private Optional<BooleanSupplier> proof(CallerIdentity caller) {
+  /**
+   * Returns a check that asks STS whether the caller has signed the request's proof of identity;
+   * empty if the request has no proof.
+   */
+  private Optional<BooleanSupplier> proofCheck(CallerIdentity caller) {
     return caller.proof().map(it -> () -> sts.signer(it, settings.cluster()).equals(caller.arn()));
   }
 
-  private EnrollResponse release(CallerIdentity caller, EnrollRequest request) {
-    return volumes.release(caller.instance().value(), request.text("name"), proof(caller))
+  /** Notes that an instance no longer uses a block volume. */
+  private EnrollResponse releaseVolume(CallerIdentity caller, EnrollRequest request) {
+    return volumes.release(caller.instance().value(), request.text("name"), proofCheck(caller))
         ? new EnrollResponse.Accepted()
         : new EnrollResponse.Refused(
             Refusal.FOREIGN,
             "the request does not prove that this instance has released the volume");
   }
 
-  /** Managers ask every few minutes, so they are identified only when a backup is due. */
+  /**
+   * Tells a manager whether to back up the swarm now, or records the result of its backup. Also
+   * stores the manager's memory use. Managers ask every few minutes, so their identity is checked
+   * only for an actual backup.
+   */
   private EnrollResponse backup(CallerIdentity caller, EnrollRequest request) {
     String result = request.text("result");
     if (!result.isEmpty()) {
-      return ifAuthorized(caller, instance -> backups.end(instance, printable(result)));
+      return ifIdentifiedAndNotWarm(caller, instance -> backups.end(instance, printable(result)));
     }
     long memoryUsed = Json.longAt(request.body(), 0, "memory");
     if (memoryUsed > 0) {
@@ -275,7 +320,7 @@ public final class EnrollHandler {
     }
     backups.lookForChanges();
     return backups.isDue()
-        ? ifAuthorized(caller, backups::begin)
+        ? ifIdentifiedAndNotWarm(caller, backups::begin)
         : new EnrollResponse.Wait(RETRY_LATER, "no backup is due");
   }
 
@@ -288,6 +333,9 @@ public final class EnrollHandler {
     return Json.write(arns);
   }
 
+  /**
+   * Returns the node script for an instance, with the labels and variables from its group's tags.
+   */
   private EnrollResponse configure(CallerIdentity caller, JoiningInstance instance) {
     Map<String, String> tags = instance.group().tags();
     TagLabelMapping.Result labelling = settings.labels().apply(tags);
@@ -327,6 +375,7 @@ public final class EnrollHandler {
     return new EnrollResponse.Text("text/x-shellscript", Map.of(), script.text());
   }
 
+  /** Signs the TLS certificate for a manager's Docker API. */
   private EnrollResponse certify(JoiningInstance instance, String request) {
     if (instance.role() == Node.Role.WORKER) {
       return new EnrollResponse.Refused(
@@ -352,7 +401,8 @@ public final class EnrollHandler {
     return new EnrollResponse.Text("application/x-pem-file", Map.of(), issued);
   }
 
-  private EnrollResponse images(JoiningInstance instance) {
+  /** Lists the images in Amazon ECR that a new worker should pull, one in each line. */
+  private EnrollResponse listImages(JoiningInstance instance) {
     SwarmClient swarm = clients.swarm();
     if (swarm.services().stream().noneMatch(Service::isImageInEcr)) {
       return new EnrollResponse.Text("");
@@ -371,7 +421,7 @@ public final class EnrollHandler {
    * Handles an instance of a warm pool that is ready to join. The controller completes its launch
    * hook, and Auto Scaling stops it. When it is started again, it enters service and joins.
    */
-  private EnrollResponse prepared(JoiningInstance instance) {
+  private EnrollResponse notePreparedForWarmPool(JoiningInstance instance) {
     ControllerMemory memory = clients.memory();
     String id = instance.id().value();
     if (!memory.has(PendingLifecycleAction.PREPARED, id)) {
@@ -382,7 +432,7 @@ public final class EnrollHandler {
     return IN_WARM_POOL;
   }
 
-  /** Records once for each group if its nodes lack features for services. */
+  /** Confirms that an instance has joined, and records its warning about missing features. */
   private EnrollResponse confirmJoin(JoiningInstance instance, EnrollRequest request) {
     Instant launched = instance.instance().launchedAt();
     Instant now = clients.now();
@@ -395,7 +445,7 @@ public final class EnrollHandler {
     if (response instanceof EnrollResponse.Accepted && !request.text("warning").isEmpty()) {
       String warning = printable(request.text("warning"));
       String reason = "it joined, but " + warning;
-      // Nodes of a group have the same image, so what one of them lacks is said once.
+      // Record a warning once for each group, because all its nodes have the same image.
       String group = instance.group().pool();
       String key = LeaseKeys.recorded(DecisionKind.ENROLL.word(), group, reason);
       if (clients.leases().claimedUntil(key, clients.now()).isEmpty()) {
@@ -442,7 +492,10 @@ public final class EnrollHandler {
     return refused;
   }
 
-  /** Permanent failures, such as a missing permission, are recorded. */
+  /**
+   * Tells the caller to retry after a failure of AWS or Docker. Records permanent failures, such as
+   * a missing permission.
+   */
   private EnrollResponse unavailable(Subject subject, DependencyException failure) {
     ErrorCode code = failure.code();
     String reason = code + ": " + failure.getMessage();

@@ -60,7 +60,7 @@ public final class SwarmJoiner {
   /** How long the managers may be unreachable before an alarm is raised. */
   static final Duration ALARM_AFTER = Duration.ofMinutes(1);
 
-  /** Longer than any bootstrap. */
+  /** How long one instance holds the token of an existing swarm: longer than any bootstrap. */
   private static final Duration TOKEN_TERM = Duration.ofDays(1);
 
   static final Duration SHORT_RETRY = Duration.ofSeconds(3);
@@ -149,7 +149,8 @@ public final class SwarmJoiner {
     if (!instance.instance().network().addresses().contains(backup.address())) {
       return new EnrollResponse.Wait(SHORT_RETRY, "EC2 does not show its new address yet");
     }
-    // Its last start would throw out a manager that has joined after the first.
+    // Keep other managers from joining meanwhile: the restore's last start of Docker would remove
+    // them.
     Optional<String> otherChange = managerChange.begin(instance.id());
     if (otherChange.isPresent()) {
       return new EnrollResponse.Wait(SHORT_RETRY, otherChange.get());
@@ -360,6 +361,7 @@ public final class SwarmJoiner {
         .orElse(true);
   }
 
+  /** Stores the swarm's ID in the first manager's lease, so that nobody creates a second swarm. */
   private void closeLease(SwarmClient manager) {
     boolean open = lease.current().map(lease -> lease.swarmId().isEmpty()).orElse(false);
     if (open) {
@@ -367,7 +369,10 @@ public final class SwarmJoiner {
     }
   }
 
-  /** Raises an alarm only after a minute, because managers may just be restarting. */
+  /**
+   * Tells an instance to wait for the managers. Raises an alarm only after a minute, because
+   * managers may just be restarting.
+   */
   private EnrollResponse waitForManagers(JoiningInstance instance) {
     Instant now = clients.now();
     Instant since = clients.leases().firstSeen(UNREACHABLE, now, REPORT_INTERVAL);

@@ -129,7 +129,7 @@ public record ControllerFunction(
         wiring.clock());
   }
 
-  /** Each repeated request is a line of the log. */
+  /** Returns the phase that repeats the requests of lasting alarms, and logs each of them. */
   static Phase.Action alarms(AlarmRepeater alarmRepeater, Consumer<String> log) {
     return (state, guard) -> {
       for (ScaleResult result : alarmRepeater.reportAndRepeat(state.memory())) {
@@ -168,7 +168,10 @@ public record ControllerFunction(
     return Json.write(Map.of("outcome", outcome));
   }
 
-  /** Rethrows failures of scheduled runs only: Lambda slows down a queue whose messages fail. */
+  /**
+   * Runs the controller. Rethrows only the failures of scheduled runs, because Lambda slows down a
+   * queue whose messages fail.
+   */
   private String run(boolean triggered, Context context) {
     Instant deadline = clock.instant().plusMillis(context.getRemainingTimeInMillis());
     try {

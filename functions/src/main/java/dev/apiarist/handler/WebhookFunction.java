@@ -20,9 +20,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles requests to the HTTP API behind a Function URL (payload format 2.0), and events of SNS
- * and CloudWatch alarms. Refused requests and defects are logged without headers, query and body.
- * An event that fails with a retryable error fails the invocation, so that AWS delivers it again.
+ * The entry of the functions {@code webhook} and {@code alarms}. Handles requests to the HTTP API
+ * behind a Function URL (payload format 2.0), and events of SNS and CloudWatch alarms. Refused
+ * requests and defects are logged without headers, query and body. An event that fails with a
+ * retryable error fails the invocation, so that AWS delivers it again.
  */
 public record WebhookFunction(HttpApi api) implements RequestStreamHandler {
   private static final String NAME = "webhook";

@@ -24,6 +24,7 @@ import java.util.TreeSet;
 public final class NodeLabels {
   private NodeLabels() {}
 
+  /** Returns the labels that a node should have, including the label that lists their keys. */
   public static Map<String, String> desired(
       Group group, Instance instance, TagLabelMapping tagLabels) {
     Map<String, String> labels = new TreeMap<>(tagLabels.apply(group.tags()).labels());
@@ -42,7 +43,9 @@ public final class NodeLabels {
         LabelKeys.PURCHASE, instance.spot() ? "spot" : "on-demand");
   }
 
-  /** Empty when the node has these labels and this availability. */
+  /**
+   * Returns the change that gives a node these labels and this availability; empty if it has them.
+   */
   public static Optional<NodeChange> change(
       Node node, Map<String, String> desired, Optional<Node.Availability> availability) {
     Map<String, String> set = new LinkedHashMap<>(desired);

@@ -13,24 +13,34 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Decides whether a group may grow, and buys its nodes. No other class does. Plans get the same
- * facts in their snapshot, so that they choose a group that may grow.
+ * Decides whether a group may grow, and raises its desired capacity ("buys" nodes). No other class
+ * does.
+ *
+ * <p>A caller asks {@link #whyNot}, and then calls {@link #buy}. Each {@link Purpose} is exempt
+ * from some {@link Limit}s. Plans get the same facts in their snapshot, so that they choose a group
+ * that may grow.
+ *
+ * <p>A parameter {@code size} is the Auto Scaling group that would launch the nodes: see {@link
+ * Pool}.
  */
 public record Purchases(ClusterClients clients, ControllerMemory memory) {
-  /** A pool has lately got a node in place of an expensive or a failing one. */
+  /** Marks a pool that got a node in place of an expensive or failing node within the last hour. */
   public static final Kind<Boolean> REPLACEMENT =
       Kind.present("REPLACEMENT", Duration.ofHours(1)).in("unneeded");
 
-  /** That node was for a repair. */
+  /** Marks a pool that got a node in place of a failing node within the last hour. */
   private static final Kind<Boolean> REPAIR_PURCHASE =
       Kind.present("REPAIR_PURCHASE", REPLACEMENT.lifetime()).in("unneeded");
 
   /** What can keep a group from growing, in the order of the checks. */
   public enum Limit {
-    /** Ignoring it allows only {@link Group#REPLACEMENTS} more nodes. */
+    /** The pool's {@code max}. An exempt purpose may exceed it by {@link Group#REPLACEMENTS}. */
     MAXIMUM,
+    /** The pool's cost ceiling, {@code maxDollarsPerMonth}. */
     CEILING,
+    /** The pool got a replacement within the last hour: see {@link #recentReplacement}. */
     RECENT_REPLACEMENT,
+    /** AWS recently had no instances for the group, so Apiarist backs off. */
     SHORTAGE,
     /** Launches are suspended, or an instance refresh is running. */
     SUSPENSION,
@@ -42,17 +52,26 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
   public enum Purpose {
     /** Pending tasks, headroom, a relief or a takeover. */
     WORK,
+    /** An alarm, an alert or a call of the API. */
     REQUEST,
     /** A cheaper node, or a node of the preferred group. */
     SAVING,
+    /** A node in place of one that fails its tasks. */
     REPAIR,
-    /** The operator may have removed the cause of failed joins, as with a rollback of the image. */
+    /**
+     * An upgrade that an operator has started. It ignores the cool-down, because the operator may
+     * have fixed the failed joins, for example by rolling back the image.
+     */
     UPGRADE,
+    /** An upgrade that Apiarist has started by itself. */
     AUTOMATIC_UPGRADE,
     /** A group gets back the capacity that it gave up for another group. */
     UNDO_HAND_OVER;
 
-    /** A replacement exceeds the maximum and the ceiling only until the old node has left. */
+    /**
+     * Returns the limits that do not apply. A replacement may exceed the maximum and the ceiling,
+     * because the old node leaves afterwards.
+     */
     private Set<Limit> ignoredLimits() {
       return switch (this) {
         case SAVING, REPAIR -> Set.of(Limit.MAXIMUM, Limit.CEILING);
@@ -65,11 +84,12 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
       };
     }
 
+    /** Checks a limit, unless this purpose is exempt from it. */
     private Optional<Refusal> check(Limit limit, Supplier<Optional<Refusal>> refusal) {
-      return heeds(limit) ? refusal.get() : Optional.empty();
+      return isSubjectTo(limit) ? refusal.get() : Optional.empty();
     }
 
-    private boolean heeds(Limit limit) {
+    private boolean isSubjectTo(Limit limit) {
       return !ignoredLimits().contains(limit);
     }
   }
@@ -90,7 +110,7 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
     return Math.min(roomBelowMaximum(pool, purpose), roomBelowCeiling(pool, size, purpose));
   }
 
-  /** Returns why a pool may not get so many nodes of a size now. */
+  /** Returns why a pool may not get {@code count} more nodes of a size now; empty if it may. */
   public Optional<Refusal> whyNot(Pool pool, Group size, int count, Purpose purpose) {
     return whyNoRoom(pool, size, count, purpose)
         .or(() -> recentReplacement(pool.name(), purpose))
@@ -100,8 +120,8 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
   }
 
   /**
-   * Raises the desired capacity. Ask {@link #whyNot} and write the journal first. The facts precede
-   * the change, so that a killed controller does not buy twice.
+   * Raises the desired capacity by {@code count}. First ask {@link #whyNot}, and write the journal.
+   * The purchase is stored before the change, so that a killed controller does not buy twice.
    */
   public void buy(LockedGroup locked, int count, Purpose purpose) {
     Group group = locked.group();
@@ -113,7 +133,7 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
     if (purpose == Purpose.REPAIR) {
       memory.put(REPAIR_PURCHASE, group.pool(), true);
     }
-    // A shortage undoes only an increase that is noted here.
+    // If AWS then has no instances, Apiarist undoes only an increase that is stored here.
     if (purpose != Purpose.REQUEST && purpose != Purpose.UNDO_HAND_OVER) {
       memory.put(PastIncrease.LAST, group.shortName(), increase);
     }
@@ -123,7 +143,7 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
     locked.setDesiredCapacity(increase.to());
   }
 
-  /** Returns why so many nodes exceed the {@link #room}. */
+  /** Returns why {@code count} more nodes exceed the maximum or the ceiling; empty if they fit. */
   public Optional<Refusal> whyNoRoom(Pool pool, Group size, int count, Purpose purpose) {
     if (count > roomBelowMaximum(pool, purpose)) {
       return Optional.of(new Refusal(Limit.MAXIMUM, "its maximum is " + pool.max()));
@@ -136,20 +156,23 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
   }
 
   private static int roomBelowMaximum(Pool pool, Purpose purpose) {
-    int beyond = purpose.heeds(Limit.MAXIMUM) ? 0 : Group.REPLACEMENTS;
+    int beyond = purpose.isSubjectTo(Limit.MAXIMUM) ? 0 : Group.REPLACEMENTS;
     return Math.max(0, pool.max() + beyond - pool.desired());
   }
 
   private int roomBelowCeiling(Pool pool, Group size, Purpose purpose) {
-    return purpose.heeds(Limit.CEILING)
+    return purpose.isSubjectTo(Limit.CEILING)
         ? StoredPrice.ceiling(pool, memory).room(size, Group::desired)
         : Integer.MAX_VALUE;
   }
 
-  /** A saving waits for an hour after a saving or a repair. A repair waits only after a repair. */
+  /**
+   * Refuses a second replacement within an hour. A saving waits after a saving or a repair. A
+   * repair waits only after another repair.
+   */
   public Optional<Refusal> recentReplacement(String pool, Purpose purpose) {
     Kind<Boolean> earlier = purpose == Purpose.REPAIR ? REPAIR_PURCHASE : REPLACEMENT;
-    if (purpose.heeds(Limit.RECENT_REPLACEMENT) && memory.has(earlier, pool)) {
+    if (purpose.isSubjectTo(Limit.RECENT_REPLACEMENT) && memory.has(earlier, pool)) {
       return Optional.of(
           new Refusal(Limit.RECENT_REPLACEMENT, "it got a replacement within the last hour"));
     }

@@ -80,16 +80,21 @@ public final class AlarmRequestReader {
     return REQUEST_LINE.matcher(description).find();
   }
 
+  /** Returns the request of an alarm that is still active, so that it can be repeated. */
   static ScaleRequest ofActive(Alarms.ActiveAlarm alarm, String identity, Instant now) {
     Origin origin = origin(alarm.name(), identity, now).sentBy(alarm.sender());
     return RequestFields.request(origin, fields(alarm.description()));
   }
 
-  /** Truncates the time, as some deliveries have only milliseconds. */
+  /**
+   * Identifies one state change of an alarm. Truncates the time, because some deliveries have only
+   * milliseconds.
+   */
   public static String identity(String arn, Instant at) {
     return RequestFingerprint.of("alarm\n" + arn + "\n" + at.truncatedTo(ChronoUnit.MILLIS));
   }
 
+  /** Returns the request of a state change. Only the state {@code ALARM} asks for a change. */
   static ScaleRequest request(Alarm alarm) {
     if (!alarm.arn().startsWith("arn:") || alarm.name().isEmpty()) {
       throw new InvalidRequestException("the alarm has no name or no ARN");

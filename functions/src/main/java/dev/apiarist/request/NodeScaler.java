@@ -39,9 +39,13 @@ record NodeScaler(
     Snapshots snapshots,
     ClusterClients clients,
     RequestJournal journal) {
-  /** An interrupted removal must be finished, under a lock that precedes the group's. */
+  /**
+   * An internal result: an interrupted removal must be finished first. That needs a lock which is
+   * taken before the group's lock, so the request starts again.
+   */
   private static final ScaleResult REMOVAL_FIRST = ScaleResult.of(Kind.REFUSED, "removal first");
 
+  /** Finds the request's group, locks it, and carries the request out. */
   ScaleResult scale(Nodes request) {
     Map<String, String> inputs = request.inputs();
     try {
@@ -108,7 +112,10 @@ record NodeScaler(
     return unknownGroup(name, Node.Role.MANAGER, inputs);
   }
 
-  /** Journals the decision under the lock, so that the retry of a killed function repeats it. */
+  /**
+   * Carries out a request for a locked pool. Journals the decision under the lock, so that the
+   * retry of a killed function repeats it.
+   */
   private ScaleResult scale(
       LockedPool locked, Nodes request, ScalingPolicy policy, Map<String, String> inputs) {
     ScalingHistory history = history(locked, request);
@@ -173,6 +180,10 @@ record NodeScaler(
         : pool.desired();
   }
 
+  /**
+   * Computes the new number of nodes within the limits, and applies it unless something forbids
+   * that.
+   */
   private ScaleResult decide(
       LockedPool locked, Nodes request, ScalingPolicy policy, ScalingHistory history) {
     Pool pool = locked.pool();
@@ -213,7 +224,7 @@ record NodeScaler(
     }
     ScalingHistory.Change change = history.begin(from, to);
     ScaleResult result = apply(locked, from, to, request.origin().isAlarm());
-    // After the increase, because only that shows a retry that this change has begun.
+    // Cancel removals after the increase, because a retry recognises this change by the increase.
     leaving.takeBack(Math.max(0, to - from));
     if (result.changed()) {
       history.finish(change);
@@ -246,6 +257,7 @@ record NodeScaler(
     return new Purchases(clients, clients.memory());
   }
 
+  /** Raises the desired capacity, or begins to remove workers. */
   private ScaleResult apply(LockedPool locked, int from, int to, boolean isAlarm) {
     try {
       if (to > from) {

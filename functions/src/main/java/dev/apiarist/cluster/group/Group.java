@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * An Auto Scaling group of this cluster.
+ * An Auto Scaling group of this cluster. What users call a group is a {@link Pool}.
  *
  * @param shortName the name of its {@link Pool}, followed by its size if that is not the pool's own
  *     (tag {@code apiarist:group}). Plans and stored facts use it

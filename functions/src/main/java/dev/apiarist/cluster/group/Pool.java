@@ -42,7 +42,10 @@ public record Pool(String name, List<Group> sizes) implements Fleet {
     return sizes.getFirst();
   }
 
-  /** Asks the last size, because during a deployment the own one may lack the tag. */
+  /**
+   * Whether the pool has the key {@code sizes}. Asks the last size, because during a deployment
+   * {@link #own} may lack the tag.
+   */
   public boolean hasSizes() {
     return sizes.getLast().hasSizes();
   }

@@ -115,6 +115,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
     return anotherInService || desired == 0 ? desired : Math.max(2, desired);
   }
 
+  /** Sets a node to Drain once its tasks run elsewhere. Later calls remove the empty node. */
   private Stage drain(ClusterState state, Node node, String machine, Optional<String> connected) {
     if (node.availability() != Node.Availability.DRAIN) {
       Optional<String> before =
@@ -144,6 +145,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
         .orElseGet(() -> removeWhenEmpty(state, node, machine));
   }
 
+  /** Removes a drained node once its tasks have ended, and their replacements have started. */
   private Stage removeWhenEmpty(ClusterState state, Node node, String machine) {
     List<UnfinishedWork> work = state.unfinishedWork(node);
     Optional<UnfinishedWork> job = work.stream().filter(UnfinishedWork::isLongJob).findFirst();
@@ -178,7 +180,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
         }
       }
     }
-    if (!starting.isEmpty() && !hasWaitedAfterWatch(node)) {
+    if (!starting.isEmpty() && !hasWaitedLongEnough(node)) {
       return new InProgress("replacements are starting for " + String.join(", ", starting));
     }
     remove(state, node);
@@ -199,8 +201,11 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
         .orElse(job.describe() + ". It is cut short if the instance ends first");
   }
 
-  /** Limits the wait for replacements, because a crash loop may always have a starting task. */
-  private boolean hasWaitedAfterWatch(Node node) {
+  /**
+   * Whether a removal has waited long enough for replacements in its last step. The wait is
+   * limited, because a crash loop may always have a starting task.
+   */
+  private boolean hasWaitedLongEnough(Node node) {
     return Removal.of(node)
         .filter(it -> it.step() == Removal.Step.TERMINATE)
         .filter(it -> it.stepSince().plus(Surge.TIMEOUT).isBefore(clients.now()))
@@ -246,7 +251,10 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
         : Optional.of("a rolling update is in progress: " + updated);
   }
 
-  /** A node that is not Down needs force, because its empty engine may still run. */
+  /**
+   * Removes a node from the swarm. A node that is not Down needs force, because its empty engine
+   * may still run.
+   */
   static void remove(ClusterState state, Node node) {
     state.swarm().removeNode(node.id(), node.state() != Node.State.DOWN);
   }

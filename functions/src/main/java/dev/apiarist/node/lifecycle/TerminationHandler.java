@@ -49,6 +49,7 @@ public record TerminationHandler(
   private static final Duration REPEAT_AFTER = Duration.ofMinutes(30);
   private static final Duration TIME_TO_REJOIN = Duration.ofMinutes(2);
 
+  /** Cordons all terminating workers, so that tasks do not move from one to the next. */
   public void cordon(ClusterState state, Guard guard) {
     for (PendingLifecycleAction action : state.pendingActions()) {
       if (!action.isLaunch()) {
@@ -64,6 +65,7 @@ public record TerminationHandler(
     }
   }
 
+  /** Takes the next step for each instance that waits in its termination hook. */
   public void run(ClusterState state, Guard guard) {
     state.pendingActions().stream()
         .filter(action -> !action.isLaunch())
@@ -92,7 +94,10 @@ public record TerminationHandler(
         .anyMatch(Group.Member::isInService);
   }
 
-  /** Empty when the termination is complete or cannot make progress now. */
+  /**
+   * Returns why the termination is not complete yet; empty when it is complete or cannot make
+   * progress now.
+   */
   private Optional<String> step(ClusterState state, PendingLifecycleAction termination) {
     Optional<String> connected = Optional.ofNullable(state.connected().get(termination.instance()));
     if (termination.member().isRetained()) {
@@ -155,7 +160,8 @@ public record TerminationHandler(
   }
 
   /**
-   * Swarm cannot demote such a manager, which is left over from a recovery or a failed join.
+   * Terminates a manager that is no Raft member. Swarm cannot demote such a manager, which is left
+   * over from a recovery or a failed join.
    *
    * <ul>
    *   <li>A stopped one keeps its node until its instance is gone. If it starts again, only a known
@@ -183,7 +189,7 @@ public record TerminationHandler(
   }
 
   /**
-   * The launch time is that of the last start:
+   * Whether an instance has run long enough to rejoin. Its launch time is that of the last start:
    * https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_Instance.html
    */
   private boolean hadTimeToRejoin(Instance instance) {
@@ -192,8 +198,8 @@ public record TerminationHandler(
   }
 
   /**
-   * Two managers survive no failure, and a successor takes minutes to join. The other half of the
-   * timeout is left for the manager's tasks.
+   * Whether a manager must stay until its successor has joined, because two managers survive no
+   * failure. It waits for half of the drain timeout, and leaves the other half for its tasks.
    */
   private boolean awaitsSuccessor(
       ClusterState state, PendingLifecycleAction termination, Node node) {
@@ -206,7 +212,10 @@ public record TerminationHandler(
         && termination.age(clients.now()).compareTo(policy.drainTimeout().dividedBy(2)) < 0;
   }
 
-  /** Records the decision first, because the next pass finds no node. */
+  /**
+   * Removes a node that is not empty yet. Records the decision first, because the next pass finds
+   * no node.
+   */
   private void force(
       ClusterState state, PendingLifecycleAction termination, Node node, String why) {
     Map<String, Object> inputs = termination.inputs();

@@ -34,15 +34,21 @@ import java.util.stream.Collectors;
  * Moves the tasks of a node to other nodes before the node is drained. A drain alone would stop the
  * tasks first and start their replacements later.
  *
- * <p>Each service gets as many additional tasks as it has on the nodes that leave ({@link Surge}).
- * Cordoned nodes get none of them. When all replicas run elsewhere, the node can be drained, and
- * {@code SurgeCleanup} ends the surge. No other way keeps the remaining tasks running: Swarm
- * replaces tasks whose service has other constraints and another registry login than they started
- * with (moby/swarmkit {@code manager/orchestrator/task.go}: {@code IsTaskDirty}), but never because
- * of the number of replicas.
+ * <ol>
+ *   <li>The node is cordoned, so that it gets no new tasks.
+ *   <li>Each movable service gets a {@link Surge}: one additional replica for each of its tasks on
+ *       leaving nodes.
+ *   <li>When all replicas run elsewhere, or the move has failed, the caller drains the node.
+ *   <li>{@code SurgeCleanup} restores the number of replicas.
+ * </ol>
+ *
+ * <p>Only the number of replicas changes, because that never restarts the other tasks. A new
+ * constraint could: Swarm replaces a task if both its constraints and its registry login differ
+ * from the service's (moby/swarmkit {@code manager/orchestrator/task.go}: {@code IsTaskDirty}).
  */
 public record ServiceEvacuator(
     JournalWriter.Factory journals, InstantSource clock, NodeLifecyclePolicy policy) {
+  /** The time for a move off an interrupted Spot instance, which has two minutes left. */
   private static final Duration SPOT_TIMEOUT = Duration.ofMinutes(1);
 
   /** How long Swarm needs to create the new tasks and to schedule them. */
@@ -60,7 +66,7 @@ public record ServiceEvacuator(
   public static final Kind<Boolean> EVACUATION_ABANDONED =
       Kind.flag("EVACUATION", Duration.ofHours(1), "givenUp");
 
-  /** Whether its tasks can start elsewhere before the old ones stop. */
+  /** Whether a service's tasks can start elsewhere before the old ones stop. */
   public static boolean isMovable(Service service) {
     return service.allowsAdditionalTasks() && service.restartsTasks() && !service.isUpdating();
   }
@@ -77,25 +83,25 @@ public record ServiceEvacuator(
     if (state.memory().get(EVACUATION_ABANDONED, node.id().value()).orElse(false)) {
       return Optional.empty();
     }
-    Set<NodeId> leaving = leaving(state);
+    Set<NodeId> leaving = leavingNodes(state);
     leaving.add(node.id());
     List<Service> moving =
         state.services().stream()
             .filter(ServiceEvacuator::isMovable)
             .filter(service -> !connected || service.hostPorts().isEmpty())
-            .filter(service -> countOn(Set.of(node.id()), state.tasksOf(service)) > 0)
+            .filter(service -> countTasksToMove(Set.of(node.id()), state.tasksOf(service)) > 0)
             .filter(service -> !runsElsewhere(service, leaving, state.tasksOf(service)))
             .toList();
     if (moving.isEmpty()) {
       return Optional.empty();
     }
     boolean interrupted = SpotInterruptionHandler.isInterrupted(state, machine);
-    // When the load balancer no longer needs the node, more services move and the time starts
-    // again. A Spot instance has no time for that.
-    String phase = node.id().value() + (connected && !interrupted ? "/connected" : "");
-    Duration passed = state.memory().age(EVACUATION, phase);
+    // The timeout restarts when the load balancer no longer uses the node, because more services
+    // move then. An interrupted Spot instance has no time for a second timeout.
+    String timerKey = node.id().value() + (connected && !interrupted ? "/connected" : "");
+    Duration elapsed = state.memory().age(EVACUATION, timerKey);
     Duration timeout = timeout(interrupted);
-    Optional<String> failure = findFailure(state, moving, passed, timeout);
+    Optional<String> failure = findFailure(state, moving, elapsed, timeout);
     if (failure.isPresent()) {
       String why = NOT_MOVED + failure.get();
       journal()
@@ -107,13 +113,14 @@ public record ServiceEvacuator(
     if (!node.isBeingVacated()) {
       state.change(node, GroupScaleDown.cordon(clock.instant()));
     }
-    // A failed deployment is better than tasks that stop, so most of the time is for the move.
-    boolean canWait = !interrupted && passed.compareTo(timeout.dividedBy(5)) < 0;
+    // A surge can make a deployment fail, so wait for that, but only for a fifth of the timeout.
+    // A failed deployment is better than tasks that stop.
+    boolean canWaitForDeployment = !interrupted && elapsed.compareTo(timeout.dividedBy(5)) < 0;
     List<String> waiting =
         moving.stream()
             .filter(
                 service ->
-                    (canWait && !state.writes().allow(service, Write.SURGE))
+                    (canWaitForDeployment && !state.writes().allow(service, Write.SURGE))
                         || startElsewhere(state, service, leaving, subject(node, machine)))
             .map(Service::name)
             .toList();
@@ -135,15 +142,19 @@ public record ServiceEvacuator(
   }
 
   /**
-   * Starts the tasks that a service has on leaving nodes elsewhere, unless a deployment would fail.
+   * Starts replacements for a service's tasks on leaving nodes. Does nothing if the surge would
+   * make a deployment fail.
    */
   public void surge(ClusterState state, Service service, Subject subject) {
     if (state.writes().allow(service, Write.SURGE)) {
-      startElsewhere(state, service, leaving(state), subject);
+      startElsewhere(state, service, leavingNodes(state), subject);
     }
   }
 
-  /** Keeps the surges of a long move from becoming overdue. Plans would then count them as load. */
+  /**
+   * Extends the surges of services that are still moving. Plans would count the additional tasks of
+   * an overdue surge as load.
+   */
   public void prolongSurges(ClusterState state) {
     Instant now = clock.instant();
     for (Service service : List.copyOf(state.services())) {
@@ -162,14 +173,18 @@ public record ServiceEvacuator(
     }
   }
 
-  /** A node that this pass has drained still shows its tasks as running. */
-  private static Set<NodeId> leaving(ClusterState state) {
+  /**
+   * Returns the nodes whose tasks must move. This includes drained nodes, because their tasks still
+   * show as running in the pass that drained them.
+   */
+  private static Set<NodeId> leavingNodes(ClusterState state) {
     return state.nodes().stream()
         .filter(Node::isBeingVacated)
         .map(Node::id)
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
+  /** Whether all replicas of a service run on nodes that stay. */
   private static boolean runsElsewhere(Service service, Set<NodeId> leaving, List<Task> tasks) {
     long elsewhere =
         tasks.stream()
@@ -178,11 +193,14 @@ public record ServiceEvacuator(
     return elsewhere >= service.replicas().orElse(0);
   }
 
-  /** Starts its tasks of all leaving nodes elsewhere. Returns whether the drain must wait. */
+  /**
+   * Begins or enlarges a service's surge, to cover its tasks on all leaving nodes. Returns whether
+   * the drain must wait for this service.
+   */
   private boolean startElsewhere(
       ClusterState state, Service service, Set<NodeId> leaving, Subject subject) {
     List<Task> tasks = state.tasksOf(service);
-    int needed = countOn(leaving, tasks);
+    int needed = countTasksToMove(leaving, tasks);
     if (service.surge().map(Surge::extra).orElse(0) >= needed) {
       return true;
     }
@@ -192,7 +210,7 @@ public record ServiceEvacuator(
     }
     String what = "it is moving its tasks to other nodes: " + service.name();
     Map<String, ?> inputs = Map.of("nodes", leaving, "tasks", needed);
-    // A removal can still be rolled back.
+    // The journal says "waiting" for a removal, because that can still be rolled back.
     boolean isRemoval =
         state.nodes().stream()
             .anyMatch(it -> Removal.isLeaving(it) && Subject.of(it).equals(subject));
@@ -214,7 +232,10 @@ public record ServiceEvacuator(
     }
   }
 
-  /** The journal calls machines that Apiarist did not launch by their host name. */
+  /**
+   * Returns a node's name in the journal: its instance ID, or its host name if Apiarist did not
+   * launch it.
+   */
   public static Subject subject(Node node, String machine) {
     return Subject.node(machine.equals(node.id().value()) ? node.hostname() : machine);
   }
@@ -229,46 +250,52 @@ public record ServiceEvacuator(
         .memory()
         .retain(
             EVACUATION,
-            phase ->
+            timerKey ->
                 state
-                    .node(new NodeId(phase.replace("/connected", "")))
+                    .node(new NodeId(timerKey.replace("/connected", "")))
                     .filter(node -> node.availability() != Node.Availability.ACTIVE)
                     .isPresent());
   }
 
-  /** While a service has tasks on nodes that leave, its surge must not end. */
+  /** Whether a service has tasks on leaving nodes. Its surge must not end until they are gone. */
   public static boolean isMoving(ClusterState state, Service service) {
-    return countOn(leaving(state), state.tasksOf(service)) > 0;
+    return countTasksToMove(leavingNodes(state), state.tasksOf(service)) > 0;
   }
 
   /**
-   * Whether one of these nodes is not drained yet. The state shows a drained one's tasks as before.
+   * Whether a service has tasks on a leaving node that is not drained yet. It checks the node's
+   * availability, because the tasks of a node that was just drained still show as running.
    */
   public static boolean awaitsDrain(ClusterState state, Service service) {
-    Set<NodeId> waiting = leaving(state);
+    Set<NodeId> waiting = leavingNodes(state);
     waiting.removeIf(id -> state.node(id).orElseThrow().availability() == Node.Availability.DRAIN);
-    return countOn(waiting, state.tasksOf(service)) > 0;
+    return countTasksToMove(waiting, state.tasksOf(service)) > 0;
   }
 
   /** Counts the tasks of a service on nodes that leave, if a surge moves them. */
   public static int movingTasks(ClusterState state, Service service) {
-    return isMovable(service) ? countOn(leaving(state), state.tasksOf(service)) : 0;
+    return isMovable(service) ? countTasksToMove(leavingNodes(state), state.tasksOf(service)) : 0;
   }
 
+  /** Returns the time for a move. At least half of the drain timeout is left for the drain. */
   private Duration timeout(boolean interrupted) {
     Duration most = interrupted ? SPOT_TIMEOUT : Surge.TIMEOUT;
     Duration half = policy.drainTimeout().dividedBy(2);
     return half.compareTo(most) < 0 ? half : most;
   }
 
+  /**
+   * Returns why the move must be abandoned: it has timed out, or none of the services has room
+   * elsewhere. Empty while it can still succeed.
+   */
   private static Optional<String> findFailure(
-      ClusterState state, List<Service> moving, Duration passed, Duration within) {
+      ClusterState state, List<Service> moving, Duration elapsed, Duration within) {
     String names = names(moving.stream().map(Service::name).toList());
-    if (passed.compareTo(within) >= 0) {
+    if (elapsed.compareTo(within) >= 0) {
       return Optional.of("tasks did not move in time: " + names);
     }
     boolean stuck =
-        passed.compareTo(SCHEDULING_TIME) >= 0
+        elapsed.compareTo(SCHEDULING_TIME) >= 0
             && moving.stream()
                 .allMatch(it -> it.hasSurge() && findPlacementError(state.tasksOf(it)).isPresent())
             && !mayGetRoom(state);
@@ -278,12 +305,16 @@ public record ServiceEvacuator(
         : Optional.empty();
   }
 
+  /** Whether a worker is about to join, or a stopping task is about to free its resources. */
   private static boolean mayGetRoom(ClusterState state) {
     return state.groups().stream().anyMatch(Group::awaitsWorkers)
         || isFreeingRoom(state, state.swarm().history().tasks());
   }
 
-  /** Whether a task stops on an active node. Only the history has such tasks, so ask last. */
+  /**
+   * Whether a task is stopping on an active node, and will free its resources. Check this last,
+   * because reading the task history is expensive.
+   */
   public static boolean isFreeingRoom(ClusterState state, List<Task> history) {
     return history.stream()
         .filter(task -> task.holdsResources() && !task.isActive())
@@ -301,8 +332,11 @@ public record ServiceEvacuator(
         : Optional.empty();
   }
 
-  /** An additional task in place of a sleeping one would be an additional run. */
-  private static int countOn(Set<NodeId> nodes, List<Task> tasks) {
+  /**
+   * Counts the tasks on these nodes that need a replacement. A task that waits between two runs
+   * needs none, because its replacement would be an additional run.
+   */
+  private static int countTasksToMove(Set<NodeId> nodes, List<Task> tasks) {
     return (int)
         tasks.stream()
             .filter(task -> task.isDesired() && !task.isAsleep())

@@ -66,8 +66,9 @@ final class NodeGroups extends Construct {
   static final Duration HEARTBEAT = Duration.ofMinutes(5);
 
   /**
-   * A new manager joins without the controller, and then counts for the quorum. AWS documents
-   * retention only for terminate hooks, so it may be lost when its launch hook times out.
+   * The longer heartbeat timeout of a manager's launch hook. A new manager joins without the
+   * controller, and then counts for the quorum. AWS documents retention only for terminate hooks,
+   * so the manager may be lost when its launch hook times out.
    */
   private static final Duration MANAGER_LAUNCH_HEARTBEAT = Duration.ofMinutes(30);
 
@@ -125,7 +126,11 @@ final class NodeGroups extends Construct {
     return MachineSettings.read(group.role(), parent.section(group.name().value()));
   }
 
-  /** Surplus managers wait for neither room nor a window, so CloudFormation can wait for them. */
+  /**
+   * Returns a group's {@code MaxSize}. For workers, the custom resource {@link MaxSize} computes
+   * it. Managers need none: surplus managers wait for neither room nor a window, so CloudFormation
+   * can wait for them.
+   */
   private String maxSize(Construct scope, GroupConfig group) {
     if (group.role() == Node.Role.MANAGER) {
       return Integer.toString(group.max() + Group.REPLACEMENTS);
@@ -198,7 +203,8 @@ final class NodeGroups extends Construct {
   }
 
   /**
-   * Auto Scaling must not replace the instances of the impaired zone, because they may have data
+   * Enables zonal shifts. Auto Scaling must not replace the instances of the impaired zone, because
+   * they may have data
    * (https://docs.aws.amazon.com/autoscaling/ec2/userguide/ec2-auto-scaling-zonal-shift.html).
    */
   private static AvailabilityZoneImpairmentPolicyProperty zonalShift() {
