@@ -529,7 +529,7 @@ class ConsolePageTest {
     assertThat(browser.text("#headline")).isEqualTo("1 problem");
     assertThat(browser.text("#problems")).contains("1 task of shop_pinned cannot run");
     assertThat(browser.text("#waiting")).contains("group workers grows from 3 to 4");
-    assertThat(browser.text("#unneeded")).contains("Only those that will leave.");
+    assertThat(browser.text("#unneeded")).contains("No others can be removed.");
     assertThat(browser.errors()).isEmpty();
   }
 
