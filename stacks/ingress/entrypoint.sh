@@ -24,19 +24,19 @@ for secret in "$(dirname "$ROUTES_TOKEN_FILE")"/dfp_users_*; do
     /^  user /p"
 done >"$users"
 
-# ask FILE HEADER HEADER saves the routes, unless they are those of routes.cfg. Their entity tag is a part of their hash.
+# ask FILE [HEADER [HEADER [HEADER]]] saves the routes, unless they are those of routes.cfg. Their entity tag is a part of their hash.
 # The headers carry reports, and may be empty.
 ask() {
   tag="$(sha256sum routes.cfg 2>/dev/null | cut -c 1-32)"
-  timeout 10 wget -q -O "$1" --header "If-None-Match: \"$tag\"" ${2:+--header "$2"} ${3:+--header "$3"} \
+  timeout 10 wget -q -O "$1" --header "If-None-Match: \"$tag\"" ${2:+--header "$2"} ${3:+--header "$3"} ${4:+--header "$4"} \
     --header "Authorization: Bearer $(cat "$ROUTES_TOKEN_FILE")" "$WEBHOOK_URL/v1/routes?format=haproxy" 2>errors && return
   grep -v ' 304 ' errors >&2
   return 1
 }
 
 # Replaces routes.cfg if there are new routes and HAProxy accepts them.
-report='' recent=''
-pull() { ask new.cfg "$report" "$recent" && haproxy -c -q -f new.cfg && mv new.cfg routes.cfg; }
+report='' recent='' activity=''
+pull() { ask new.cfg "$report" "$recent" "$activity" && haproxy -c -q -f new.cfg && mv new.cfg routes.cfg; }
 
 # statistics [OPTIONS] prints those of HAProxy as CSV.
 statistics() {
@@ -66,11 +66,11 @@ header() {
 has_sleepers() { grep -q '^backend .*\.waiting$' haproxy.cfg; }
 
 # Prints the report about services that may sleep: see ActivityReport.java. The columns are scur and lastsess.
-activity() {
+read_activity() {
   has_sleepers || return 0
   sed -n 's/^backend \(.*\)\.waiting$/^\1,\n^\1.waiting,/p' haproxy.cfg >sleepers
   header X-Apiarist-Activity "$(($(now) - counts_since))" "$(statistics | grep -f sleepers | cut -d , -f 1,2,5,56 |
-    grep -v -e ',BACKEND,' -e ',t[0-9]*,0,-1$' | cut -d , -f 1,3,4 | as_counters)"
+    grep -v -e ',FRONTEND,' -e ',BACKEND,' -e ',t[0-9]*,0,-1$' | cut -d , -f 1,3,4 | as_counters)"
 }
 
 # After a reload, an old process keeps its streams, and the statistics lack them.
@@ -92,8 +92,23 @@ watch_sleepers() {
     pause 1
     if [ -z "$reported" ] && is_request_waiting; then
       reported=yes
-      ask /dev/null "$(activity)" ''
+      ask /dev/null "$(read_activity)"
     fi
+  done
+}
+
+# An old process resolves no names, so a reload would leave the waiting requests without a task. They wait for 25 seconds.
+await_wakes() {
+  for _ in 1 2 3 4 5; do
+    if has_sleepers && is_request_waiting; then watch_sleepers; else return 0; fi
+  done
+}
+
+# A router that leaves still gets requests.
+keep_reporting() {
+  while has_sleepers && kill -0 "$proxy" 2>/dev/null; do
+    watch_sleepers
+    ask /dev/null "$(read_activity)"
   done
 }
 
@@ -142,6 +157,7 @@ await_turn() {
 # Fails the load balancer's health check first, answers requests until no new ones arrive, and stops.
 leave() {
   trap '' TERM USR1
+  keep_reporting &
   await_turn
   # The last process has no newer one to pass requests to: see LongConnections.java.
   sed 's/^  monitor-uri.*/&\n  monitor fail if TRUE/; s/^\(  acl has_successor\) .*/\1 always_false/' routes.cfg >haproxy.cfg
@@ -170,6 +186,7 @@ while kill -0 "$proxy"; do
   first=$second second=$third third=$newest
   newest=$(sample '# count' 8) # stot
   recent=$(header X-Apiarist-Recent "$first" "$second" "$third" "$newest")
+  activity=$(read_activity)
   case $((turn % 6)) in
     0)
       earlier=$requests
@@ -182,11 +199,11 @@ while kill -0 "$proxy"; do
       responses=$(sample backend 20,44,49 | sed 's|=\([0-9]*\)/\([^,]*\)|=\2/\1|g')
       report=$(header X-Apiarist-Responses "$earlier" "$responses")
       ;;
-    2) report=$(activity) ;;
     *) report= ;;
   esac
   turn=$((turn + 1))
   if pull; then
+    await_wakes
     turn=0 requests='' responses='' newest='' counts_since=$(now) # a reload resets the counters
     cp routes.cfg haproxy.cfg
     kill -USR2 "$proxy"

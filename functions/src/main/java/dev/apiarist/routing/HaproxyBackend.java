@@ -1,5 +1,7 @@
 package dev.apiarist.routing;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.cluster.load.SleepLabel;
@@ -8,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Where the requests of a route go.
@@ -36,6 +37,13 @@ record HaproxyBackend(
 
   private static final long MIN_SERVERS = 20;
 
+  private static final String DOWN_UNTIL_CHECKED =
+      """
+        .if version_atleast(3.1)
+        default-server init-state down
+        .endif
+      """;
+
   /**
    * Reads the labels of a port.
    *
@@ -61,14 +69,12 @@ record HaproxyBackend(
     lines.addAll(limits);
     replacePaths(labels, lines);
     boolean maySleep = SleepLabel.read(labels.service()).isPresent();
-    long tasks = mostTasks(labels.service());
     String text =
         users.map(UserList::text).orElse("")
-            + section(name, with(lines, serverTemplate(labels, port, servers(tasks), "libc,none")));
+            + section(name, lines)
+            + servers(labels, port, slots(mostTasks(labels.service())), maySleep);
     if (maySleep) {
-      text +=
-          WaitingBackend.text(
-              name, with(lines, serverTemplate(labels, port, WaitingBackend.SERVERS, "none")));
+      text += WaitingBackend.text(name, lines, servers(labels, port, WaitingBackend.SERVERS, true));
     }
     // The request of a two-way stream never ends.
     Optional<String> clientTimeout =
@@ -86,11 +92,18 @@ record HaproxyBackend(
   }
 
   static String section(String name, List<String> lines) {
-    return "backend " + name + "\n  " + String.join("\n  ", lines) + "\n";
+    return "backend " + name + "\n" + lines.stream().map(it -> "  " + it + "\n").collect(joining());
   }
 
-  private static List<String> with(List<String> lines, String last) {
-    return Stream.concat(lines.stream(), Stream.of(last)).toList();
+  /**
+   * Returns the lines for the tasks. A sleeping service has no name in DNS, so HAProxy must not
+   * block on that name while it starts. After a wake, DNS has its tasks before they may listen.
+   */
+  private static String servers(RouteLabels labels, String port, long slots, boolean maySleep) {
+    if (maySleep) {
+      return DOWN_UNTIL_CHECKED + "  " + serverTemplate(labels, port, slots, "none") + "\n";
+    }
+    return "  " + serverTemplate(labels, port, slots, "libc,none") + "\n";
   }
 
   private static List<String> options(RouteLabels labels, String name) {
@@ -168,7 +181,7 @@ record HaproxyBackend(
    * Returns for how many tasks HAProxy keeps room. The number doubles, because each change reloads
    * the routers, and connections outlast only some reloads.
    */
-  private static long servers(long tasks) {
+  private static long slots(long tasks) {
     long servers = MIN_SERVERS;
     while (servers < Math.min(tasks, Integer.MAX_VALUE)) {
       servers *= 2;

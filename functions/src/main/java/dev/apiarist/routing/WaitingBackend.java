@@ -11,8 +11,8 @@ final class WaitingBackend {
   /** Ends its name. stacks/ingress/entrypoint.sh knows this, and the name of the backup server. */
   static final String SUFFIX = ".waiting";
 
-  /** Enough for the first requests. Later ones go to the first backend. */
-  static final int SERVERS = 4;
+  /** With more, HAProxy would not wait between retries (haproxy/haproxy {@code src/backend.c}). */
+  static final int SERVERS = 1;
 
   private static final int SECONDS = 25;
   private static final int MOST_REQUESTS = 250;
@@ -29,7 +29,6 @@ final class WaitingBackend {
       """
         retries %d
         retry-on conn-failure
-        option abortonclose
         http-error status 503 content-type text/html string "%s" hdr Retry-After 5 hdr Cache-Control no-store
         http-request deny deny_status 503 if { be_conn gt %d }
         .if "${MAXCONN-0}"
@@ -44,10 +43,11 @@ final class WaitingBackend {
   /**
    * Returns its section.
    *
-   * @param lines the rules of the first backend, and the servers for its tasks
+   * @param rules those of the first backend
+   * @param servers the lines for the service's tasks
    */
-  static String text(String backend, List<String> lines) {
-    return HaproxyBackend.section(backend + SUFFIX, lines) + WAIT;
+  static String text(String backend, List<String> rules, String servers) {
+    return HaproxyBackend.section(backend + SUFFIX, rules) + WAIT + servers;
   }
 
   static boolean isOne(String backend) {

@@ -764,7 +764,7 @@ class HaproxyTest {
     private void addSleeper(Map<String, String> more) {
       Map<String, String> labels = new HashMap<>(more);
       labels.putAll(Map.of("apiarist.servicePath", "/wiki", "apiarist.sleepAfter", "5m"));
-      route("wiki", labels, taskPort);
+      route("my_wiki", labels, taskPort);
       assertThat(Polling.until(LIMIT, () -> !activity.isEmpty())).isTrue();
     }
 
@@ -777,6 +777,13 @@ class HaproxyTest {
       return client.sendAsync(
           HttpRequest.newBuilder(address).version(HttpClient.Version.HTTP_1_1).build(),
           HttpResponse.BodyHandlers.ofString());
+    }
+
+    private void awaitReportedRequest() {
+      assertThat(
+              Polling.until(
+                  LIMIT, () -> !activity.getLast().lastRequests().containsValue(Instant.EPOCH)))
+          .isTrue();
     }
 
     private ActivityReport nextReport() {
@@ -797,16 +804,29 @@ class HaproxyTest {
               "apiarist.balance", balance,
               "apiarist.sessionType", "sticky-server"));
       assertThat(curl(port, "/wiki")).endsWith("401");
-      assertThat(nextReport().lastRequests()).containsEntry("wiki", Instant.EPOCH);
+      assertThat(nextReport().lastRequests()).containsEntry("my_wiki", Instant.EPOCH);
 
       var answer = CompletableFuture.supplyAsync(() -> curl(port, "/wiki", "-u", "ann:secret"));
-      assertThat(
-              Polling.until(
-                  LIMIT, () -> !activity.getLast().lastRequests().containsValue(Instant.EPOCH)))
-          .isTrue();
+      awaitReportedRequest();
       startTask(exchange -> answer(exchange, "wiki"));
 
       assertThat(answer.join()).isEqualTo("wiki /wiki200");
+    }
+
+    @Test
+    void reloadsOnlyAfterTheWake() throws IOException {
+      addSleeper(Map.of());
+      var answer = ask("/wiki");
+      awaitReportedRequest();
+
+      service("hello3", Map.of("com.df.servicePath", "/hello/v3"));
+      int before = pulls.get();
+      assertThat(Polling.until(LIMIT, () -> pulls.get() > before + 2)).isTrue();
+      assertThat(get("/hello/v3")).isEqualTo("404");
+      startTask(exchange -> answer(exchange, "wiki"));
+
+      assertThat(answer.join().statusCode()).isEqualTo(200);
+      await("/hello/v3", "hello3 /hello/v3");
     }
 
     @Test
@@ -836,8 +856,8 @@ class HaproxyTest {
 
       service("hello3", Map.of("com.df.servicePath", "/hello/v3"));
       await("/hello/v3", "hello3 /hello/v3");
-      Instant afterReload = Instant.now().plusSeconds(2);
-      nextReport();
+      Instant afterReload = Instant.now();
+      Stream.generate(this::nextReport).limit(3).forEach(_ -> {});
 
       assertThat(nextReport().since()).isAfter(afterReload);
       send(stream.join(), 200, "");
