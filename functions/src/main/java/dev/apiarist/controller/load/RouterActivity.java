@@ -34,35 +34,41 @@ public record RouterActivity(Instant at, Instant since, Map<String, Instant> las
    */
   static final Kind<Boolean> ASLEEP = Kind.present("ASLEEP", Duration.ofDays(1)).in("routes");
 
-  /** An older request is no reason to hurry. */
-  private static final Duration RECENT = Duration.ofMinutes(1);
+  /** An older request is no reason to hurry. It is less than the shortest {@code sleepAfter}. */
+  private static final Duration RECENT = Duration.ofSeconds(50);
 
-  /** A router repeats its report every five seconds while a request waits. */
-  private static final Duration REPEAT_AFTER = Duration.ofSeconds(3);
+  // A router reports every five seconds. Only some reports are worth a write.
+  private static final Duration USUAL_INTERVAL = Duration.ofSeconds(28);
+  private static final Duration WHILE_CALLED = Duration.ofSeconds(3);
 
   /**
    * Stores what a router has sent, and wakes the controller for a request to a sleeping service.
    */
   public static void store(
       ActivityReport report, ControllerMemory memory, LoadWakes wakes, Instant now) {
-    List<String> called =
-        memory.subjects(ASLEEP).stream()
-            .filter(
-                it ->
-                    report
-                        .lastRequests()
-                        .getOrDefault(it, Instant.EPOCH)
-                        .isAfter(now.minus(RECENT)))
+    Instant recently = now.minus(RECENT);
+    List<String> active =
+        report.lastRequests().entrySet().stream()
+            .filter(it -> it.getValue().isAfter(recently))
+            .map(Map.Entry::getKey)
             .toList();
+    List<Subject> called =
+        active.stream().filter(it -> memory.has(ASLEEP, it)).map(Subject::service).toList();
+    Duration interval = called.isEmpty() ? USUAL_INTERVAL : WHILE_CALLED;
     boolean isStored =
         reports(memory)
             .storeIfDue(
                 report.router(),
-                called.isEmpty() ? RouterReports.MIN_INTERVAL : REPEAT_AFTER,
+                // The first request after a quiet time must stop a sleep that is about to begin.
+                last -> last.hasRequestsSince(recently, active) ? interval : Duration.ZERO,
                 last -> next(last, report, now));
     if (isStored && !called.isEmpty()) {
-      wakes.send(LoadWakes.Sender.ROUTER, called.stream().map(Subject::service).toList());
+      wakes.send(LoadWakes.Sender.ROUTER, called);
     }
+  }
+
+  private boolean hasRequestsSince(Instant time, List<String> services) {
+    return services.stream().allMatch(it -> lastRequest(it).isAfter(time));
   }
 
   /** Without an earlier report, a stream may have ended unseen. A reload forgets the requests. */

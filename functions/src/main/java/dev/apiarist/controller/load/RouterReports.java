@@ -19,7 +19,7 @@ record RouterReports<T>(Kind<T> kind, Function<T, Instant> time, ControllerMemor
   static final Duration MAX_AGE = Duration.ofMinutes(2);
 
   // These two limit the writes that a router's token can cause.
-  static final Duration MIN_INTERVAL = Duration.ofSeconds(15);
+  private static final Duration MIN_INTERVAL = Duration.ofSeconds(15);
   static final int MAX_ROUTERS = 1000;
 
   /**
@@ -28,17 +28,22 @@ record RouterReports<T>(Kind<T> kind, Function<T, Instant> time, ControllerMemor
    * @param next builds the report from the router's last one
    */
   void storeIfDue(String router, Function<Optional<T>, T> next) {
-    var _ = storeIfDue(router, MIN_INTERVAL, next);
+    var _ = storeIfDue(router, _ -> MIN_INTERVAL, next);
   }
 
-  /** Takes another time between two writes, and returns whether the report was stored. */
-  boolean storeIfDue(String router, Duration interval, Function<Optional<T>, T> next) {
+  /**
+   * Returns whether the report was stored.
+   *
+   * @param interval returns how old the last report must be
+   */
+  boolean storeIfDue(String router, Function<T, Duration> interval, Function<Optional<T>, T> next) {
     Optional<T> last = memory.fetch(kind, router);
     T report = next.apply(last);
     if (last.isEmpty()) {
       return addIfThereIsRoom(router, report);
     }
-    boolean isDue = !time.apply(report).isBefore(time.apply(last.get()).plus(interval));
+    boolean isDue =
+        !time.apply(report).isBefore(time.apply(last.get()).plus(interval.apply(last.get())));
     if (isDue) {
       memory.renew(kind, router, report);
     }

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param routers the report of each; empty if it has sent none
  */
 record SwarmActivity(List<Optional<RouterActivity>> routers, Instant now) {
-  /** A router that leaves still serves, but no longer reports. */
+  /** A router whose reports have stopped may still serve. */
   private static final Duration CURRENT = Duration.ofMinutes(1);
 
   /** Routers of earlier versions count too. They send only other reports, or none. */

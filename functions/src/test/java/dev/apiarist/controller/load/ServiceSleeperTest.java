@@ -156,6 +156,20 @@ class ServiceSleeperTest {
     }
 
     @Test
+    void staysAwakeForARequestJustAfterAnIdleReport() {
+      minutes(5);
+      bench.clock.advance(Duration.ofMinutes(1));
+      report(FIRST + IDLE);
+      report(SECOND + IDLE);
+      bench.clock.advance(Duration.ofSeconds(1));
+
+      report(FIRST + WAITING);
+      sleeper.review(state(), (_, step) -> step.run());
+
+      assertThat(pass()).isEqualTo(3);
+    }
+
+    @Test
     void countsAnewAfterAGapInTheReports() {
       minutes(4);
       bench.clock.advance(Duration.ofMinutes(3));
