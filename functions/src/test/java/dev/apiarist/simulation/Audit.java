@@ -33,6 +33,7 @@ record Audit(World world) implements Call.Interceptor {
       case "removeService" -> removeService(call);
       case "relieve" -> relieve(call);
       case "changeReplicas" -> changeReplicas(call);
+      case "changeSleep" -> changeSleep(call);
       case "setDesiredCapacity" -> setDesiredCapacity(call);
       case "terminate", "terminateAndDecrement" -> terminate(call);
       case "register", "deregister" -> changeTargets(call);
@@ -166,6 +167,17 @@ record Audit(World world) implements Call.Interceptor {
         workload.want(workload.wanted + workload.service().replicas().orElse(0) - from);
       }
     }
+    return result;
+  }
+
+  private @Nullable Object changeSleep(Call call) {
+    Workload workload = world.workloads.of(call.argument(Service.class).id());
+    if (workload.isRemoved) {
+      return call.proceed();
+    }
+    Service before = workload.service();
+    Object result = call.proceed();
+    world.sleep.written(workload, before);
     return result;
   }
 

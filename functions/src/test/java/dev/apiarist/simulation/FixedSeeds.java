@@ -23,10 +23,11 @@ final class FixedSeeds {
         .toList();
   }
 
-  /** Only saved stories have expectations. */
+  /** Only saved stories have expectations, and only later seeds have {@link Sleepers}. */
   private static Stream<String> neverArmed(Census census) {
     return Arrays.stream(Invariant.values())
-        .filter(it -> it != Invariant.EXPECTATION && census.armed.of(it) == 0)
+        .filter(it -> it != Invariant.EXPECTATION && !it.isAboutSleep())
+        .filter(it -> census.armed.of(it) == 0)
         .map(it -> "the check " + it.word() + " is never armed");
   }
 

@@ -161,14 +161,19 @@ final class GateChecks {
       Machine hot = world.machines.of(new NodeId(decision.inputs().getOrDefault("node", "")));
       check("relief", hot, Stream.of(hot).filter(Machine::isOwn).map(it -> it.pool));
     } else if (decision.inputs().containsKey("onNewNode")) {
-      Workload workload = world.workloads.of(new ServiceId(subject));
-      check(
-          "rebalancing",
-          subject,
-          world.machines.stream()
-              .filter(it -> it.isOwn() && workload.running().stream().anyMatch(it::has))
-              .map(it -> it.pool));
+      check("rebalancing", subject, pools(world.workloads.of(new ServiceId(subject))));
     }
+  }
+
+  /** Call it before its tasks have stopped. */
+  void fellAsleep(Workload workload) {
+    check("sleep", workload, pools(workload));
+  }
+
+  private Stream<Pool> pools(Workload workload) {
+    return world.machines.stream()
+        .filter(it -> it.isOwn() && workload.running().stream().anyMatch(it::has))
+        .map(it -> it.pool);
   }
 
   private Stream<Pool> pools(String name) {

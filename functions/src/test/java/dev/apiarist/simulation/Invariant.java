@@ -80,6 +80,14 @@ enum Invariant {
   ZERO_WITH_DATA,
   /** The controller does not reverse a request for replicas, unless the load needs that. */
   REQUEST_UNDONE,
+  /** No service falls asleep within {@code sleepAfter} of a request, or while its tasks move. */
+  EARLY_SLEEP,
+  /** A request or a release wakes a service within three minutes, also if the wake is lost. */
+  NOT_WOKEN,
+  /** No request wakes a service that its user has stopped. */
+  STOP_UNDONE,
+  /** Sleep and wake leave the routes as they are: a reload would strand the waiting requests. */
+  SLEEP_RELOADS,
 
   /** Relief comes to rest, and restarts a single replica at most once an hour. */
   RELIEF_REPEATS,
@@ -133,6 +141,10 @@ enum Invariant {
   /** A promise holds in every story. The others only cost money, so a few seeds may miss them. */
   boolean isPromise() {
     return this != BOUGHT_BACK && this != BOUGHT_TOO_MANY && this != COST;
+  }
+
+  boolean isAboutSleep() {
+    return compareTo(EARLY_SLEEP) >= 0 && compareTo(SLEEP_RELOADS) <= 0;
   }
 
   String word() {

@@ -17,6 +17,7 @@ import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.cluster.load.LoadReading;
+import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.cluster.port.LoadSources;
 import dev.apiarist.cluster.port.ParameterStore;
@@ -56,9 +57,35 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
       "group name=web min=1 headroom=1; service name=app cpu=1000";
   private static final String GROWTH = "group name=web; service name=app replicas=2 cpu=1500";
   private static final String QUEUE = "group name=web min=1; service name=app scaleBy=queue load=4";
+  private static final String SLEEPER =
+      "cluster managers=1; group name=web min=1; service name=ingress_router; service name=app sleepAfter=600; call at=0 service=app; call at=400 service=app; scale at=1300 service=app to=1; scale at=1400 service=app to=0; call at=1500 service=app; end at=1600";
 
   static List<PlantedBug> all() {
     return List.of(
+        plant(
+            Invariant.EARLY_SLEEP,
+            "the time without requests is read too short",
+            SLEEPER,
+            misread(Service.class, it -> withLabel(it, "apiarist.sleepAfter", "2m"))),
+        plant(
+            Invariant.NOT_WOKEN,
+            "a wake is not written",
+            SLEEPER,
+            on("changeSleep", call -> call.argument(Integer.class) > 0 ? false : call.proceed())),
+        plant(
+            Invariant.STOP_UNDONE,
+            "every service without replicas seems asleep",
+            SLEEPER,
+            misread(
+                Service.class,
+                it -> it.replicas().orElse(1) > 0 ? it : withLabel(it, Sleep.LABEL, "1 image"))),
+        plant(
+            Invariant.SLEEP_RELOADS,
+            "a sleeping service has another route",
+            SLEEPER,
+            misread(
+                Service.class,
+                it -> Sleep.isMarked(it) ? withLabel(it, "apiarist.port", "81") : it)),
         plant(
             Invariant.QUORUM,
             "a hook is completed instead of prolonged",
@@ -711,6 +738,12 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
     } catch (ReflectiveOperationException failed) {
       throw new LinkageError("cannot copy " + type, failed);
     }
+  }
+
+  private static Service withLabel(Service service, String key, String value) {
+    Map<String, String> labels = new HashMap<>(service.labels());
+    labels.put(key, value);
+    return with(service, "labels", labels);
   }
 
   private static Call.Interceptor dropAlarms() {

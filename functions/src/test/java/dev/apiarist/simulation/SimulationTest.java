@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,21 @@ class SimulationTest {
 
     System.out.println(CensusReport.of(census) + budgets.rates());
     assertThat(problems).isEmpty();
+  }
+
+  @Test
+  @Tag("simulation")
+  void theFirstSeedsWithSleepersKeepThePromisesAndArmTheirChecks() {
+    Census census = new Census();
+    for (long seed :
+        LongStream.iterate(1, it -> it + 1).filter(Sleepers::areIn).limit(6).toArray()) {
+      keepsItsPromisesInTheStoryOfASeed(seed);
+      census.add(play(seed).census());
+    }
+
+    assertThat(Invariant.values())
+        .filteredOn(Invariant::isAboutSleep)
+        .allMatch(it -> census.armed.of(it) > 0);
   }
 
   private static List<Path> stories(Path folder) throws IOException {

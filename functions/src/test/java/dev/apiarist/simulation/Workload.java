@@ -199,6 +199,11 @@ final class Workload {
       long second = World.HISTORY + (long) line.number("runUntil", 0);
       labels.put("apiarist.runUntil", MutableClock.START.plusSeconds(second).toString());
     }
+    if (line.has("sleepAfter")) {
+      labels.put("apiarist.sleepAfter", line.text("sleepAfter") + "s");
+      labels.put("apiarist.port", "80");
+      labels.put("apiarist.servicePath", "/" + id);
+    }
     if (line.has("wrongLabel")) {
       labels.putAll(wrongLabels());
     }
@@ -318,7 +323,7 @@ final class Workload {
     world.swarm.edit(
         id,
         it ->
-            it.newRevision()
+            withNewImage(it)
                 .template(
                     template
                         .withReservation(new Resources(cpus, old.memoryBytes()))
@@ -326,6 +331,11 @@ final class Workload {
     // After a rollback, the number of a broken revision is given out again.
     broken.remove(service().currentRevision());
     runIfJob();
+  }
+
+  /** The fake takes the image for the hash of the specification, which a sleep remembers. */
+  private ServiceDraft withNewImage(ServiceDraft draft) {
+    return (line.has("sleepAfter") ? draft.image("image:" + world.now) : draft).newRevision();
   }
 
   /**
