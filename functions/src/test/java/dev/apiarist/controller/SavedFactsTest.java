@@ -61,6 +61,7 @@ class SavedFactsTest {
           """
           {
             "ABSENT_WORKER": {"managers": "10.0.0.1 10.0.1.1"},
+            "ACTIVITY_GAP": {"since": "2027-01-04T10:00:00Z"},
             "ASLEEP": {},
             "NO_WAKE": {"since": "2027-01-04T10:00:00Z"},
             "ROUTER_ACTIVITY": {"at": "2027-01-04T10:00:00Z", "since": "2027-01-04T09:00:00Z", "lastRequests": {"wiki": "2027-01-04T09:30:00Z"}},

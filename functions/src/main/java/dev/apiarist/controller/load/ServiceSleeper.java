@@ -37,6 +37,10 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
   private static final Kind<Instant> NO_WAKE =
       Kind.since("NO_WAKE", Duration.ofDays(1)).in("rules");
 
+  /** When the routers' reports last had a gap. It outlives the longest {@code sleepAfter}. */
+  private static final Kind<Instant> ACTIVITY_GAP =
+      Kind.since("ACTIVITY_GAP", Duration.ofDays(31)).in("rules");
+
   /** A new or restarted router needs some time for its first report. */
   private static final Duration TIME_TO_REPORT = Duration.ofMinutes(2);
 
@@ -80,6 +84,9 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       return;
     }
     SwarmActivity activity = SwarmActivity.read(state, clients.now());
+    if (activity.hasGap()) {
+      state.memory().restart(ACTIVITY_GAP, ControllerMemory.CLUSTER);
+    }
     for (Service service : sleepers) {
       guard.run(Subject.of(service), () -> review(state, service, activity));
     }
@@ -143,6 +150,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     Duration sleepAfter = RouterConfiguration.sleepAfter(service).orElseThrow();
     boolean sleeps =
         activity.isIdleFor(sleepAfter, service)
+            && !hadGapWithin(sleepAfter, state.memory())
             && hasRunFor(sleepAfter, service, state.tasksOf(service))
             && state.gate().whyWait(pools(state, service), Duration.ZERO).isEmpty()
             && state.writes().allow(service, Write.SLEEP)
@@ -156,6 +164,11 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       String idle = Quantities.DURATION.write(sleepAfter);
       write(state, service, 0, "it falls asleep: it has had no request for " + idle);
     }
+  }
+
+  private boolean hadGapWithin(Duration time, ControllerMemory memory) {
+    Instant last = memory.get(ACTIVITY_GAP, ControllerMemory.CLUSTER).orElse(Instant.EPOCH);
+    return last.isAfter(clients.now().minus(time));
   }
 
   /**

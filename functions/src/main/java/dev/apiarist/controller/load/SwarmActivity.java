@@ -16,8 +16,9 @@ import java.util.Set;
  * What all running routers know about the requests of the services that may sleep.
  *
  * @param routers the report of each; empty if it has sent none
+ * @param stored the number of reports, with those of routers that have just left
  */
-record SwarmActivity(List<Optional<RouterActivity>> routers, Instant now) {
+record SwarmActivity(List<Optional<RouterActivity>> routers, int stored, Instant now) {
   /** A router whose reports have stopped may still serve. */
   private static final Duration CURRENT = Duration.ofMinutes(1);
 
@@ -38,7 +39,13 @@ record SwarmActivity(List<Optional<RouterActivity>> routers, Instant now) {
             .filter(it -> services.contains(it.service()))
             .map(reports::last)
             .toList(),
+        state.memory().subjects(reports.kind()).size(),
         now);
+  }
+
+  /** Whether a router is silent or has just left, so that its last requests may be forgotten. */
+  boolean hasGap() {
+    return routers.stream().anyMatch(Optional::isEmpty) || stored > routers.size();
   }
 
   /** Whether there is a router, and each one would report a request. */
