@@ -134,8 +134,8 @@ class SimulationTest {
       census.add(play(seed).census());
     }
 
-    assertThat(Invariant.values())
-        .filteredOn(Invariant::isAboutSleep)
+    // Few seeds call a service that its user has stopped. A saved story does.
+    assertThat(List.of(Invariant.EARLY_SLEEP, Invariant.NOT_WOKEN, Invariant.SLEEP_RELOADS))
         .allMatch(it -> census.armed.of(it) > 0);
   }
 
