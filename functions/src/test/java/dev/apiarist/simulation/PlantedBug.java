@@ -58,7 +58,7 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
   private static final String GROWTH = "group name=web; service name=app replicas=2 cpu=1500";
   private static final String QUEUE = "group name=web min=1; service name=app scaleBy=queue load=4";
   private static final String SLEEPER =
-      "cluster managers=1; group name=web min=1; service name=ingress_router; service name=app sleepAfter=600; call at=0 service=app; call at=400 service=app; scale at=1300 service=app to=1; scale at=1400 service=app to=0; call at=1500 service=app; end at=1600";
+      "cluster managers=1; group name=web min=1; service name=ingress_router; service name=shop_app sleepAfter=600; call at=0 service=shop_app; call at=400 service=shop_app; scale at=1300 service=shop_app to=1; scale at=1400 service=shop_app to=0; call at=1500 service=shop_app; end at=1600";
 
   static List<PlantedBug> all() {
     return List.of(

@@ -30,7 +30,7 @@ final class Sleepers {
     lines.set(0, cluster.has("lostWakes") ? cluster : cluster.with("lostWakes", pick(0, 50, 100)));
     line("service name=ingress_router" + pick(" global", " replicas=2", " replicas=2 startFirst"));
     line(
-        "service name=sleeper sleepAfter=%d replicas=%d%s%s"
+        "service name=shop_sleeper sleepAfter=%d replicas=%d%s%s"
             .formatted(
                 pick(300, 600),
                 pick(1, 1, 2),
@@ -43,12 +43,12 @@ final class Sleepers {
   }
 
   private void event(int at) {
-    String event = " at=" + at + " service=sleeper";
+    String event = " at=" + at + " service=shop_sleeper";
     int later = at + random.nextInt(200);
     line("call" + event + pick("", "", " for=60", " for=400", " stream for=900"));
     switch (random.nextInt(12)) {
       case 0 -> line("release" + event);
-      case 1 -> line("release at=%d service=sleeper when=asleep".formatted(later));
+      case 1 -> line("release at=%d service=shop_sleeper when=asleep".formatted(later));
       case 2 -> line("bad-release" + event + " for=300");
       case 3 -> line(pick("scale", "deploy") + event + " to=" + pick(0, 1, 3));
       case 4 -> line("reload at=" + later);

@@ -3,11 +3,11 @@ cluster seed=1 managers=1 lostWakes=100
 group name=edge min=1
 group name=web min=1
 service name=ingress_router replicas=2 group=edge
-service name=app sleepAfter=300 group=web
-call at=31 service=app
-expect at=60 service=app running=0
-expect at=105 service=app running=1
-expect at=900 service=app running=0
+service name=shop_app sleepAfter=300 group=web
+call at=31 service=shop_app
+expect at=60 service=shop_app running=0
+expect at=105 service=shop_app running=1
+expect at=900 service=shop_app running=0
 lose-table at=901 for=60
-call at=910 service=app
-expect at=1140 service=app running=1
+call at=910 service=shop_app
+expect at=1140 service=shop_app running=1

@@ -3,10 +3,10 @@ cluster seed=1 managers=1
 group name=edge min=1
 group name=web min=1
 service name=ingress_router replicas=2 group=edge
-service name=app sleepAfter=300 replicas=2 group=web
-call at=0 service=app for=900
+service name=shop_app sleepAfter=300 replicas=2 group=web
+call at=0 service=shop_app for=900
 upgrade at=30
-expect at=900 service=app running=2
-expect at=2400 service=app running=0 upgrade=done
-call at=2401 service=app
-expect at=2420 service=app running=2
+expect at=900 service=shop_app running=2
+expect at=2400 service=shop_app running=0 upgrade=done
+call at=2401 service=shop_app
+expect at=2420 service=shop_app running=2

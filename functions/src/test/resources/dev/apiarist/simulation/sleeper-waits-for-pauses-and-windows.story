@@ -3,9 +3,9 @@ cluster seed=1 managers=1 closedAt=840 closedFor=900
 group name=edge min=1
 group name=web min=1
 service name=ingress_router replicas=2 group=edge
-service name=app sleepAfter=300 group=web
+service name=shop_app sleepAfter=300 group=web
 pause at=0 for=900
-call at=60 service=app
-expect at=80 service=app running=1
-expect at=1700 service=app running=1
-expect at=1900 service=app running=0
+call at=60 service=shop_app
+expect at=80 service=shop_app running=1
+expect at=1700 service=shop_app running=1
+expect at=1900 service=shop_app running=0

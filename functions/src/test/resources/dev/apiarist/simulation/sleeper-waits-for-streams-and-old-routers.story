@@ -3,11 +3,11 @@ cluster seed=1 managers=1
 group name=edge min=1
 group name=web min=1
 service name=ingress_router replicas=2 group=edge
-service name=app sleepAfter=300 group=web
-call at=0 service=app stream for=1200
+service name=shop_app sleepAfter=300 group=web
+call at=0 service=shop_app stream for=1200
 reload at=100
-expect at=1450 service=app running=1
-expect at=1700 service=app running=0
+expect at=1450 service=shop_app running=1
+expect at=1700 service=shop_app running=0
 old-router at=1701 for=1200
-expect at=2800 service=app running=1 once="it wakes: not every router can wake it" doctor="it stays awake"
-expect service=app running=0 noDoctor="it stays awake"
+expect at=2800 service=shop_app running=1 once="it wakes: not every router can wake it" doctor="it stays awake"
+expect service=shop_app running=0 noDoctor="it stays awake"

@@ -14,6 +14,11 @@ public final class SleepLabel {
 
   private static final Duration LONGEST = Duration.ofDays(30);
 
+  /**
+   * Without tasks, Docker asks public DNS for {@code tasks.NAME}, and the router uses the answer.
+   */
+  private static final String LIKE_TOP_LEVEL_DOMAIN = "(?i)[a-z]+|xn--.*";
+
   private SleepLabel() {}
 
   /** Returns its time; empty unless the service may sleep. Its route is not checked. */
@@ -56,6 +61,11 @@ public final class SleepLabel {
     }
     if (hasTraefikLabels(service)) {
       return Optional.of("requests through Traefik could not wake it");
+    }
+    if (service.name().matches(LIKE_TOP_LEVEL_DOMAIN)) {
+      return Optional.of(
+          "tasks.%s could be a stranger's domain: deploy it in a stack, or put a hyphen in its name"
+              .formatted(service.name()));
     }
     return Optional.empty();
   }

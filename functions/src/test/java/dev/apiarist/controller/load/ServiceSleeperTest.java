@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServiceSleeperTest {
   private static final String FIRST = "aaaaaaaaaaaa";
   private static final String SECOND = "bbbbbbbbbbbb";
-  private static final String IDLE = " 9999 wiki.waiting=0/-1,";
-  private static final String WAITING = " 9999 wiki.waiting=0/0,";
+  private static final String IDLE = " 9999 our_wiki.waiting=0/-1,";
+  private static final String WAITING = " 9999 our_wiki.waiting=0/0,";
 
   private final TestWebhook bench = TestWebhook.standard();
   private final ServiceSleeper sleeper =
@@ -63,7 +63,7 @@ class ServiceSleeperTest {
     bench.swarm.identify(routers.getLast(), "router-2", SECOND + "0".repeat(52));
     Map<String, String> labels =
         Map.of("apiarist.port", "80", "apiarist.servicePath", "/", "apiarist.sleepAfter", "5m");
-    wiki = bench.swarm.createService("wiki", 3, labels, List.of());
+    wiki = bench.swarm.createService("our_wiki", 3, labels, List.of());
     bench.swarm.settle();
     bench.storeRoutes(routes(), "{}");
     bench.rememberManagers();
@@ -143,9 +143,9 @@ class ServiceSleeperTest {
         delimiter = '|',
         textBlock =
             """
-            9999 wiki=0/200,wiki.waiting=0/-1,  | a request
-            9999 wiki=1/9000,wiki.waiting=0/-1, | an open stream
-            0 wiki.waiting=0/-1,                | an old process
+            9999 our_wiki=0/200,our_wiki.waiting=0/-1,  | a request
+            9999 our_wiki=1/9000,our_wiki.waiting=0/-1, | an open stream
+            0 our_wiki.waiting=0/-1,                | an old process
             9999 other.waiting=0/-1,            | other routes
             nothing                             | no report
             """)
@@ -267,7 +267,7 @@ class ServiceSleeperTest {
     @Test
     void aReloadWakesNothing() {
       fallAsleep();
-      secondReport = " 0 wiki.waiting=0/-1,";
+      secondReport = " 0 our_wiki.waiting=0/-1,";
 
       assertThat(minutes(10)).isZero();
     }
@@ -383,6 +383,12 @@ class ServiceSleeperTest {
     void labelsForTraefik() {
       label("traefik.enable", "true");
       neverSleeps(it -> it, "Traefik");
+    }
+
+    @Test
+    void aNameThatPublicDnsCouldKnow() {
+      wiki = bench.swarm.createService("wiki", 3, service().labels(), List.of());
+      neverSleeps(it -> it, "tasks.wiki");
     }
 
     @Test

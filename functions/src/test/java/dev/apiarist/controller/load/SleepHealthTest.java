@@ -38,7 +38,7 @@ class SleepHealthTest {
       new ClusterObserver(cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels());
   private final ServiceId wiki =
       cluster.swarm.createService(
-          "wiki",
+          "our_wiki",
           2,
           Map.of(
               "apiarist.port", "80",
@@ -70,7 +70,7 @@ class SleepHealthTest {
 
     assertThat(shown()).containsEntry("asleep", true).containsEntry("incomplete", false);
     assertNoProblem();
-    assertThat(observer.plan(cluster.swarm, 1)).doesNotContain("wiki");
+    assertThat(observer.plan(cluster.swarm, 1)).doesNotContain("our_wiki");
     assertThat(rules()).isEmpty();
   }
 
@@ -95,11 +95,11 @@ class SleepHealthTest {
 
     assertThat(shown()).doesNotContainKey("asleep");
     assertThat(status().problems())
-        .anyMatch(it -> it.subject().equals("wiki") && it.what().contains("stays awake"));
+        .anyMatch(it -> it.subject().equals("our_wiki") && it.what().contains("stays awake"));
   }
 
   private void assertNoProblem() {
-    assertThat(status().problems()).noneMatch(it -> it.toString().contains("wiki"));
+    assertThat(status().problems()).noneMatch(it -> it.toString().contains("our_wiki"));
     assertThat(cluster.journal.decisions(DecisionKind.ALARM)).isEmpty();
   }
 
@@ -117,12 +117,12 @@ class SleepHealthTest {
     Instant now = cluster.clock.instant();
     String routes = RouterConfiguration.haproxy(List.of(service()), (_, _) -> {});
     String samples =
-        "%s 0 wiki=0/0/%2$d,wiki.waiting=0/0/0, 60 wiki=0/0/%2$d,wiki.waiting=%3$s/0,"
+        "%s 0 our_wiki=0/0/%2$d,our_wiki.waiting=0/0/0, 60 our_wiki=0/0/%2$d,our_wiki.waiting=%3$s/0,"
             .formatted(router, service().replicas().orElseThrow(), waited);
     RouterResponses.store(
         ResponseCounters.read(samples, routes).orElseThrow(), cluster.clients().memory(), now);
     ActivityReport report =
-        ActivityReport.read(router + " 9999 wiki.waiting=" + activity + ",", routes, now)
+        ActivityReport.read(router + " 9999 our_wiki.waiting=" + activity + ",", routes, now)
             .orElseThrow();
     LoadWakes wakes = new LoadWakes(cluster.clients().leases(), cluster.clock, () -> {});
     RouterActivity.store(report, cluster.clients().memory(), wakes, now);
@@ -144,7 +144,7 @@ class SleepHealthTest {
     Object report = new StatusReport("", "", List.of()).write(status(), cluster.clock.instant());
     return Json.listAt(report, "services").stream()
         .map(it -> Json.objectAt(it))
-        .filter(it -> "wiki".equals(it.get("service")))
+        .filter(it -> "our_wiki".equals(it.get("service")))
         .findFirst()
         .orElseThrow();
   }
