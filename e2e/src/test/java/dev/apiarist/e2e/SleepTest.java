@@ -70,7 +70,6 @@ class SleepTest {
             .sendAsync(request(1, "/our-chat/stream").build(), BodyHandlers.ofInputStream())
             .join()
             .body();
-    cloud.run("docker service scale --detach our-stopped=0");
     cloud.await(
         "three that sleep",
         () -> isAsleep("our-wiki") && isAsleep("our-staff") && isAsleep("our-model"));
@@ -114,7 +113,7 @@ class SleepTest {
     cloud.run("docker config create sleeper /sleeper/server.py");
     deploy("our-model", "web", image);
     deploy("our-wiki", "front", image);
-    deploy("our-stopped", "front", image);
+    deploy("our-stopped", "front", "--replicas 0 " + image);
     deploy("our-staff", "front", "--label apiarist.users=ann:secret " + image);
     deploy("our-chat", "front", image);
     for (String name : List.of("our-model", "our-wiki", "our-chat")) {
@@ -175,8 +174,11 @@ class SleepTest {
     return cloud.cluster().swarm().service(name);
   }
 
+  /** A task that is gone from the API may still run. */
   private boolean isAsleep(String name) {
-    return Sleep.of(service(name)).isPresent() && cloud.cluster().runningCount(name) == 0;
+    String containers = "docker ps --quiet --filter name=" + name;
+    return Sleep.of(service(name)).isPresent()
+        && routers.stream().allMatch(it -> cloud.engine().exec(it, containers).isBlank());
   }
 
   private boolean answers(int router, String path) {

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param speaksPlainHttp1 whether the containers get HTTP/1 without TLS
  * @param text its sections in HAProxy's configuration
  * @param limitsAccess whether it refuses or redirects some requests
- * @param maySleep whether the text has a {@link WaitingBackend} too
+ * @param holdsRequests whether the text has a {@link WaitingBackend} too
  * @param clientTimeout how long a visitor may be silent; empty for the default
  */
 record HaproxyBackend(
@@ -30,7 +30,7 @@ record HaproxyBackend(
     String text,
     boolean limitsAccess,
     boolean requiresHttps,
-    boolean maySleep,
+    boolean holdsRequests,
     Optional<String> clientTimeout) {
   /** {@link HaproxyConfiguration} sets the header, unless a trusted proxy has. */
   private static final String IS_HTTPS = "{ req.hdr(x-forwarded-proto,1) -i https }";
@@ -68,12 +68,12 @@ record HaproxyBackend(
     }
     lines.addAll(limits);
     replacePaths(labels, lines);
-    boolean maySleep = SleepLabel.read(labels.service()).isPresent();
+    boolean holdsRequests = SleepLabel.read(labels.service()).isPresent();
     String text =
         users.map(UserList::text).orElse("")
             + section(name, lines)
-            + servers(labels, port, slots(mostTasks(labels.service())), maySleep);
-    if (maySleep) {
+            + servers(labels, port, slots(mostTasks(labels.service())), holdsRequests);
+    if (holdsRequests) {
       text += WaitingBackend.text(name, lines, servers(labels, port, WaitingBackend.SERVERS, true));
     }
     // The request of a two-way stream never ends.
@@ -87,7 +87,7 @@ record HaproxyBackend(
         text,
         !limits.isEmpty(),
         redirects(labels) || labels.isOn("denyHttp"),
-        maySleep,
+        holdsRequests,
         clientTimeout);
   }
 
@@ -99,11 +99,15 @@ record HaproxyBackend(
    * Returns the lines for the tasks. A sleeping service has no name in DNS, so HAProxy must not
    * block on that name while it starts. After a wake, DNS has its tasks before they may listen.
    */
-  private static String servers(RouteLabels labels, String port, long slots, boolean maySleep) {
-    if (maySleep) {
-      return DOWN_UNTIL_CHECKED + "  " + serverTemplate(labels, port, slots, "none") + "\n";
+  private static String servers(
+      RouteLabels labels, String port, long slots, boolean holdsRequests) {
+    if (holdsRequests) {
+      return DOWN_UNTIL_CHECKED
+          + "  "
+          + serverTemplate(labels, port, slots, "sleepers init-addr none")
+          + "\n";
     }
-    return "  " + serverTemplate(labels, port, slots, "libc,none") + "\n";
+    return "  " + serverTemplate(labels, port, slots, "docker init-addr libc,none") + "\n";
   }
 
   private static List<String> options(RouteLabels labels, String name) {
@@ -151,12 +155,12 @@ record HaproxyBackend(
         || labels.isOn("redirectUnlessHttpsProto");
   }
 
-  /** {@code firstAddress} says how HAProxy finds the tasks while it starts. */
+  /** {@code resolvers} says how HAProxy finds the tasks, also while it starts. */
   private static String serverTemplate(
-      RouteLabels labels, String port, long servers, String firstAddress) {
+      RouteLabels labels, String port, long servers, String resolvers) {
     String line =
-        "server-template t %d tasks.%s:%s resolvers docker init-addr %s check inter 1s fall 1 rise 1"
-                .formatted(servers, labels.service().name(), port, firstAddress)
+        "server-template t %d tasks.%s:%s resolvers %s check inter 1s fall 1 rise 1"
+                .formatted(servers, labels.service().name(), port, resolvers)
             + labels
                 .option("maxConnections", Format.CONNECTIONS)
                 .map(" maxconn "::concat)

@@ -201,6 +201,9 @@ final class HaproxyConfiguration {
         .map(HttpRoute::backend)
         .distinct()
         .forEach(backend -> text.append(backend.text()));
+    if (ordered.stream().anyMatch(it -> it.backend().holdsRequests())) {
+      text.append(WaitingBackend.RESOLVERS);
+    }
     text.append(routes.isEmpty() ? "" : COUNTERS);
     counted.forEach(backend -> text.append(RequestCounters.MARK + backend + "\n"));
     return text.toString();
@@ -239,7 +242,7 @@ final class HaproxyConfiguration {
   }
 
   private static String waitingRule(HttpRoute route) {
-    if (!route.backend().maySleep()) {
+    if (!route.backend().holdsRequests()) {
       return "";
     }
     String name = route.backend().name();

@@ -72,15 +72,6 @@ public final class RouterConfiguration {
     return time.isPresent() && hasHaproxyRoute(service) ? time : Optional.empty();
   }
 
-  /** Says why the label {@code sleepAfter} of a service has no effect. */
-  public static Optional<String> whyNoSleep(Service service) {
-    if (SleepLabel.read(service).isPresent() && !hasHaproxyRoute(service)) {
-      return Optional.of(
-          "needs a route of HAProxy, such as apiarist.port=80 with apiarist.servicePath=/");
-    }
-    return SleepLabel.problem(service);
-  }
-
   public static boolean needsTasks(Service service) {
     return TraefikConfiguration.needsTasks(service);
   }

@@ -14,6 +14,20 @@ final class WaitingBackend {
   /** With more, HAProxy would not wait between retries (haproxy/haproxy {@code src/backend.c}). */
   static final int SERVERS = 1;
 
+  /**
+   * Gives a task up as soon as DNS has lost the service, and not 30 seconds later. Docker stops the
+   * task two seconds after that, so requests already wait by then.
+   */
+  static final String RESOLVERS =
+      """
+      resolvers sleepers
+        nameserver dns 127.0.0.11:53
+        accepted_payload_size 8192
+        hold valid 1s
+        hold nx 1s
+        hold other 1s
+      """;
+
   private static final int SECONDS = 25;
   private static final int MOST_REQUESTS = 250;
 

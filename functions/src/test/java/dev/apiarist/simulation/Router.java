@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 /** One task of the router: its HAProxy, and the loop of stacks/ingress/entrypoint.sh. */
 final class Router {
   private static final int TURN = 5;
-  private static final int TURNS_PER_REPORT = 6;
   private static final int HOLDS_FOR = 25;
 
   /** A request that waits for a task, or a stream. It stays with the process that took it. */
@@ -32,7 +31,6 @@ final class Router {
   private String routes = "";
   private int process;
   private int second;
-  private int turn;
   private long countsSince;
   private boolean hasReportedInTurn;
 
@@ -53,7 +51,6 @@ final class Router {
   /** The new process counts anew, and knows nothing of the old one's connections. */
   void reload() {
     process++;
-    turn = 0;
     countsSince = world.now;
     lastRequests.clear();
     toldAt.clear();
@@ -68,7 +65,7 @@ final class Router {
     }
     if (++second % TURN == 0) {
       hasReportedInTurn = false;
-      pull(turn++ % TURNS_PER_REPORT == 2 ? activity() : Map.of());
+      pull(activity());
     }
   }
 

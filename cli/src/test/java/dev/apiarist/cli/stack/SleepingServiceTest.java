@@ -83,6 +83,17 @@ class SleepingServiceTest extends StackScenario {
   }
 
   @Test
+  void theLabelStartsAServiceThatHasScaledToZero() {
+    String bounds = " label=apiarist.scaleMin=0 label=apiarist.scaleMax=5";
+    deploy("web:1" + bounds);
+    stack.scaleByHand("web", 0);
+
+    deploy("web:1" + SLEEPS + bounds);
+
+    assertWebRuns(1, "web:1");
+  }
+
+  @Test
   void itIsSavedWithItsFormerReplicas() {
     stack.deployByHand("web:1" + SLEEPS + "replicas=2");
     letWebSleep();

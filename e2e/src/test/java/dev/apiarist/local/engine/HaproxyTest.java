@@ -756,7 +756,6 @@ class HaproxyTest {
         .reduce(Responses.NOT_COUNTED, Responses::plusLater);
   }
 
-  /** Starts a service that answers with its name and the path that it gets. */
   @Nested
   class ForAServiceThatMaySleep {
     private final int taskPort = EngineFixture.freePort();
@@ -801,12 +800,16 @@ class HaproxyTest {
       addSleeper(
           Map.of(
               "apiarist.users", "ann:secret",
+              "apiarist.httpsOnly", "true",
               "apiarist.balance", balance,
               "apiarist.sessionType", "sticky-server"));
-      assertThat(curl(port, "/wiki")).endsWith("401");
+      assertThat(curl(tlsPort, "/wiki")).endsWith("401");
+      assertThat(curl(port, "/wiki", "-u", "ann:secret")).startsWith("302");
+      assertThat(curl(tlsPort, "//wiki", "-u", "ann:secret")).endsWith("400");
+      nextReport();
       assertThat(nextReport().lastRequests()).containsEntry("my_wiki", Instant.EPOCH);
 
-      var answer = CompletableFuture.supplyAsync(() -> curl(port, "/wiki", "-u", "ann:secret"));
+      var answer = CompletableFuture.supplyAsync(() -> curl(tlsPort, "/wiki", "-u", "ann:secret"));
       awaitReportedRequest();
       startTask(exchange -> answer(exchange, "wiki"));
 
@@ -867,6 +870,7 @@ class HaproxyTest {
     }
   }
 
+  /** Starts a service that answers with its name and the path that it gets. */
   private void service(String name, Map<String, String> labels) throws IOException {
     route(name, labels, serve(exchange -> answer(exchange, name)));
   }

@@ -118,10 +118,10 @@ public final class ScalingLabels {
    * sleep keeps its last replica for requests.
    */
   public boolean scalesToZero() {
-    return startsFromZero() && !losesDataAtZero(service) && !maySleep();
+    return startsFromZero() && !losesDataAtZero(service) && !sleepsWhenIdle();
   }
 
-  private boolean maySleep() {
+  private boolean sleepsWhenIdle() {
     return SleepLabel.read(service).isPresent();
   }
 
@@ -258,7 +258,7 @@ public final class ScalingLabels {
           && min.get() == 0
           && !startsFromZero()
           && !losesDataAtZero(service)
-          && !maySleep()) {
+          && !sleepsWhenIdle()) {
         report("scaleMin", "counts as 1: only a queue, metric or schedule starts a service again");
       }
     }

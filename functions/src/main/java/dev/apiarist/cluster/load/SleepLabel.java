@@ -1,6 +1,7 @@
 package dev.apiarist.cluster.load;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceLabels;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class SleepLabel {
 
   private SleepLabel() {}
 
-  /** Returns its time; empty unless the service may sleep. Its route is not checked. */
+  /** Returns its time; empty unless the service may sleep. Its route may be invalid. */
   public static Optional<Duration> read(Service service) {
     return whyNever(service).isPresent() ? Optional.empty() : time(service);
   }
@@ -51,6 +52,10 @@ public final class SleepLabel {
   private static Optional<String> whyNever(Service service) {
     if (service.mode() != Service.Mode.REPLICATED || service.runsToCompletion()) {
       return Optional.of("only a replicated server can sleep");
+    }
+    if (ServiceLabels.named(service, "port").isEmpty()) {
+      return Optional.of(
+          "it needs a route of HAProxy, such as apiarist.port=80 with apiarist.servicePath=/");
     }
     if (!service.publishedPorts().isEmpty()) {
       return Optional.of("connections to its published port could not wake it: remove the port");

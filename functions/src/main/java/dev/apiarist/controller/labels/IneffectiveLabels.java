@@ -9,7 +9,6 @@ import dev.apiarist.cluster.load.LoadTarget;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.SleepLabel;
 import dev.apiarist.controller.load.ErrorAlarm;
-import dev.apiarist.routing.RouterConfiguration;
 import dev.apiarist.settings.KeySuggestion;
 import dev.apiarist.settings.Quantities;
 import java.util.List;
@@ -136,7 +135,7 @@ public final class IneffectiveLabels {
       return ErrorAlarm.problem(service, value);
     }
     if (name.equals(SleepLabel.NAME)) {
-      return RouterConfiguration.whyNoSleep(service);
+      return SleepLabel.problem(service);
     }
     if (name.equals("kind")) {
       return expected(Workload.Kind.read(value).isPresent(), "server, worker or job", value);

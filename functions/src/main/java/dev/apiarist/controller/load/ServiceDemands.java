@@ -24,7 +24,7 @@ record ServiceDemands(ClusterClients clients, ClusterState state, ServiceLoads l
   /** Leaves out CPU, memory and requests, which sleep overrides. */
   List<ReplicaDemand> withoutTraffic(Service service, ScalingLabels labels) {
     List<ReplicaDemand> demands = new ArrayList<>(loads.withoutRequests(service));
-    labels.schedules().forEach(scheduled -> demands.add(demand(scheduled)));
+    demands.addAll(ofSchedules(labels));
     return demands;
   }
 
@@ -45,14 +45,21 @@ record ServiceDemands(ClusterClients clients, ClusterState state, ServiceLoads l
 
   private List<ReplicaDemand> of(Service service, ScalingLabels labels, List<UseTarget> targets) {
     List<ReplicaDemand> demands = new ArrayList<>(loads.of(service));
-    labels.schedules().forEach(scheduled -> demands.add(demand(scheduled)));
-    labels.wrongSources().forEach(why -> demands.add(ReplicaDemand.missing(why)));
+    demands.addAll(ofSchedules(labels));
     for (UseTarget target : targets) {
       ReplicaDemand use = use().of(service, labels, target);
       // An idle task uses something too, which must not keep the last replica.
       boolean isIdle = labels.scalesToZero() && use.tasks() < 1;
       demands.add(isIdle ? new ReplicaDemand(use.kind(), 0, use.reason(), use.inputs()) : use);
     }
+    return demands;
+  }
+
+  /** A label that cannot be read counts as missing, because it may be a schedule. */
+  private List<ReplicaDemand> ofSchedules(ScalingLabels labels) {
+    List<ReplicaDemand> demands = new ArrayList<>();
+    labels.schedules().forEach(scheduled -> demands.add(demand(scheduled)));
+    labels.wrongSources().forEach(why -> demands.add(ReplicaDemand.missing(why)));
     return demands;
   }
 

@@ -84,6 +84,10 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       return;
     }
     SwarmActivity activity = SwarmActivity.read(state, clients.now());
+    // A deployment or a request for replicas ends a sleep without this class.
+    List<String> asleep =
+        sleepers.stream().filter(it -> Sleep.of(it).isPresent()).map(Service::name).toList();
+    state.memory().retain(RouterActivity.ASLEEP, asleep::contains);
     if (activity.hasGap()) {
       state.memory().restart(ACTIVITY_GAP, ControllerMemory.CLUSTER);
     }
@@ -121,7 +125,6 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
 
   /** Somebody has given it replicas. With the mark, a later stop by its user would be a sleep. */
   private void removeOutdatedMark(ClusterState state, Service service) {
-    state.memory().forget(RouterActivity.ASLEEP, service.name());
     int replicas = service.replicas().orElse(0);
     if (replicas > 0 && state.writes().allow(service, Write.END_OF_SLEEP)) {
       write(state, service, replicas, "it is awake: somebody has given it replicas");
@@ -180,7 +183,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     long settled =
         tasks.stream()
             .filter(it -> it.isDesired() && it.isRunning())
-            .filter(it -> it.statusUpdatedAt().filter(latest::isBefore).isEmpty())
+            .filter(it -> !it.statusUpdatedAt().orElse(Instant.MAX).isAfter(latest))
             .count();
     return settled > 0
         && settled == service.replicas().orElse(0)

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -218,6 +219,13 @@ class ServiceSleeperTest {
     }
 
     @Test
+    void staysAwakeWhileItsScheduleCannotBeRead() {
+      label("apiarist.schedule", "2 dayly", "apiarist.scaleMin", "1", "apiarist.scaleMax", "5");
+
+      assertThat(minutes(20)).isEqualTo(3);
+    }
+
+    @Test
     void staysOffIfItsUserStopsIt() {
       bench.swarm.scale(wiki, 0);
       minutes(6);
@@ -252,6 +260,16 @@ class ServiceSleeperTest {
       bench.clock.advance(Duration.ofSeconds(5));
 
       assertThat(report(SECOND + WAITING)).isTrue();
+    }
+
+    @Test
+    void requestsWakeNoControllerAfterAnotherWake() {
+      fallAsleep();
+      bench.swarm.changeReplicas("our_wiki", _ -> OptionalInt.of(1));
+      minutes(1);
+      bench.clock.advance(Duration.ofSeconds(5));
+
+      assertThat(report(FIRST + WAITING)).isFalse();
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.Sleep;
+import dev.apiarist.cluster.load.SleepLabel;
 import dev.apiarist.json.Json;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
 import java.util.Map;
@@ -119,8 +120,10 @@ public record SpecMerger(ServiceDefaults scaling) {
     }
     // Nothing would start it again.
     int kept = now == 0 && labels.min().isEmpty() ? written : now;
+    // Without its mark, no request would wake a service that may sleep.
+    int least = written > 0 && SleepLabel.read(target).isPresent() ? Math.max(min, 1) : min;
     return new Replicas(
-        Math.min(Math.max(kept, min), labels.max().orElse(Integer.MAX_VALUE)), advice);
+        Math.min(Math.max(kept, least), labels.max().orElse(Integer.MAX_VALUE)), advice);
   }
 
   /** A sleeping service counts with the replicas of its wake. */
