@@ -1,6 +1,7 @@
 package dev.apiarist.cli;
 
 import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.HttpsSettings;
 import dev.apiarist.cli.access.ServiceControlPolicy;
@@ -53,6 +54,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 
 /** Entry point of {@code ./apiarist}: all commands and their help. */
@@ -99,6 +102,7 @@ public final class Main {
           }
           return command.getCommandSpec().exitCodeOnExecutionException();
         });
+    commandLine.setExecutionStrategy(Main::execute);
     // picocli would replace a program's argument @FILE with that file's words, even after --.
     commandLine.setExpandAtFiles(arguments.length == 0 || !arguments[0].matches("exec|run"));
     try {
@@ -110,6 +114,12 @@ public final class Main {
       commandLine.getErr().println("apiarist: " + broken);
     }
     return 1;
+  }
+
+  private static int execute(ParseResult parsed) {
+    CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
+    AwsOptions.of(command).forEach(it -> it.requireAppliedTo(System.getenv()));
+    return new RunLast().execute(parsed);
   }
 
   /** The commands that users see, in the order of the help. A release has fewer than a clone. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.apiarist.cli.access.Endpoints;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.HttpAnswer;
+import dev.apiarist.local.aws.HttpCall;
 import dev.apiarist.local.aws.HttpEndpoint;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
@@ -12,7 +13,6 @@ import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +37,13 @@ final class CommandShell implements AutoCloseable {
   private final Path folder;
   private final ProcessBuilder builder;
   private @Nullable Process jvm;
-  private volatile HttpAnswer answer = HttpAnswer.text(400, "text/plain", "refused");
+  private volatile Function<HttpCall, HttpAnswer> answers =
+      _ -> HttpAnswer.text(400, "text/plain", "refused");
 
   /**
    * @param called the names of the servers and programs
    */
-  record Outcome(long status, String errors, Set<String> called) {}
+  record Outcome(long status, String output, String errors, Set<String> called) {}
 
   CommandShell(Path folder) throws IOException {
     this.folder = folder;
@@ -92,7 +94,11 @@ final class CommandShell implements AutoCloseable {
 
   /** Lets the servers describe a cluster without nodes and services. */
   void answerEmpty() {
-    answer = HttpAnswer.text(200, "application/json", "{}");
+    answer(_ -> HttpAnswer.text(200, "application/json", "{}"));
+  }
+
+  void answer(Function<HttpCall, HttpAnswer> servers) {
+    answers = servers;
   }
 
   String otherWebhook() {
@@ -129,7 +135,10 @@ final class CommandShell implements AutoCloseable {
     Object answer = Json.parse(Objects.requireNonNull(jvm.inputReader(UTF_8).readLine(), line));
     called.addAll(Files.readAllLines(programs));
     return new Outcome(
-        Json.longAt(answer, 0, "status"), Json.textAt(answer, "", "errors"), Set.copyOf(called));
+        Json.longAt(answer, 0, "status"),
+        Json.textAt(answer, "", "output"),
+        Json.textAt(answer, "", "errors"),
+        Set.copyOf(called));
   }
 
   @Override
@@ -145,9 +154,9 @@ final class CommandShell implements AutoCloseable {
         name,
         "127.0.0.1",
         0,
-        _ -> {
+        call -> {
           called.add(name);
-          return answer;
+          return answers.apply(call);
         });
   }
 
@@ -155,12 +164,21 @@ final class CommandShell implements AutoCloseable {
   public static void main(String[] none) throws IOException {
     BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     PrintStream answers = System.out;
-    System.setOut(new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+      ByteArrayOutputStream output = new ByteArrayOutputStream();
+      System.setOut(new PrintStream(output, true, UTF_8));
       ByteArrayOutputStream errors = new ByteArrayOutputStream();
       System.setErr(new PrintStream(errors, true, UTF_8));
       int status = Main.run(Main.commands(), line.split(" "));
-      answers.println(Json.write(Json.object("status", status, "errors", errors.toString(UTF_8))));
+      answers.println(
+          Json.write(
+              Json.object(
+                  "status",
+                  status,
+                  "output",
+                  output.toString(UTF_8),
+                  "errors",
+                  errors.toString(UTF_8))));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.apiarist.cli;
 
+import dev.apiarist.cli.access.AwsOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -86,6 +87,7 @@ final class CommandsPage {
   private static void addRow(CommandSpec spec, ArgSpec argument, String name, List<String> rows) {
     boolean isShared =
         name.equals("--config FILE")
+            || (!AwsOptions.of(spec).isEmpty() && name.matches("--profile NAME|--region REGION"))
             || (spec.parent().parent() == null
                 && spec.mixins().values().stream()
                     .filter(it -> !it.userObject().getClass().getPackageName().endsWith(".release"))

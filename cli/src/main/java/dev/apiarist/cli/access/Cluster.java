@@ -8,6 +8,7 @@ import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.infra.config.Name;
 import dev.apiarist.infra.stack.ResourceNames;
+import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.snapshot.ClusterSnapshot;
@@ -41,6 +42,8 @@ public final class Cluster {
   private final Checkout checkout = Checkout.here();
   private @Nullable AwsClients aws;
   private Snapshots.UsageSource usage = Snapshots.UsageSource.NONE;
+  private Optional<UncheckedCluster> unchecked = Optional.empty();
+  private boolean hasNamedAlertToken;
 
   Cluster(Place place, String name, Map<String, String> shell) {
     this.place = place;
@@ -71,6 +74,18 @@ public final class Cluster {
   /** The cluster of the local cloud, which need not run yet. */
   public static Cluster inLocalCloud(String name) {
     return new Cluster(Place.LOCAL, name, Map.of());
+  }
+
+  /** The swarm of the Docker context, in place of its cluster. */
+  static Cluster swarmOf(UncheckedCluster cluster, Map<String, String> shell) {
+    Cluster swarm = new Cluster(Place.DOCKER, "", shell);
+    swarm.unchecked = Optional.of(cluster);
+    return swarm;
+  }
+
+  /** Present if this is only the swarm of a cluster. */
+  public Optional<UncheckedCluster> unchecked() {
+    return unchecked;
   }
 
   /** Returns this foreign swarm with a source for its use. */
@@ -171,8 +186,11 @@ public final class Cluster {
       }
       String token = parameters().get(List.of("alert-token")).getOrDefault("alert-token", "");
       WebhookClient lesser = new WebhookClient(webhookUrl(), token);
-      System.err.println(
-          "apiarist: using the alert token, because you may not read the webhook token. It shows all but the output of failed jobs");
+      if (!hasNamedAlertToken) {
+        hasNamedAlertToken = true;
+        System.err.println(
+            "apiarist: using the alert token, because you may not read the webhook token. It shows all but the output of failed jobs");
+      }
       return lesser;
     }
   }
@@ -230,8 +248,14 @@ public final class Cluster {
       return ClusterReports.of(this::webhook);
     }
     SwarmClient managers = DockerCommandTransport.connect();
-    return () ->
+    return () -> readSwarm(managers);
+  }
+
+  private Map<String, @Nullable Object> readSwarm(SwarmClient managers) {
+    Map<String, @Nullable Object> reports =
         ClusterReports.read(managers, usage, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    unchecked.ifPresent(it -> it.addTo(Json.objectAt(reports, "status")));
+    return reports;
   }
 
   public ClusterSnapshot snapshot() {

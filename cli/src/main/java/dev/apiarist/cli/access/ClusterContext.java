@@ -1,5 +1,8 @@
 package dev.apiarist.cli.access;
 
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.json.JsonException;
 import dev.apiarist.local.checkout.Checkout;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public record ClusterContext(Optional<String> name, String host, Map<String, String> shell) {
   private static final Pattern ON_AWS =
-      Pattern.compile("ssh://(?<cluster>[^.]+)\\.(?<region>[^.]+)\\.\\d+\\.apiarist");
+      Pattern.compile("ssh://(?<cluster>[^.]+)\\.(?<region>[^.]+)\\.(?<account>\\d+)\\.apiarist");
 
   /** Returns the cluster that the description names, in the region of the host. */
   public Optional<Cluster> cluster() {
@@ -32,6 +35,49 @@ public record ClusterContext(Optional<String> name, String host, Map<String, Str
   /** Returns the version of the cluster's functions; empty if it is unknown. */
   public Optional<MinorVersion> version() {
     return anyCluster().flatMap(MinorVersion::of);
+  }
+
+  /** Returns the region of a context from {@code connect} for a cluster on AWS. */
+  Optional<String> region() {
+    return partOfHost("region");
+  }
+
+  /**
+   * Returns the cluster on AWS that the host names, if its functions answer. Otherwise returns the
+   * context's swarm, with the reason.
+   */
+  Cluster clusterOrSwarm() {
+    Cluster cluster = onAws(partOfHost("cluster").orElseThrow());
+    WebhookClient webhook;
+    try {
+      requireAccount();
+      webhook = cluster.webhook();
+    } catch (CommandException | DependencyException denied) {
+      return swarmOf(cluster, denied, false);
+    }
+    try (webhook) {
+      var _ = webhook.status();
+      return cluster;
+    } catch (CommandException | JsonException failed) {
+      return swarmOf(cluster, failed, true);
+    }
+  }
+
+  /** Another account may have a cluster of the same name. */
+  private void requireAccount() {
+    String wanted = partOfHost("account").orElseThrow();
+    String account = new AwsAccess(shell).withRegion(region().orElseThrow()).caller().account();
+    if (!account.equals(wanted)) {
+      throw new CommandException(
+          "it is in the account %s, but your credentials are for %s: choose others with --profile"
+              .formatted(wanted, account));
+    }
+  }
+
+  private Cluster swarmOf(Cluster cluster, RuntimeException failure, boolean isProblem) {
+    String reason =
+        Excerpt.printable(String.valueOf(failure.getMessage()).replaceAll("\\s*\n\\s*", " "));
+    return Cluster.swarmOf(new UncheckedCluster(cluster.name(), reason, isProblem), shell);
   }
 
   private Cluster onAws(String cluster) {

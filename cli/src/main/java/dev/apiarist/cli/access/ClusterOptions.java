@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -16,7 +18,8 @@ import picocli.CommandLine.Spec;
 
 /**
  * A mixin that chooses a command's {@link Cluster}, and prints the choice to standard error. It
- * reads only the arguments, the shell's variables and the local cloud's files.
+ * reads the arguments, the shell's variables and the local cloud's files. Only {@link #ofContext}
+ * calls Docker and AWS.
  */
 public abstract sealed class ClusterOptions {
   private final Map<String, String> shell = System.getenv();
@@ -32,6 +35,10 @@ public abstract sealed class ClusterOptions {
 
   @Option(names = "--local", description = "Use the cluster in the local cloud.")
   private boolean local;
+
+  @Mixin private AwsOptions awsOptions = new AwsOptions();
+
+  private @Nullable Cluster ofContext;
 
   /** For commands that destroy something. */
   public static final class RequiredName extends ClusterOptions {
@@ -69,7 +76,7 @@ public abstract sealed class ClusterOptions {
     if (name().isEmpty() && !meansLocalCloudWithoutName()) {
       requireName("name a cluster on AWS, or start the local cloud: ./apiarist up");
     }
-    return swarm();
+    return swarm(name());
   }
 
   /** Like {@link #cluster}, but refuses to guess between the local cloud and AWS. */
@@ -84,10 +91,48 @@ public abstract sealed class ClusterOptions {
 
   /** Chooses a cluster for reading. Without a name, it may be any swarm. */
   public Cluster swarm() {
-    return swarm(name());
+    return ofContext(swarm(name()));
   }
 
-  /** Like {@link #swarm()}, with another name than the user typed. */
+  /** Like {@link #swarm()}, but {@code --stats-from} takes every Docker context for a swarm. */
+  public Cluster swarm(StatsOption stats) {
+    return stats.isGiven() ? swarm(name()) : swarm();
+  }
+
+  /**
+   * Replaces the swarm of a Docker context from {@code connect} with its cluster. Returns any other
+   * choice as it is.
+   */
+  public Cluster ofContext(Cluster chosen) {
+    if (!chosen.isForeign()) {
+      return chosen;
+    }
+    if (ofContext == null) {
+      ofContext = findClusterOfContext().orElse(chosen);
+    }
+    return ofContext;
+  }
+
+  private Optional<Cluster> findClusterOfContext() {
+    ClusterContext context =
+        new ClusterContext(Optional.empty(), DockerCommandTransport.host(), shell);
+    Optional<String> region = context.region();
+    if (region.isEmpty()) {
+      return Optional.empty();
+    }
+    awsOptions.requireRegion("the cluster of your Docker context", region.get());
+    Cluster found = context.clusterOrSwarm();
+    say(
+        found
+            .unchecked()
+            .map(UncheckedCluster::text)
+            .orElse(
+                "using the cluster %s of your Docker context, on AWS in %s"
+                    .formatted(found.name(), region.get())));
+    return Optional.of(found);
+  }
+
+  /** Chooses by a name. Without one, a Docker context stands for its swarm alone. */
   public Cluster swarm(String name) {
     if (aws && (local || name.isEmpty())) {
       throw wrong(local ? "use either --aws or --local" : "--aws needs the cluster's name");
@@ -102,6 +147,7 @@ public abstract sealed class ClusterOptions {
       return new Cluster(Place.WEBHOOK, "", shell);
     }
     if (running.filter(it -> name.isEmpty() || it.equals(name)).isPresent()) {
+      awsOptions.refuseForLocalCloud("for a cluster on AWS, add its name and --aws");
       say("using the cluster " + running.get() + " in the local cloud");
       return new Cluster(Place.LOCAL, running.get(), shell);
     }
@@ -134,7 +180,7 @@ public abstract sealed class ClusterOptions {
     try {
       return isPart ? show.applyAsInt(swarm(""), word) : show.applyAsInt(swarm(word), "");
     } catch (UnknownNameException unknown) {
-      if (hasPlace()) {
+      if (hasPlace() || (awsOptions.isGiven() && meansLocalCloudWithoutName())) {
         throw unknown;
       }
       try {
@@ -144,7 +190,8 @@ public abstract sealed class ClusterOptions {
           throw new CommandException(unknown.getMessage() + "\n  " + failed.getMessage(), failed);
         }
         // What AWS answers matters more than that there is no Docker swarm.
-        throw isPart ? failed : unknown;
+        boolean hasCluster = ofContext != null && !ofContext.isForeign();
+        throw isPart || hasCluster ? failed : unknown;
       }
     }
   }
@@ -183,12 +230,13 @@ public abstract sealed class ClusterOptions {
 
   /** Whether the local cloud is in use and has another name, so the word may name a part of it. */
   public boolean mayNameLocalPart() {
-    return !aws && meansLocalCloudWithoutName() && !isLocalName();
+    return !aws && !awsOptions.isGiven() && meansLocalCloudWithoutName() && !isLocalName();
   }
 
   /** Whether the word may name a part of a foreign swarm, and no AWS login is set up. */
   public boolean mayNameForeignPart() {
     return !hasPlace()
+        && !awsOptions.isGiven()
         && !meansLocalCloudWithoutName()
         && !isLocalName()
         && new AwsLogin(shell, Optional.empty()).needsMetadataService();

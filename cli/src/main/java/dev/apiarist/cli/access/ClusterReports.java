@@ -30,6 +30,11 @@ public interface ClusterReports {
   /** Returns {@code status}, {@code decisions} and {@code plan} as the API answers them. */
   Map<String, @Nullable Object> read();
 
+  /** Returns only the status. */
+  default Map<String, @Nullable Object> status() {
+    return Json.objectAt(read(), "status");
+  }
+
   /** Returns what is known sooner than the rest. Empty if everything takes equally long. */
   default Map<String, @Nullable Object> first() {
     return Map.of();

@@ -96,6 +96,11 @@ public final class DockerCommandTransport implements DockerHttpClient {
     return DockerSwarmClientFactory.connect(new DockerCommandTransport());
   }
 
+  /** Returns the endpoint that docker is connected to. */
+  static String host() {
+    return context("docker", "context", "inspect", "--format", "{{.Endpoints.docker.Host}}");
+  }
+
   /**
    * Such as {@code prod (ssh://admin@10.0.1.11)}. Docker's variables are part of it.
    *

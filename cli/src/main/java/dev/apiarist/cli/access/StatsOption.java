@@ -27,6 +27,10 @@ public final class StatsOption {
     }
   }
 
+  boolean isGiven() {
+    return stats != null;
+  }
+
   /** Returns the cluster, whose snapshots and reports have the use if the option is given. */
   public Cluster applyTo(Cluster cluster) {
     return stats == null

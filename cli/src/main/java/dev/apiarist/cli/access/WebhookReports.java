@@ -51,7 +51,8 @@ final class WebhookReports implements ClusterReports {
     return report(() -> webhook.runLog(service));
   }
 
-  private Map<String, @Nullable Object> status() {
+  @Override
+  public Map<String, @Nullable Object> status() {
     try {
       Map<String, @Nullable Object> status = webhook.status();
       onStatus.accept(status);

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.adopt;
 
 import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.DockerCommandTransport;
 import dev.apiarist.cluster.Node;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Prepares a cluster that joins the swarm that docker is connected to. */
@@ -40,6 +42,8 @@ public final class AdoptCommand implements Callable<Integer> {
 
   @Parameters(paramLabel = "CLUSTER", description = "A name for the cluster.")
   private String cluster = "";
+
+  @Mixin AwsOptions awsOptions = new AwsOptions();
 
   @Override
   public Integer call() {

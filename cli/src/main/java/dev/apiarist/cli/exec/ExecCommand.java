@@ -2,6 +2,7 @@ package dev.apiarist.cli.exec;
 
 import static dev.apiarist.cli.exec.TaskCommands.say;
 
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.ShutdownHook;
 import dev.apiarist.cli.stack.engine.DockerContext;
@@ -35,6 +36,7 @@ public final class ExecCommand implements Callable<Integer> {
 
   @Mixin private CommandWords command = new CommandWords();
   @Mixin private NodeAccess nodes = new NodeAccess();
+  @Mixin AwsOptions awsOptions = new AwsOptions();
 
   @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
   private String context = "";

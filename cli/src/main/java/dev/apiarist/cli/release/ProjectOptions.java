@@ -1,9 +1,11 @@
 package dev.apiarist.cli.release;
 
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,11 +28,18 @@ final class ProjectOptions {
           "A stack file (default: stack.yml). Can be repeated. The first has the destinations.")
   private List<String> files = new ArrayList<>();
 
+  @Mixin private AwsOptions awsOptions = new AwsOptions();
+
   ProjectFiles project() {
     return ProjectFiles.read(files.isEmpty() ? List.of(ProjectFiles.DEFAULT_FILE) : files);
   }
 
   Destination destination(ProjectFiles project) {
-    return project.settings().destination(destination);
+    Destination chosen = project.settings().destination(destination);
+    if (chosen.isLocal()) {
+      awsOptions.refuseForLocalCloud("leave them out");
+    }
+    awsOptions.requireRegion("the destination " + chosen.name(), chosen.region());
+    return chosen;
   }
 }

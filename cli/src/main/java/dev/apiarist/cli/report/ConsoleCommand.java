@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
       "The page shows problems, pending tasks, nodes and what happens next. The"
           + " command prints the page's address, and runs until you press Ctrl+C. Only"
           + " programs on this machine can open the page. The console changes nothing.",
-      "Without a cluster name or a running local cloud, the command uses the swarm of"
+      "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
           + " your Docker context.",
       "See docs/console.md."
     })
@@ -63,7 +63,7 @@ public final class ConsoleCommand implements Callable<Integer> {
       Map<String, @Nullable Object> saved = ClusterReports.read(snapshot);
       return () -> saved;
     }
-    Cluster cluster = stats.applyTo(options.swarm());
+    Cluster cluster = stats.applyTo(options.swarm(stats));
     // A local cloud that does not answer ends the command, as an unknown cluster on AWS does.
     cluster.local();
     return cluster.reports();

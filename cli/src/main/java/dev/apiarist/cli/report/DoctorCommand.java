@@ -8,6 +8,7 @@ import dev.apiarist.cli.access.KnownLabels;
 import dev.apiarist.cli.access.MailSubscription;
 import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.access.StatsOption;
+import dev.apiarist.cli.access.UncheckedCluster;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.Json;
@@ -19,9 +20,11 @@ import dev.apiarist.store.NodeNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +40,7 @@ import picocli.CommandLine.TypeConversionException;
     header = "List problems and how to fix them.",
     description = {
       "The command changes nothing. It exits with status 1 if it finds a problem.",
-      "Without a cluster name or a running local cloud, the command uses the swarm of"
+      "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
           + " your Docker context.",
       "See docs/runbook.md#what-the-doctor-finds."
     })
@@ -60,6 +63,12 @@ public final class DoctorCommand implements Callable<Integer> {
       description = "With `--production`: let this point pass everywhere. Can be repeated.")
   private List<Point> accepted = new ArrayList<>();
 
+  @Option(
+      names = "--json",
+      description =
+          "Print `summary`, `problems` and `unchecked` of the status (docs/api.md#the-status). With `--production`, print the format of `GET /v1/checklist`, with `mail` and `logs`.")
+  private boolean json;
+
   static final class PointId implements ITypeConverter<Point> {
     @Override
     public Point convert(String id) {
@@ -80,11 +89,20 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private int showChecklist() {
-    Cluster cluster = options.swarm();
+    Cluster cluster = options.swarm(stats);
     ProductionReport report = ProductionReport.of(cluster);
     accepted.forEach(report::accept);
-    System.out.print(new ProductionText(report, knownLabels(cluster)).text());
-    return report.points(Verdict.FAILED).isEmpty() ? 0 : 1;
+    Optional<UncheckedCluster> unchecked = cluster.unchecked();
+    if (json) {
+      Map<String, @Nullable Object> answer = report.write();
+      unchecked.ifPresent(it -> answer.put("unchecked", it.text()));
+      System.out.println(Json.write(answer));
+    } else {
+      System.out.print(new ProductionText(report, knownLabels(cluster)).text());
+      unchecked.ifPresent(it -> System.out.println(it.text()));
+    }
+    boolean functionsFail = unchecked.filter(UncheckedCluster::isProblem).isPresent();
+    return report.points(Verdict.FAILED).isEmpty() && !functionsFail ? 0 : 1;
   }
 
   private static KnownLabels knownLabels(Cluster cluster) {
@@ -104,10 +122,22 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private int showProblems() {
-    Cluster cluster = stats.applyTo(options.swarm());
+    Cluster cluster = stats.applyTo(options.swarm(stats));
+    return json ? showJson(cluster.reports().status()) : showText(cluster);
+  }
+
+  private static int showJson(Map<String, @Nullable Object> status) {
+    Map<String, @Nullable Object> shown = new LinkedHashMap<>(status);
+    shown.keySet().retainAll(Set.of("summary", "problems", "unchecked"));
+    System.out.println(Json.write(shown));
+    return Json.listAt(status, "problems").isEmpty() ? 0 : 1;
+  }
+
+  private static int showText(Cluster cluster) {
     Map<String, @Nullable Object> reports = cluster.reports().read();
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
     String problems = StatusText.problems(status);
+    String lastLine = cluster.unchecked().map(UncheckedCluster::text).orElse("no problems found");
     System.out.print(
         StatusText.summary(status)
             + StatusNotes.incompleteServices(status)
@@ -125,7 +155,7 @@ public final class DoctorCommand implements Callable<Integer> {
             + UpgradeNote.of(status)
             + oldImages(cluster, status)
             + AdviceText.brief(Json.at(reports, "plan", "plan", "advice"))
-            + (problems.isEmpty() ? "no problems found\n" : problems));
+            + (problems.isEmpty() ? lastLine + "\n" : problems));
     return problems.isEmpty() ? 0 : 1;
   }
 

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
       "Simulates Swarm's scheduler, and lists the nodes to add, the nodes to remove"
           + " and stuck tasks, with reasons. The command changes nothing. The same snapshot"
           + " always gives the same plan.",
-      "Without a cluster name or a running local cloud, the command uses the swarm of"
+      "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
           + " your Docker context.",
       "See docs/planning.md."
     })
@@ -64,8 +64,11 @@ public final class PlanCommand implements Callable<Integer> {
           "Print only the reservations that fit, for all services, as lines for their stack files.")
   private boolean onlyAdvice;
 
+  @Option(names = "--json", description = "The same as `--format json` (docs/plan-format.md).")
+  private boolean hasJsonFlag;
+
   private int orders;
-  private boolean json;
+  private boolean hasJsonFormat;
 
   @Option(
       names = "--orders",
@@ -89,8 +92,8 @@ public final class PlanCommand implements Callable<Integer> {
       defaultValue = "text",
       description = "The output format (default: text).")
   void format(String word) {
-    json = word.equals("json");
-    if (!json && !word.equals("text")) {
+    hasJsonFormat = word.equals("json");
+    if (!hasJsonFormat && !word.equals("text")) {
       throw new ParameterException(
           spec.commandLine(), "--format must be text or json, not '" + word + "'");
     }
@@ -105,12 +108,13 @@ public final class PlanCommand implements Callable<Integer> {
 
   /** The plan as text or JSON. */
   public String render() {
+    boolean json = isJson();
     if (snapshot != null) {
       stats.refuseForFile();
     }
     ClusterSnapshot cluster =
         snapshot == null
-            ? stats.applyTo(options.swarm()).snapshot()
+            ? stats.applyTo(options.swarm(stats)).snapshot()
             : Snapshots.read(snapshot, SnapshotReader::read);
     try {
       if (onlyAdvice) {
@@ -130,6 +134,15 @@ public final class PlanCommand implements Callable<Integer> {
       String where = snapshot == null ? "the running cluster" : snapshot.toString();
       throw new CommandException(where + ": " + wrong.getMessage(), wrong);
     }
+  }
+
+  private boolean isJson() {
+    if (hasJsonFlag
+        && !hasJsonFormat
+        && spec.commandLine().getParseResult().hasMatchedOption("--format")) {
+      throw new ParameterException(spec.commandLine(), "use either --json or --format text");
+    }
+    return hasJsonFlag || hasJsonFormat;
   }
 
   /** What the existing workers cost that could go; empty if the user has no AWS credentials. */

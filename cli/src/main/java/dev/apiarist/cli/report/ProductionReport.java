@@ -47,6 +47,24 @@ record ProductionReport(
         Json.textsAt(answer, "wrongLabels"));
   }
 
+  /** Writes the format that {@link #read} reads. A point that was not checked is absent. */
+  Map<String, @Nullable Object> write() {
+    Map<String, @Nullable Object> points = Json.object();
+    verdicts.forEach((point, subjects) -> points.put(point.id(), withoutPassed(subjects)));
+    return Json.object(
+        "points", points,
+        "services", services,
+        "skippedStacks", skippedStacks,
+        "wrongLabels", wrongLabels);
+  }
+
+  private static Map<String, String> withoutPassed(Map<String, Verdict> subjects) {
+    Map<String, String> words = new TreeMap<>();
+    subjects.forEach((name, verdict) -> words.put(name, verdict.word()));
+    words.values().removeIf(Verdict.PASSED.word()::equals);
+    return words;
+  }
+
   static ProductionReport of(Cluster cluster) {
     ProductionReport report = read(cluster.checklist());
     report.verdicts.keySet().removeAll(Point.OUTSIDE_THE_SWARM);

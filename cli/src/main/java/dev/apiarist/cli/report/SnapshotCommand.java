@@ -15,8 +15,8 @@ import picocli.CommandLine.Mixin;
           + " properties. It omits containers' environment variables, arguments and secrets,"
           + " and all service labels except Apiarist's.",
       "A snapshot of an Apiarist cluster includes the groups' limits and settings.",
-      "Without a cluster name or a running local cloud, the command uses the swarm of"
-          + " your Docker context. It then groups workers by their labels, size and"
+      "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
+          + " your Docker context. In a plain swarm, it groups workers by their labels, size and"
           + " platform.",
       "See docs/plan-format.md#the-snapshot."
     })
@@ -26,7 +26,7 @@ public final class SnapshotCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    System.out.print(stats.applyTo(options.swarm()).snapshotText());
+    System.out.print(stats.applyTo(options.swarm(stats)).snapshotText());
     System.out.flush();
     return 0;
   }

@@ -4,6 +4,7 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.ClusterReports;
 import dev.apiarist.cli.view.Overview;
+import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import java.util.Map;
@@ -12,8 +13,11 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Shows a cluster, or one of its services, nodes and groups. */
 @Command(
@@ -24,10 +28,12 @@ import picocli.CommandLine.Parameters;
           + " are pending, why a node stays, and what has happened. For example, run `status"
           + " shop_web`, or `status my-cluster shop_web` for a cluster on AWS. The command"
           + " changes nothing.",
-      "Without a cluster name or a running local cloud, the command uses the swarm of"
+      "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
           + " your Docker context."
     })
 public final class StatusCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
 
   @Parameters(
@@ -46,9 +52,26 @@ public final class StatusCommand implements Callable<Integer> {
               + " Ctrl+C.")
   private boolean watch;
 
+  @Option(
+      names = "--json",
+      description = "Print the answer of `GET /v1/status` (docs/api.md#the-status).")
+  private boolean json;
+
   @Override
   public Integer call() {
-    return options.withPart(part, this::show);
+    if (json) {
+      return showJson();
+    }
+    return options.withPart(part, (cluster, name) -> show(options.ofContext(cluster), name));
+  }
+
+  private int showJson() {
+    if (watch || !part.isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(), "--json prints the whole status once: leave out NAME and --watch");
+    }
+    System.out.println(Json.write(options.swarm().reports().status()));
+    return 0;
   }
 
   private int show(Cluster cluster, String name) {

@@ -3,6 +3,7 @@ package dev.apiarist.cli.report;
 import dev.apiarist.json.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The block volumes in a cluster's status, as text for a terminal. */
@@ -33,11 +34,14 @@ final class VolumeText {
     if (!isAttached) {
       return "-";
     }
+    return usedPercent(status, id).map(it -> it + "%").orElse(UNKNOWN);
+  }
+
+  static Optional<Long> usedPercent(Map<String, @Nullable Object> status, String id) {
     return Json.listAt(status, "volumes").stream()
         .filter(it -> id.equals(Json.at(it, "id")) && Json.at(it, "usedPercent") != null)
-        .map(it -> Json.longAt(it, 0, "usedPercent") + "%")
-        .findFirst()
-        .orElse(UNKNOWN);
+        .map(it -> Json.longAt(it, 0, "usedPercent"))
+        .findFirst();
   }
 
   static String explainUnknown(List<List<String>> rows) {

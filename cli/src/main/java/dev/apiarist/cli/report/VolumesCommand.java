@@ -9,6 +9,7 @@ import dev.apiarist.cluster.BlockVolumes.Snapshot;
 import dev.apiarist.cluster.BlockVolumes.State;
 import dev.apiarist.cluster.BlockVolumes.Volume;
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Lists the block volumes of a cluster's services. */
 @Command(
@@ -34,14 +36,69 @@ public final class VolumesCommand implements Callable<Integer> {
   /** Included in the price of gp3. */
   private static final int FREE_IOPS = 3000;
 
+  private static final Comparator<Volume> ORDER =
+      Comparator.comparing(Volume::name).thenComparing(Volume::zone);
+
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
+
+  @Option(
+      names = "--json",
+      description =
+          "Print `volumes`, each with `volume`, `id`, `zone`, `gibibytes`, `type`, `failed`, `instance`, `usedPercent`, `dollarsPerMonth` and `newestSnapshot` (`id` and `at`). What is absent or unknown is `null`.")
+  private boolean json;
 
   @Override
   public Integer call() {
     Cluster cluster = options.cluster();
     BlockVolumes ec2 = cluster.aws().blockVolumes(cluster.name());
-    print(ec2.volumes(), cluster::status, ec2::snapshots, System.out);
+    if (json) {
+      System.out.println(json(ec2.volumes(), cluster::status, ec2::snapshots));
+    } else {
+      print(ec2.volumes(), cluster::status, ec2::snapshots, System.out);
+    }
     return 0;
+  }
+
+  static String json(
+      List<Volume> volumes,
+      Supplier<Map<String, @Nullable Object>> statusReader,
+      Supplier<List<Snapshot>> snapshotReader) {
+    Map<String, @Nullable Object> status = statusFor(volumes, statusReader);
+    List<Snapshot> snapshots = readIfPossible("the snapshots", snapshotReader).orElse(List.of());
+    return Json.write(
+        Json.object(
+            "volumes",
+            volumes.stream().sorted(ORDER).map(it -> json(it, status, snapshots)).toList()));
+  }
+
+  private static Map<String, @Nullable Object> json(
+      Volume volume, Map<String, @Nullable Object> status, List<Snapshot> snapshots) {
+    Optional<Long> used =
+        volume.instance().flatMap(_ -> VolumeText.usedPercent(status, volume.id()));
+    double price = price(volume.options());
+    return Json.object(
+        "volume", volume.name(),
+        "id", volume.id(),
+        "zone", volume.zone(),
+        "gibibytes", volume.options().gibibytes(),
+        "type", volume.options().type(),
+        "failed", volume.state() == State.FAILED,
+        "instance", volume.instance().map(Object::toString).orElse(null),
+        "usedPercent", used.orElse(null),
+        "dollarsPerMonth", Double.isNaN(price) ? null : Math.round(100 * price) / 100.0,
+        "newestSnapshot",
+            volume
+                .newestOf(snapshots)
+                .map(it -> Json.object("id", it.id(), "at", it.startedAt().toString()))
+                .orElse(null));
+  }
+
+  /** Only an attached volume reports how full it is. */
+  private static Map<String, @Nullable Object> statusFor(
+      List<Volume> volumes, Supplier<Map<String, @Nullable Object>> reader) {
+    return volumes.stream().anyMatch(it -> it.instance().isPresent())
+        ? readIfPossible("how full the volumes are", reader).orElse(Map.of())
+        : Map.of();
   }
 
   static void print(
@@ -53,10 +110,7 @@ public final class VolumesCommand implements Callable<Integer> {
       out.println("There are no volumes. docs/data.md says how a service gets one.");
       return;
     }
-    Map<String, @Nullable Object> status =
-        volumes.stream().anyMatch(it -> it.instance().isPresent())
-            ? readIfPossible("how full the volumes are", statusReader).orElse(Map.of())
-            : Map.of();
+    Map<String, @Nullable Object> status = statusFor(volumes, statusReader);
     Optional<List<Snapshot>> snapshots = readIfPossible("the snapshots", snapshotReader);
     List<String> headings =
         new ArrayList<>(
@@ -66,7 +120,7 @@ public final class VolumesCommand implements Callable<Integer> {
     }
     List<List<String>> rows =
         volumes.stream()
-            .sorted(Comparator.comparing(Volume::name).thenComparing(Volume::zone))
+            .sorted(ORDER)
             .map(
                 it ->
                     List.of(
@@ -106,18 +160,21 @@ public final class VolumesCommand implements Callable<Integer> {
         : volume.instance().map(Object::toString).orElse("-");
   }
 
-  /** Returns the price of a month (https://aws.amazon.com/ebs/pricing/). */
   private static String dollars(Options options) {
-    int iops = options.iops().orElse(0);
-    double price =
-        switch (options.type()) {
-          case "gp3" -> 0.08 * options.gibibytes() + 0.005 * Math.max(0, iops - FREE_IOPS);
-          case "gp2" -> 0.10 * options.gibibytes();
-          case "io1", "io2" -> 0.125 * options.gibibytes() + 0.065 * iops;
-          case "st1" -> 0.045 * options.gibibytes();
-          case "sc1" -> 0.015 * options.gibibytes();
-          default -> Double.NaN;
-        };
+    double price = price(options);
     return Double.isNaN(price) ? "unknown" : String.format(Locale.ROOT, "%.2f", price);
+  }
+
+  /** Returns the price of a month (https://aws.amazon.com/ebs/pricing/); NaN if it is unknown. */
+  private static double price(Options options) {
+    int iops = options.iops().orElse(0);
+    return switch (options.type()) {
+      case "gp3" -> 0.08 * options.gibibytes() + 0.005 * Math.max(0, iops - FREE_IOPS);
+      case "gp2" -> 0.10 * options.gibibytes();
+      case "io1", "io2" -> 0.125 * options.gibibytes() + 0.065 * iops;
+      case "st1" -> 0.045 * options.gibibytes();
+      case "sc1" -> 0.015 * options.gibibytes();
+      default -> Double.NaN;
+    };
   }
 }

@@ -2,6 +2,7 @@ package dev.apiarist.cli.run;
 
 import static dev.apiarist.cli.exec.TaskCommands.say;
 
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.exec.CommandWords;
@@ -84,6 +85,7 @@ public final class RunCommand implements Callable<Integer> {
   String context = "";
 
   @Mixin NodeAccess nodes = new NodeAccess();
+  @Mixin AwsOptions awsOptions = new AwsOptions();
 
   @Override
   public Integer call() {

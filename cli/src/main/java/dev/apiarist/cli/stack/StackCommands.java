@@ -1,5 +1,6 @@
 package dev.apiarist.cli.stack;
 
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Prompt;
 import dev.apiarist.cli.access.Terminal;
@@ -45,6 +46,8 @@ public final class StackCommands {
 
     @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
     String context = "";
+
+    @Mixin AwsOptions awsOptions = new AwsOptions();
 
     DockerContext connect() {
       if (!stack.matches("[a-zA-Z0-9][\\w.-]*")) {

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.trial;
 
 import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ConfigurationFile;
 import dev.apiarist.cli.access.Server;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -31,11 +33,12 @@ import picocli.CommandLine.Spec;
     description = {
       "The result and the evidence are saved in the current folder. The exit status is 0 only if"
           + " all checks pass and nothing is left.",
-      "To choose the account and the region, set AWS_PROFILE and AWS_REGION.",
       "See docs/first-run.md."
     })
 public final class TrialCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private AwsOptions awsOptions = new AwsOptions();
 
   @Option(names = "--local", description = "Use the local cloud instead of AWS.")
   private boolean local;
@@ -74,6 +77,9 @@ public final class TrialCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (local) {
+      awsOptions.refuseForLocalCloud("leave them out");
+    }
     List<Check> checks = selected();
     if (list) {
       checks.forEach(check -> System.out.println(check.line()));

@@ -64,6 +64,22 @@ class LauncherTest extends LauncherCheckout {
     assertThat(launch(shell, "upgrade", "demo", "--aws").output()).isEqualTo("AWS with own");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "connect", "exec", "release"})
+  void turnsProfileAndRegionIntoVariables(String command) throws IOException {
+    fakeProgram(
+        "jdk/bin/java",
+        "echo $AWS_PROFILE $AWS_REGION $AWS_DEFAULT_REGION $AWS_ACCESS_KEY_ID"
+            + " $(env | grep -E '^APIARIST_(CALLERS_|ADDED=).*AWS_')");
+    Map<String, String> shell =
+        Map.of("AWS_PROFILE", "old", "AWS_REGION", "us-east-2", "AWS_ACCESS_KEY_ID", "key");
+
+    assertThat(launch(shell, command, "--profile", "me", "--region=eu-west-1").output())
+        .isEqualTo("me eu-west-1 eu-west-1");
+    assertThat(launch(shell, command, "--region", "eu-west-1", "--", "--profile=me").output())
+        .isEqualTo("old eu-west-1 eu-west-1 key");
+  }
+
   /** The file itself is missing, as after {@code down}. */
   @ParameterizedTest
   @CsvSource({

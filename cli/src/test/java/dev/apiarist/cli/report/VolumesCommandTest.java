@@ -80,6 +80,21 @@ class VolumesCommandTest {
   }
 
   @Test
+  void writesJson() {
+    assertThat(VolumesCommand.json(List.of(FREE, USED), status, snapshots))
+        .isEqualToIgnoringWhitespace(
+            """
+            {"volumes": [
+              {"volume": "shop_data", "id": "vol-1", "zone": "us-east-1a", "gibibytes": 20, "type": "gp3", "failed": false,
+               "instance": "i-0123456789abcdef0", "usedPercent": 86, "dollarsPerMonth": 6.6,
+               "newestSnapshot": {"id": "snap-2", "at": "2026-12-24T03:10:00Z"}},
+              {"volume": "shop_data", "id": "vol-2", "zone": "us-east-1b", "gibibytes": 100, "type": "io2", "failed": false,
+               "instance": null, "usedPercent": null, "dollarsPerMonth": 77.5, "newestSnapshot": null}]}
+            """);
+    assertThat(VolumesCommand.json(List.of(), status, snapshots)).isEqualTo("{\"volumes\":[]}");
+  }
+
+  @Test
   void leavesOutWhatItCannotRead() {
     status =
         () -> {
