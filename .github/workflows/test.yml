@@ -15,6 +15,8 @@ permissions:
 
 env:
   ALL: ${{ inputs.all && '--all' || '' }}
+  # The jobs run in parallel, so a pull request can afford every share.
+  SHARES: ${{ github.event_name == 'pull_request' && 'all' || '' }}
 
 jobs:
   list:
@@ -28,7 +30,7 @@ jobs:
           persist-credentials: false
       - id: list
         shell: bash # with pipefail
-        run: .ci/run ${ALL:+"$ALL"} --list | jq -Rnr '"steps=\([inputs] - ["judges"])"' >>"$GITHUB_OUTPUT"
+        run: CI_SHARES="$SHARES" .ci/run ${ALL:+"$ALL"} --list | jq -Rnr '"steps=\([inputs] - ["judges"])"' >>"$GITHUB_OUTPUT"
 
   step:
     name: ${{ matrix.step }}
@@ -83,4 +85,4 @@ jobs:
           pattern: results-*
           merge-multiple: true
           path: target
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${ALL:+"$ALL"} judges
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "CI_SHARES=$SHARES" .ci/run ${ALL:+"$ALL"} judges

@@ -44,6 +44,13 @@ class CiRunTest extends LauncherCheckout {
   }
 
   @Test
+  void listsEveryShareForAPullRequestButNotTheOtherLongSteps() throws IOException {
+    assertThat(run(".ci/run", Map.of("CI_SHARES", "all"), "--list").output().lines())
+        .contains("test", "share-1", "share-2")
+        .doesNotContain("compat", "moto");
+  }
+
+  @Test
   void goesOnAfterFailuresAndPrintsTheCommandThatRepeatsThem() throws IOException {
     write("broken/simulation", "");
     write("broken/share-1", "");
