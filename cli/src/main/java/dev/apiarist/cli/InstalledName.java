@@ -22,7 +22,7 @@ final class InstalledName extends PrintStream {
 
   /** What these print is data, or comes from the user's programs. */
   private static final Set<String> VERBATIM =
-      Set.of("exec", "run", "snapshot", "completion", "--json", "json", "--format=json");
+      Set.of("exec", "run", "logs", "snapshot", "completion", "--json", "json", "--format=json");
 
   InstalledName(OutputStream out) {
     super(out, true, UTF_8);

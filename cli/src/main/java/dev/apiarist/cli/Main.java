@@ -20,6 +20,7 @@ import dev.apiarist.cli.local.DemoCommand;
 import dev.apiarist.cli.local.DownCommand;
 import dev.apiarist.cli.local.ServeCommand;
 import dev.apiarist.cli.local.UpCommand;
+import dev.apiarist.cli.logs.LogsCommand;
 import dev.apiarist.cli.maintain.BackupCommand;
 import dev.apiarist.cli.maintain.NewSwarmCommand;
 import dev.apiarist.cli.maintain.PauseCommand;
@@ -179,6 +180,7 @@ public final class Main {
             new StackCommands(),
             new ExecCommand(),
             new RunCommand(),
+            new LogsCommand(),
             new StackCommand.Router(),
             new StackCommand.Monitoring(),
             new StackCommand.Logging(),

@@ -53,7 +53,7 @@ class ClusterChoiceTest {
     assertThat(Main.commands().getSubcommands().keySet())
         .filteredOn(Predicate.not(ALL::contains))
         .containsExactlyInAnyOrder(
-            "demo up down serve adopt preflight trial bootstrap synth diff deploy destroy release github stack exec run test simulate bench prepare package init install completion"
+            "demo up down serve adopt preflight trial bootstrap synth diff deploy destroy release github stack exec run logs test simulate bench prepare package init install completion"
                 .split(" "));
     assertThat(commands(ClusterOptions.RequiredName.class))
         .containsExactlyInAnyOrder("restore", "upgrade", "new-swarm", "takeover");

@@ -28,11 +28,15 @@ public final class TaskCommands {
   }
 
   /** Docker also takes a name such as {@code db} for the beginning of another service's ID. */
-  public static LiveService service(Swarm swarm, String name) {
+  public static Optional<LiveService> findService(Swarm swarm, String name) {
     return Optional.of(name)
         .filter(it -> it.matches("[\\w-]+"))
         .flatMap(swarm::findWithTasks)
-        .filter(it -> it.name().equals(name))
+        .filter(it -> it.name().equals(name));
+  }
+
+  public static LiveService service(Swarm swarm, String name) {
+    return findService(swarm, name)
         .orElseThrow(
             () ->
                 new CommandException(

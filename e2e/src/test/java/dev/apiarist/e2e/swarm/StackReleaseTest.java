@@ -315,6 +315,8 @@ class StackReleaseTest extends StackShell {
                 Duration.ofMinutes(1), () -> !docker("service logs --raw shop_nightly").isEmpty()))
         .isTrue();
     assertThat(docker("service logs --raw shop_nightly")).isEqualTo("finished");
+    Command.Result logs = inShell("logs", "\"$@\" --since 1h --tail 5 shop_nightly");
+    assertThat(logs.output()).as(logs.error()).containsPattern("shop_nightly\\.\\S+ +\\| finished");
   }
 
   private void assertRunsOneOffCommands() {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,13 +35,42 @@ public final class CloudWatchLogs implements AwsService {
   private static final Duration MAX_AGE = Duration.ofDays(14);
   private static final Duration MAX_FUTURE = Duration.ofHours(2);
   private static final Duration MAX_SPAN = Duration.ofHours(24);
+  private static final Instant EARLIEST_BACKWARDS = Instant.parse("2024-01-01T00:00:00Z");
 
   private final String arnPrefix;
   private final Identities identities;
   private final InstantSource clock;
   private final Map<String, Group> groups = new ConcurrentHashMap<>();
 
-  private record Group(Duration retention, Map<String, List<Event>> streams) {}
+  private record Group(Duration retention, Map<String, List<Event>> streams) {
+    List<FoundEvent> find(String prefix, Instant start) {
+      List<FoundEvent> found = new ArrayList<>();
+      streams.forEach(
+          (stream, events) -> {
+            for (int i = 0; i < events.size(); i++) {
+              if (stream.startsWith(prefix) && !events.get(i).time().isBefore(start)) {
+                found.add(new FoundEvent(stream + "-" + i, stream, events.get(i)));
+              }
+            }
+          });
+      found.sort(Comparator.comparing(it -> it.event().time()));
+      return found;
+    }
+  }
+
+  private record FoundEvent(String id, String stream, Event event) {
+    Map<String, Object> json() {
+      return Map.of(
+          "eventId",
+          id,
+          "logStreamName",
+          stream,
+          "timestamp",
+          event.time().toEpochMilli(),
+          "message",
+          event.message());
+    }
+  }
 
   private record Event(Instant time, String message) {}
 
@@ -86,36 +116,42 @@ public final class CloudWatchLogs implements AwsService {
     };
   }
 
-  /** The first page is empty, as it can be on AWS. The second has all events. */
+  /**
+   * Sorts by time, as <a
+   * href="https://docs.aws.amazon.com/AmazonCloudWatchLogs/latest/APIReference/API_FilterLogEvents.html">
+   * FilterLogEvents</a> does. The first page is empty, as it can be on AWS. A token is the number
+   * of events on earlier pages.
+   */
   private AwsResponse filterLogEvents(AwsRequest request) {
     Map<String, @Nullable Object> body =
-        request.json(Set.of("logGroupName", "startTime", "nextToken"));
-    Group group = group(text(body, "logGroupName"));
-    if (!body.containsKey("nextToken")) {
-      return AwsResponse.json(Map.of("events", List.of(), "nextToken", "second"));
+        request.json(
+            Set.of(
+                "logGroupName",
+                "logStreamNamePrefix",
+                "startTime",
+                "startFromHead",
+                "limit",
+                "nextToken"));
+    Instant start = Instant.ofEpochMilli(Json.longAt(body, 0, "startTime"));
+    List<FoundEvent> found =
+        group(text(body, "logGroupName")).find(Json.textAt(body, "", "logStreamNamePrefix"), start);
+    if (Boolean.FALSE.equals(body.get("startFromHead"))) {
+      if (start.isBefore(EARLIEST_BACKWARDS)) {
+        throw invalid("startFromHead=false needs a startTime on or after " + EARLIEST_BACKWARDS);
+      }
+      found = found.reversed();
     }
-    List<Object> found = new ArrayList<>();
-    group
-        .streams()
-        .forEach(
-            (stream, events) -> {
-              for (int i = 0; i < events.size(); i++) {
-                long time = events.get(i).time().toEpochMilli();
-                if (time >= Json.longAt(body, 0, "startTime")) {
-                  found.add(
-                      Map.of(
-                          "eventId",
-                          stream + "-" + i,
-                          "logStreamName",
-                          stream,
-                          "timestamp",
-                          time,
-                          "message",
-                          events.get(i).message()));
-                }
-              }
-            });
-    return AwsResponse.json(Map.of("events", found));
+    if (!body.containsKey("nextToken")) {
+      return AwsResponse.json(Map.of("events", List.of(), "nextToken", "0"));
+    }
+    long skipped = Long.parseLong(text(body, "nextToken"));
+    long limit = Json.longAt(body, MAX_EVENTS, "limit");
+    Map<String, Object> page = new LinkedHashMap<>();
+    page.put("events", found.stream().skip(skipped).limit(limit).map(FoundEvent::json).toList());
+    if (skipped + limit < found.size()) {
+      page.put("nextToken", Long.toString(skipped + limit));
+    }
+    return AwsResponse.json(page);
   }
 
   private AwsResponse createLogStream(AwsRequest request) {

@@ -109,7 +109,8 @@ public final class DockerContext implements Engine, AutoCloseable {
     return new DockerLog(docker, Time.REAL, limits, out, err);
   }
 
-  private List<String> command(String... arguments) {
+  /** Returns the {@code docker} command for this context. */
+  public List<String> command(String... arguments) {
     return Stream.concat(docker.stream(), Stream.of(arguments)).toList();
   }
 

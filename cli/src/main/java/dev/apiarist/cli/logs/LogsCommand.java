@@ -1,0 +1,137 @@
+package dev.apiarist.cli.logs;
+
+import static dev.apiarist.cli.exec.TaskCommands.say;
+
+import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.access.AwsOptions;
+import dev.apiarist.cli.access.Cluster;
+import dev.apiarist.cli.access.ClusterContext;
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.exec.TaskCommands;
+import dev.apiarist.cli.stack.ShutdownHook;
+import dev.apiarist.cli.stack.engine.DockerContext;
+import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.engine.Time;
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.json.Json;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints a service's logs. It prefers CloudWatch, which also has the tasks whose node is gone. */
+@Command(
+    name = "logs",
+    header = "Print the logs of a service.",
+    customSynopsis = "./apiarist logs [-f] [-t] [-n LINES] [--since TIME] [OPTIONS] SERVICE",
+    description = {
+      "Like `docker service logs`, in the swarm of your Docker context. With `logs.containers: cloudwatch`, it reads from CloudWatch,"
+          + " and also shows tasks whose node is gone.",
+      "See docs/logs.md."
+    })
+public final class LogsCommand implements Callable<Integer> {
+  @Parameters(index = "0", paramLabel = "SERVICE", description = "The service's name.")
+  private String service = "";
+
+  @ArgGroup(validate = false)
+  private LogFlags flags = new LogFlags();
+
+  @Mixin AwsOptions awsOptions = new AwsOptions();
+
+  @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
+  private String context = "";
+
+  @Override
+  public Integer call() throws IOException {
+    try (DockerContext docker = new DockerContext(context)) {
+      Optional<ServiceLog> stored = cluster(docker).flatMap(it -> inCloudWatch(it, docker));
+      if (stored.isEmpty() || hasOwnDriver(docker)) {
+        return askDocker(docker);
+      }
+      say("reading %s in CloudWatch Logs".formatted(stored.get().group()));
+      new ServiceLogPrinter(stored.get(), flags, Time.REAL, System.out).print();
+      return 0;
+    }
+  }
+
+  private Optional<Cluster> cluster(DockerContext docker) {
+    return new ClusterContext(
+            DockerContext.clusterIn(docker.description()), docker.host(), System.getenv())
+        .anyCluster();
+  }
+
+  /** Returns empty if CloudWatch has no line of the service, or cannot be read. */
+  private Optional<ServiceLog> inCloudWatch(Cluster cluster, DockerContext docker) {
+    try {
+      requireAccount(cluster, docker);
+      String group = cluster.stack().outputs().get("ContainerLogGroup");
+      if (group == null) {
+        return Optional.empty();
+      }
+      ServiceLog log = new ServiceLog(cluster.aws(), group, service);
+      if (log.isEmpty()) {
+        say("asking Docker, because %s has no line of %s".formatted(group, service));
+        return Optional.empty();
+      }
+      return Optional.of(log);
+    } catch (CommandException | DependencyException failed) {
+      say(
+          "asking Docker, which lacks the tasks whose node is gone. Cannot look for logs in CloudWatch: "
+              + failed.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Another account may have a cluster of the same name. The context's host names the right one.
+   */
+  private static void requireAccount(Cluster cluster, DockerContext docker) {
+    if (!docker.host().endsWith(".apiarist")) {
+      return;
+    }
+    String account =
+        new AwsAccess(System.getenv()).withRegion(cluster.aws().region()).caller().account();
+    if (!docker.host().contains("." + account + ".")) {
+      throw new CommandException(
+          "your credentials are for another account, %s: choose others with --profile"
+              .formatted(account));
+    }
+  }
+
+  /** Whether the service has opted out, so that CloudWatch has only its earlier lines. */
+  private boolean hasOwnDriver(DockerContext docker) {
+    try {
+      Swarm swarm = Swarm.connect(docker, "", Time.REAL);
+      String driver =
+          TaskCommands.findService(swarm, service).map(LogsCommand::driverOf).orElse("");
+      if (driver.isEmpty() || driver.equals("awslogs")) {
+        return false;
+      }
+      say("asking Docker, because %s has the log driver %s".formatted(service, driver));
+      return true;
+    } catch (CommandException | DependencyException unreachable) {
+      say(
+          "warning: no manager answers, so it is unknown whether the service still logs to CloudWatch");
+      return false;
+    }
+  }
+
+  private static String driverOf(LiveService live) {
+    return Json.textAt(live.spec().json(), "", "TaskTemplate", "LogDriver", "Name");
+  }
+
+  private int askDocker(DockerContext docker) throws IOException {
+    String name = TaskCommands.service(TaskCommands.connect(docker), service).name();
+    say("using the Docker context " + docker.name());
+    Process client =
+        new ProcessBuilder(docker.command(flags.dockerArguments(name))).inheritIO().start();
+    try (var _ = new ShutdownHook(client::destroy)) {
+      return client.onExit().join().exitValue();
+    }
+  }
+}

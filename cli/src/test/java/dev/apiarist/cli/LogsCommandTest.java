@@ -1,0 +1,114 @@
+package dev.apiarist.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cli.CommandShell.Outcome;
+import dev.apiarist.cli.logs.LogAccount;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Where {@code logs} reads, in a context from {@code connect}. */
+@Tag("slow")
+class LogsCommandTest {
+  private static final String DOCKER =
+      """
+      #!/bin/bash
+      case "$*" in
+        'context inspect'*)
+          echo '[{"Name": "shop", "Metadata": {"Description": "Apiarist cluster shop"},
+            "Endpoints": {"docker": {"Host": "ssh://shop.eu-west-1.1.apiarist"}}}]' ;;
+        *dial-stdio)
+          [[ -e ~/driver ]] || exit 1
+          while read -r method path _; do
+            [[ $method == GET ]] || continue
+            status=200 body='[]'
+            case $path in
+              */info) body='{"SystemTime": "2026-01-01T00:00:00Z"}' ;;
+              */services/gone) status=404 body='{}' ;;
+              */services/*) body='{"ID": "1", "Version": {"Index": 1}, "Spec": {"Name": "'${path##*/}'", "Mode": {"Global": {}},
+                "TaskTemplate": {"ContainerSpec": {"Image": "web"}, "LogDriver": {"Name": "'$(<~/driver)'"}}}}' ;;
+            esac
+            printf 'HTTP/1.1 %s X\\r\\nContent-Length: %s\\r\\n\\r\\n%s' $status ${#body} "$body"
+          done ;;
+        *) echo "$*" >>~/called ;;
+      esac
+      """;
+
+  private final LogAccount account = new LogAccount(InstantSource.system());
+  @TempDir private Path folder;
+  private CommandShell shell;
+
+  @BeforeEach
+  void open() throws IOException {
+    shell = new CommandShell(folder);
+    shell.export(account.shell("cloudformation:DescribeStacks", "logs:FilterLogEvents"));
+    Files.writeString(folder.resolve("docker"), DOCKER);
+    Files.writeString(folder.resolve("driver"), "");
+    account.write("web.1", Instant.now(), "hello");
+    account.write("gone.1", Instant.now(), "goodbye");
+  }
+
+  @AfterEach
+  void close() {
+    shell.close();
+    account.close();
+  }
+
+  @Test
+  void readsCloudWatchEvenWithoutTheServiceOrAManager() throws IOException {
+    assertReadsCloudWatch("web");
+    assertReadsCloudWatch("gone");
+    Files.delete(folder.resolve("driver"));
+    assertThat(assertReadsCloudWatch("web")).contains("no manager answers");
+  }
+
+  @Test
+  void asksDockerForWhatDoesNotLogToCloudWatch() throws IOException {
+    assertThat(assertAsksDocker("db")).contains("has no line of db");
+    Files.writeString(folder.resolve("driver"), "json-file");
+    assertThat(assertAsksDocker("web")).contains("has the log driver json-file");
+    account.keepLogsOnNodes();
+    assertThat(assertAsksDocker("web")).doesNotContain("asking Docker");
+    assertThat(shell.run("logs gone").errors()).contains("no service is called gone");
+  }
+
+  @Test
+  void asksDockerAfterADenialAndSaysSo() throws IOException {
+    shell.export(account.shell("cloudformation:DescribeStacks"));
+
+    assertThat(assertAsksDocker("web")).contains("asking Docker", "logs:FilterLogEvents");
+  }
+
+  @Test
+  void doesNotReadAClusterOfTheSameNameInAnotherAccount() throws IOException {
+    account.changeAccount();
+
+    assertThat(assertAsksDocker("web")).contains("another account");
+  }
+
+  private String assertReadsCloudWatch(String service) throws IOException {
+    Outcome outcome = shell.run("logs " + service);
+    assertThat(outcome.errors()).contains("reading /apiarist/shop/containers");
+    assertThat(outcome.status()).as(outcome.errors()).isZero();
+    assertThat(outcome.called()).isEmpty();
+    return outcome.errors();
+  }
+
+  private String assertAsksDocker(String service) throws IOException {
+    Outcome outcome = shell.run("logs -f -n 5 --since 1767225600 " + service);
+    assertThat(outcome.called())
+        .as(outcome.errors())
+        .containsExactly(
+            "--context shop service logs --follow --since=2026-01-01T00:00:00Z --tail=5 "
+                + service);
+    return outcome.errors();
+  }
+}
