@@ -32,6 +32,7 @@ import dev.apiarist.cli.release.ReleaseCommand;
 import dev.apiarist.cli.report.ConsoleCommand;
 import dev.apiarist.cli.report.DoctorCommand;
 import dev.apiarist.cli.report.JournalCommand;
+import dev.apiarist.cli.report.OutputCommand;
 import dev.apiarist.cli.report.PlanCommand;
 import dev.apiarist.cli.report.SnapshotCommand;
 import dev.apiarist.cli.report.StatusCommand;
@@ -42,6 +43,7 @@ import dev.apiarist.cli.trial.TrialCommand;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.local.checkout.Checkout;
+import dev.apiarist.store.Remedies;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -89,9 +91,15 @@ public final class Main {
     System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
     CommandLine commands = commands();
     if (InstalledName.isWanted(System.getenv(), List.of(arguments))) {
-      InstalledName.use(commands);
+      EditedOutput.use(commands, text -> InstalledName.shorten(withCluster(commands, text)));
+    } else if (InstalledName.printsAdvice(List.of(arguments))) {
+      EditedOutput.use(commands, text -> withCluster(commands, text));
     }
     System.exit(run(commands, arguments));
+  }
+
+  private static String withCluster(CommandLine commands, String text) {
+    return Remedies.forCluster(TypedCluster.name(commands), text);
   }
 
   static int run(CommandLine commandLine, String... arguments) {
@@ -139,7 +147,8 @@ public final class Main {
             new JournalCommand(),
             new PlanCommand(),
             new SnapshotCommand(),
-            new VolumesCommand()),
+            new VolumesCommand(),
+            new OutputCommand()),
         CommandGroup.of(
             "Run a cluster on AWS",
             new PreflightCommand(),

@@ -39,7 +39,7 @@ class InstallCommandTest {
   void adviceNamesTheInstalledCommand() {
     ByteArrayOutputStream screen = new ByteArrayOutputStream();
 
-    new InstalledName(screen)
+    new EditedOutput(screen, InstalledName::shorten)
         .printf("./apiarist up, %s", "./apiarist.yaml, ../apiarist x, ")
         .println("(./apiarist down)");
 

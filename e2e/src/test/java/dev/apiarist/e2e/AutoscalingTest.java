@@ -13,6 +13,7 @@ import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Polling;
 import dev.apiarist.store.Decision;
+import dev.apiarist.store.Remedies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,7 +151,9 @@ class AutoscalingTest {
     Path saved = home.resolve("snapshot.json");
     Files.writeString(saved, Json.write(tree.get("snapshot")));
 
-    String replayed = plan("--snapshot", saved.toString(), "--format", "json");
+    String replayed =
+        Remedies.forCluster(
+            SmallCloud.CLUSTER, plan("--snapshot", saved.toString(), "--format", "json"));
 
     assertThat(replayed).isEqualTo(Json.write(tree.get("plan")) + "\n");
     assertThat(replayed).contains("node.hostname==x matches no group");

@@ -15,6 +15,7 @@ import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
 import dev.apiarist.status.checklist.Checklist;
 import dev.apiarist.store.Decision;
+import dev.apiarist.store.Remedies;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -74,7 +75,7 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
       }
       String next = end < read.size() ? Cursor.after(read.subList(0, end)) : "";
       return HttpResponse.json(
-          Json.write(Json.object("status", "OK", "decisions", page, "next", next)));
+          named(Json.write(Json.object("status", "OK", "decisions", page, "next", next))));
     } catch (DependencyException failed) {
       return HttpResponse.nok(500, "Unable to read decisions: " + failed.getMessage());
     }
@@ -82,8 +83,9 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
 
   /**
    * {@code POST /v1/plan?orders=&snapshot=true}: the changes that Apiarist would make now. {@code
-   * ./apiarist plan --snapshot} prints exactly the same plan for the same snapshot. With {@code
-   * snapshot=true} the response is {@code {"plan": ..., "snapshot": ...}}.
+   * ./apiarist plan --snapshot} prints the same plan for the same snapshot, apart from the
+   * cluster's name in remedies. With {@code snapshot=true} the response is {@code {"plan": ...,
+   * "snapshot": ...}}.
    */
   HttpResponse plan(HttpRequest request) {
     QueryString query = request.query();
@@ -91,7 +93,7 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
     boolean withSnapshot = query.isOn("snapshot", query.has("snapshot"));
     try {
       if (!withSnapshot) {
-        return HttpResponse.json(observer.plan(clients.swarm(), orders) + "\n");
+        return HttpResponse.json(named(observer.plan(clients.swarm(), orders)) + "\n");
       }
       // CLIs after 0.4 name themselves.
       boolean isStrictCli = request.header("user-agent").orElse("").startsWith("Java-http-client/");
@@ -107,10 +109,15 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
                           "The snapshot is too large for a response. Run ./apiarist snapshot"
                               + " without WEBHOOK_URL where docker is connected to a manager"));
       return HttpResponse.json(
-          "{\"plan\":%s,\n\"snapshot\":%s}\n".formatted(observer.plan(observation, orders), text));
+          "{\"plan\":%s,\n\"snapshot\":%s}\n"
+              .formatted(named(observer.plan(observation, orders)), text));
     } catch (DependencyException failed) {
       return HttpResponse.nok(500, "Unable to plan: " + failed.getMessage());
     }
+  }
+
+  private String named(String report) {
+    return Remedies.forCluster(settings.cluster(), report);
   }
 
   private static Instant time(String name, String text) {
@@ -139,9 +146,11 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
   HttpResponse status() {
     ClusterStatus cluster = ClusterStatus.read(clients, observer, settings.roles());
     return HttpResponse.json(
-        Json.write(
-            new StatusReport(settings.cluster(), settings.ingressAddress(), settings.ingressPorts())
-                .write(cluster, clients.now())));
+        named(
+            Json.write(
+                new StatusReport(
+                        settings.cluster(), settings.ingressAddress(), settings.ingressPorts())
+                    .write(cluster, clients.now()))));
   }
 
   /** {@code GET /v1/checklist}: what {@code doctor --production} finds in the swarm. */

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Remedies;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +41,7 @@ public record MailTarget(SnsTopicTarget.Topic topic, String cluster) implements 
             .map(Notification::decision)
             .sorted(Comparator.comparing(it -> it.outcome() != Outcome.FAILED))
             .toList();
-    topic.publish(subject(worstFirst), body(worstFirst));
+    topic.publish(subject(worstFirst), Remedies.forCluster(cluster, body(worstFirst)));
     notifications.forEach(delivered);
   }
 
@@ -55,8 +56,7 @@ public record MailTarget(SnsTopicTarget.Topic topic, String cluster) implements 
     return decisions.stream()
             .map(it -> it.at().truncatedTo(ChronoUnit.SECONDS) + " " + text(it) + "\n\n")
             .collect(Collectors.joining())
-        + "For the present problems and their remedies, run: ./apiarist doctor "
-        + cluster;
+        + "For the present problems and their remedies, run: ./apiarist doctor";
   }
 
   private static String text(Decision decision) {

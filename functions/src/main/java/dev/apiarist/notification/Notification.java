@@ -2,6 +2,7 @@ package dev.apiarist.notification;
 
 import dev.apiarist.json.Json;
 import dev.apiarist.store.Decision;
+import dev.apiarist.store.Remedies;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,6 @@ public record Notification(String id, Decision decision) {
   String json(String cluster) {
     Map<String, @Nullable Object> tree = Json.object("cluster", cluster);
     tree.putAll(decision.tree());
-    return Json.write(tree);
+    return Remedies.forCluster(cluster, Json.write(tree));
   }
 }

@@ -7,6 +7,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.LeaseKeys;
 import dev.apiarist.store.LeaseStore;
+import dev.apiarist.store.Remedies;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +54,8 @@ public record SlackTarget(
     if (!leases.renew(LeaseKeys.SLACK_PAUSED, owner, clock.instant(), MESSAGE_INTERVAL)) {
       throw new DependencyException(ErrorCode.THROTTLED, "Slack accepts one message per second");
     }
-    JsonHttpClient.Reply reply = http.post(url, message(notifications));
+    JsonHttpClient.Reply reply =
+        http.post(url, Remedies.forCluster(cluster, message(notifications)));
     if (reply.status() == 429) {
       Duration pause = reply.retryAfter().orElse(MESSAGE_INTERVAL);
       boolean _ = leases.renew(LeaseKeys.SLACK_PAUSED, owner, clock.instant(), pause);

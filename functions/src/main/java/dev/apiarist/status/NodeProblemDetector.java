@@ -1,5 +1,6 @@
 package dev.apiarist.status;
 
+import dev.apiarist.autoscaling.forecast.NodeObstacles;
 import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.cluster.LabelKeys;
@@ -183,7 +184,9 @@ final class NodeProblemDetector {
           "this global service runs nowhere: no node meets " + constraints,
           service.keepsFiles()
               ? "correct its constraints, or label a node. If it has run before, choose the nodes with its data: it starts empty on any other node"
-              : "correct its constraints, or label a node");
+              : "correct its constraints, or "
+                  + NodeObstacles.addLabel(
+                      swarm.snapshot().groups().stream().allMatch(Group::isForeign)));
     } else if (allowed.stream().allMatch(node -> node.availability() == Node.Availability.DRAIN)) {
       Node node = allowed.getFirst();
       swarm.add(

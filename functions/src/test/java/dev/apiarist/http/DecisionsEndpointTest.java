@@ -39,6 +39,14 @@ class DecisionsEndpointTest {
     assertThat(reasons("subject=nosuch")).isEmpty();
   }
 
+  @Test
+  void namesTheClusterInRemedies() {
+    record(Subject.group("web"), "run ./apiarist restore CLUSTER, or ./apiarist upgrade");
+
+    assertThat(reasons(""))
+        .containsExactly("run ./apiarist restore test, or ./apiarist upgrade test");
+  }
+
   /** Earlier versions named some nodes by their ID. */
   @Test
   void findsDecisionsThatNameANodeAnotherWay() {

@@ -193,7 +193,7 @@ class NotificationTargetsTest {
       assertThat(http.bodies.getFirst())
           .contains("number n9")
           .doesNotContain("number n10")
-          .contains("and 12 more: see `./apiarist journal`");
+          .contains("and 12 more: see `./apiarist journal demo`");
       assertThat(Json.listAt(Json.parse(http.bodies.getFirst()), "blocks"))
           .hasSizeLessThanOrEqualTo(50);
       assertThat(delivered).hasSize(22);

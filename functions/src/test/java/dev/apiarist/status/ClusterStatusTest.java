@@ -304,7 +304,7 @@ class ClusterStatusTest {
     assertProblem(
         "shop",
         "2 tasks of shop cannot run: node.labels.docker.role==search matches no group",
-        "remove the constraint or label a node");
+        "remove the constraint or give a group the label as a docker.* tag");
   }
 
   @Test
@@ -394,7 +394,7 @@ class ClusterStatusTest {
     cluster.swarm.createGlobalService("proxy", Map.of(), List.of("node.labels.edge==true"));
     cluster.swarm.settle();
 
-    assertProblem("proxy", "runs nowhere: no node meets node.labels.edge==true", "label a node");
+    assertProblem("proxy", "runs nowhere: no node meets node.labels.edge==true", "docker.* tag");
   }
 
   @Test

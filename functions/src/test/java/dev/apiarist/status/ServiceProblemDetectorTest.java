@@ -198,7 +198,7 @@ class ServiceProblemDetectorTest {
   @CsvSource({
     "1, 0, '', raise groups.front.max",
     "1, 900, '', 'reserve less, or add a group with larger instances'",
-    "0, 0, node.labels.disk==ssd, remove the constraint or label a node",
+    "0, 0, node.labels.disk==ssd, remove the constraint or give a group the label as a docker.* tag",
     "0, 0, node.hostname==x, remove the constraint"
   })
   void tasksThatWaitInVainNameWhatWouldHelp(int cpus, int gib, String constraint, String action) {

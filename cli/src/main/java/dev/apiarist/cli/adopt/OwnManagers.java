@@ -49,9 +49,11 @@ public final class OwnManagers {
       throw new CommandException(
           """
           %s of your own would lose their managers, and their services
-            Promote some of these nodes first: ./apiarist leave CLUSTER\
+            Promote some of these nodes first: ./apiarist leave %s\
           """
-              .formatted(ResourceText.count(others.size(), "node")));
+              .formatted(
+                  ResourceText.count(others.size(), "node"),
+                  Json.textAt(status, "CLUSTER", "cluster")));
     }
     if (!others.isEmpty()
         && others.stream()
@@ -59,8 +61,9 @@ public final class OwnManagers {
       throw new CommandException(
           """
           the swarm's services would have no node: none of your own runs tasks now
-            Let them run tasks first: ./apiarist leave CLUSTER\
-          """);
+            Let them run tasks first: ./apiarist leave %s\
+          """
+              .formatted(Json.textAt(status, "CLUSTER", "cluster")));
     }
   }
 }

@@ -44,7 +44,7 @@ public record LoggingStack() implements BundledStack {
   public void refuseUsersStack(StackState state) {
     if (!state.services().isEmpty() && !isFromOurFile(state)) {
       throw new CommandException(
-          "the stack logging is not from stacks/logging/logging.yml, so this command leaves it alone. Use ./apiarist stack deploy or docker stack rm");
+          "the stack logging is not from stacks/logging/logging.yml, so this command leaves it alone. Use ./apiarist stack deploy -c FILE logging, or docker stack rm logging");
     }
   }
 

@@ -10,6 +10,7 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.Remedies;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,6 +66,7 @@ final class DeploymentWatch {
 
   private final StackHistory history;
   private final WaitingCertificate certificate;
+  private final String cluster;
   private final boolean isCreation;
   private final Path folder;
   private final Consumer<String> progress;
@@ -83,6 +85,7 @@ final class DeploymentWatch {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     this.history = new StackHistory(aws.clients(), cluster, now, warnings::add);
     this.certificate = new WaitingCertificate(aws, cluster);
+    this.cluster = cluster;
     this.isCreation = isCreation;
     this.folder = parent.resolve("failed-" + cluster + "-" + now.toString().replaceAll("[-:]", ""));
     this.progress = progress;
@@ -201,7 +204,9 @@ final class DeploymentWatch {
               text.append("  %s\n".formatted(Excerpt.printable(note.text())));
               DeploymentErrors.advice(note.text())
                   .filter(said::add)
-                  .ifPresent(advice -> text.append("    %s\n".formatted(advice)));
+                  .ifPresent(
+                      advice ->
+                          text.append("    %s\n".formatted(Remedies.forCluster(cluster, advice))));
             });
     text.insert(0, text.isEmpty() ? "\n" : "\nWhy the deployment failed:\n");
     return text
@@ -274,7 +279,8 @@ final class DeploymentWatch {
 
   private void show(Note note) {
     say(note.text());
-    DeploymentErrors.advice(note.text()).ifPresent(advice -> showOnce("  " + advice));
+    DeploymentErrors.advice(note.text())
+        .ifPresent(advice -> showOnce("  " + Remedies.forCluster(cluster, advice)));
   }
 
   private void showOnce(String line) {

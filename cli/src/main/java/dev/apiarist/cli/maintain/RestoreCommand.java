@@ -181,7 +181,7 @@ public final class RestoreCommand implements Callable<Integer> {
       System.out.println(
           "Deploy these stacks again when the workers are back: " + String.join(", ", stacks));
       System.out.println(
-          "Use ./apiarist stack deploy --no-rollback, because their restored releases may no longer work. After \"Address already in use\", deploy once more.");
+          "Use ./apiarist stack deploy --no-rollback -c FILE STACK, because their restored releases may no longer work. After \"Address already in use\", deploy once more.");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.apiarist.cli.report;
 import dev.apiarist.aws.XmlElement;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.store.Remedies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ record OldImages(Ec2 ec2) {
                           days));
             }
           });
-      return notes.toString();
+      return Remedies.forCluster(cluster, notes.toString());
     } catch (DependencyException failed) {
       return "Note: the age of the nodes' images is unknown: " + failed.reason() + "\n\n";
     }

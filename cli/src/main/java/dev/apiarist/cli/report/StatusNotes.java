@@ -117,7 +117,9 @@ final class StatusNotes {
     return note(
         "for several minutes, at least 5% of the requests have got a status 5xx from ",
         Json.textsAt(status, "failingRequests"),
-        "./apiarist status NAME has the share. See docs/applications.md#failed-requests");
+        StatusText.remedy(
+            status,
+            "./apiarist status NAME has the share. See docs/applications.md#failed-requests"));
   }
 
   /** Names the requests that keep a group's nodes, because a forgotten alarm costs money. */

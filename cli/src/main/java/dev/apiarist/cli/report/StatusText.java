@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Hostnames;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.json.Json;
 import dev.apiarist.store.NodeNames;
+import dev.apiarist.store.Remedies;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -137,8 +138,15 @@ public final class StatusText {
             .formatted(
                 functions,
                 Version.current(),
-                "update the cluster with ./apiarist deploy and ./apiarist upgrade, or use the"
-                    + " CLI of the cluster's version");
+                remedy(
+                    status,
+                    "update the cluster with ./apiarist deploy and ./apiarist upgrade, or use the"
+                        + " CLI of the cluster's version"));
+  }
+
+  /** The status knows the cluster's name, even if the user has not typed it. */
+  static String remedy(Map<String, @Nullable Object> status, String text) {
+    return Remedies.forCluster(Json.textAt(status, "", "cluster"), text);
   }
 
   public static String groups(Map<String, @Nullable Object> status) {
@@ -164,7 +172,7 @@ public final class StatusText {
     String outOfDate = outOfDate(status);
     String advice =
         Json.at(status, "operations", "upgrade") == null
-            ? "  -> ./apiarist upgrade replaces those that can leave\n"
+            ? remedy(status, "  -> ./apiarist upgrade replaces those that can leave\n")
             : "";
     return Table.of(headings, rows)
         + (outOfDate.isEmpty()

@@ -12,7 +12,8 @@ final class UpgradeNote {
     String reasons = StatusText.outOfDate(status);
     return reasons.isEmpty() || Json.at(status, "operations", "upgrade") != null
         ? ""
-        : "Note: ./apiarist upgrade would replace nodes. See docs/upgrade.md\n"
+        : StatusText.remedy(
+                status, "Note: ./apiarist upgrade would replace nodes. See docs/upgrade.md\n")
             + reasons.indent(2)
             + "\n";
   }

@@ -185,7 +185,11 @@ public final class StackCommands {
         History history = new Releases(Swarm.connect(docker, target.stack, Time.REAL)).read();
         if (history.releases().isEmpty()) {
           throw new CommandException(
-              "no release of " + target.stack + " is saved. ./apiarist stack deploy saves them");
+              "no release of "
+                  + target.stack
+                  + " is saved. ./apiarist stack deploy -c FILE "
+                  + target.stack
+                  + " saves them");
         }
         ReleaseList list = new ReleaseList(history);
         System.out.println(list.table());

@@ -145,7 +145,14 @@ public record NodeObstacles(PlanningContext context, TaskSpecRevision revision) 
     if (keepsData()) {
       return (isLabel ? "label" : "change the constraint to match") + " the node that has its data";
     }
-    return isLabel ? "remove the constraint or label a node" : "remove the constraint";
+    return isLabel
+        ? "remove the constraint or " + addLabel(isForeignSwarm())
+        : "remove the constraint";
+  }
+
+  /** A cluster's new nodes get their labels from the group, so a label set by hand is lost. */
+  public static String addLabel(boolean isForeignSwarm) {
+    return isForeignSwarm ? "label a node" : "give a group the label as a docker.* tag";
   }
 
   /** Explains without groups why more workers do not help. */

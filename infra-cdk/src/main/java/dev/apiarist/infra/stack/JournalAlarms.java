@@ -1,5 +1,6 @@
 package dev.apiarist.infra.stack;
 
+import dev.apiarist.store.Remedies;
 import java.util.List;
 import software.amazon.awscdk.Duration;
 import software.amazon.awscdk.services.cloudwatch.Metric;
@@ -67,7 +68,7 @@ final class JournalAlarms extends Construct {
         scope,
         "Alarm",
         resourceNames.prefixed(counted.alarm()),
-        counted.description(),
+        Remedies.forCluster(resourceNames.cluster().value(), counted.description()),
         Metric.Builder.create()
             .namespace(resourceNames.metrics())
             .metricName(counted.metric())

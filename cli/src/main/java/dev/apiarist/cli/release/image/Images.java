@@ -68,7 +68,7 @@ public record Images(
         Map.of(),
         "cannot pull "
             + image.reference()
-            + ". ./apiarist stack releases lists earlier images"
+            + ". ./apiarist stack releases STACK lists earlier images"
             + UNCHANGED);
     ReleaseImage pulled =
         new ReleaseImage(variable, image, LocalImage.inspect(docker, here), false);

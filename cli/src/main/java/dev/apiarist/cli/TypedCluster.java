@@ -1,0 +1,31 @@
+package dev.apiarist.cli;
+
+import dev.apiarist.cli.access.ClusterOptions;
+import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
+
+/** Finds the cluster's name among a command's arguments. */
+final class TypedCluster {
+  private TypedCluster() {}
+
+  /** Empty before the arguments are parsed, and if they do not clearly name a cluster. */
+  static String name(CommandLine commands) {
+    ParseResult parsed = commands.getParseResult();
+    if (parsed == null || !parsed.hasSubcommand() || mayNamePart(parsed.subcommand())) {
+      return "";
+    }
+    for (Object mixin : parsed.subcommand().commandSpec().commandLine().getMixins().values()) {
+      if (mixin instanceof ClusterOptions options) {
+        return options.name();
+      }
+    }
+    return "";
+  }
+
+  /** In {@code status [CLUSTER] [NAME]}, a single word may be either. */
+  private static boolean mayNamePart(ParseResult command) {
+    return command.matchedPositionals().size() == 1
+        && command.commandSpec().positionalParameters().stream()
+            .anyMatch(it -> it.paramLabel().equals("NAME"));
+  }
+}
