@@ -99,7 +99,7 @@ public final class Main {
   }
 
   private static String withCluster(CommandLine commands, String text) {
-    return Remedies.forCluster(TypedCluster.name(commands), text);
+    return Remedies.forCluster(CommandCluster.name(commands), text);
   }
 
   static int run(CommandLine commandLine, String... arguments) {

@@ -101,7 +101,7 @@ class PastedCommandsTest {
     CommandLine commands = Main.commands();
     commands.parseArgs(line.split(" ", -1));
 
-    assertThat(TypedCluster.name(commands)).isEqualTo(cluster);
+    assertThat(CommandCluster.name(commands)).isEqualTo(cluster);
   }
 
   /**

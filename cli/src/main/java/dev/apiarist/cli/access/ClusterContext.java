@@ -63,9 +63,15 @@ public record ClusterContext(Optional<String> name, String host, Map<String, Str
     }
   }
 
-  /** Another account may have a cluster of the same name. */
-  private void requireAccount() {
-    String wanted = partOfHost("account").orElseThrow();
+  /**
+   * Refuses credentials for another account than the host's, which may have a cluster of the same
+   * name.
+   */
+  public void requireAccount() {
+    partOfHost("account").ifPresent(this::requireAccount);
+  }
+
+  private void requireAccount(String wanted) {
     String account = new AwsAccess(shell).withRegion(region().orElseThrow()).caller().account();
     if (!account.equals(wanted)) {
       throw new CommandException(

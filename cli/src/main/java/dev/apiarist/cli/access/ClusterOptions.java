@@ -39,6 +39,7 @@ public abstract sealed class ClusterOptions {
   @Mixin private AwsOptions awsOptions = new AwsOptions();
 
   private @Nullable Cluster ofContext;
+  private String chosenName = "";
 
   /** For commands that destroy something. */
   public static final class RequiredName extends ClusterOptions {
@@ -70,6 +71,11 @@ public abstract sealed class ClusterOptions {
 
   /** What the user typed as the name. Empty if nothing. */
   public abstract String name();
+
+  /** Returns the name of the local cloud's or the context's cluster, once that is chosen. */
+  public String chosenName() {
+    return chosenName;
+  }
 
   /** Chooses a cluster of Apiarist, which has a name and AWS resources. */
   public Cluster cluster() {
@@ -109,6 +115,7 @@ public abstract sealed class ClusterOptions {
     }
     if (ofContext == null) {
       ofContext = findClusterOfContext().orElse(chosen);
+      chosenName = ofContext.unchecked().map(UncheckedCluster::name).orElse(ofContext.name());
     }
     return ofContext;
   }
@@ -149,6 +156,7 @@ public abstract sealed class ClusterOptions {
     if (running.filter(it -> name.isEmpty() || it.equals(name)).isPresent()) {
       awsOptions.refuseForLocalCloud("for a cluster on AWS, add its name and --aws");
       say("using the cluster " + running.get() + " in the local cloud");
+      chosenName = running.get();
       return new Cluster(Place.LOCAL, running.get(), shell);
     }
     if (local || name.isEmpty()) {

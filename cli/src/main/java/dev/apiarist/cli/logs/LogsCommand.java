@@ -2,7 +2,6 @@ package dev.apiarist.cli.logs;
 
 import static dev.apiarist.cli.exec.TaskCommands.say;
 
-import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterContext;
@@ -49,7 +48,10 @@ public final class LogsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     try (DockerContext docker = new DockerContext(context)) {
-      Optional<ServiceLog> stored = cluster(docker).flatMap(it -> inCloudWatch(it, docker));
+      ClusterContext target =
+          new ClusterContext(
+              DockerContext.clusterIn(docker.description()), docker.host(), System.getenv());
+      Optional<ServiceLog> stored = target.anyCluster().flatMap(it -> inCloudWatch(it, target));
       if (stored.isEmpty() || hasOwnDriver(docker)) {
         return askDocker(docker);
       }
@@ -59,16 +61,10 @@ public final class LogsCommand implements Callable<Integer> {
     }
   }
 
-  private Optional<Cluster> cluster(DockerContext docker) {
-    return new ClusterContext(
-            DockerContext.clusterIn(docker.description()), docker.host(), System.getenv())
-        .anyCluster();
-  }
-
   /** Returns empty if CloudWatch has no line of the service, or cannot be read. */
-  private Optional<ServiceLog> inCloudWatch(Cluster cluster, DockerContext docker) {
+  private Optional<ServiceLog> inCloudWatch(Cluster cluster, ClusterContext target) {
     try {
-      requireAccount(cluster, docker);
+      target.requireAccount();
       String group = cluster.stack().outputs().get("ContainerLogGroup");
       if (group == null) {
         return Optional.empty();
@@ -84,22 +80,6 @@ public final class LogsCommand implements Callable<Integer> {
           "asking Docker, which lacks the tasks whose node is gone. Cannot look for logs in CloudWatch: "
               + failed.getMessage());
       return Optional.empty();
-    }
-  }
-
-  /**
-   * Another account may have a cluster of the same name. The context's host names the right one.
-   */
-  private static void requireAccount(Cluster cluster, DockerContext docker) {
-    if (!docker.host().endsWith(".apiarist")) {
-      return;
-    }
-    String account =
-        new AwsAccess(System.getenv()).withRegion(cluster.aws().region()).caller().account();
-    if (!docker.host().contains("." + account + ".")) {
-      throw new CommandException(
-          "your credentials are for another account, %s: choose others with --profile"
-              .formatted(account));
     }
   }
 

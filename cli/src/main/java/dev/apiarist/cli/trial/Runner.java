@@ -40,12 +40,12 @@ final class Runner {
    * @param skipped are left out, with the checks that need them
    */
   static List<Check> select(List<Check> all, List<String> names, List<String> skipped) {
-    return select(all, names, skipped, "--list");
+    return select(all, names, skipped, "./apiarist trial --list");
   }
 
   /** Names these flags, which list all checks, if a check is unknown. */
   static List<Check> select(
-      List<Check> all, List<String> names, List<String> skipped, String listFlags) {
+      List<Check> all, List<String> names, List<String> skipped, String listCommand) {
     List<String> known = all.stream().map(Check::name).toList();
     List<String> unknown =
         Stream.concat(names.stream(), skipped.stream())
@@ -59,8 +59,7 @@ final class Runner {
             .toList();
     if (!unknown.isEmpty()) {
       throw new CommandException(
-          "there is no check %s: ./apiarist trial %s"
-              .formatted(String.join(" or ", unknown), listFlags));
+          "there is no check %s: %s".formatted(String.join(" or ", unknown), listCommand));
     }
     Set<String> wanted = new HashSet<>(names.isEmpty() ? known : names);
     for (Check check : all.reversed()) {

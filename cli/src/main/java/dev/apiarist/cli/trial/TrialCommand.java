@@ -152,7 +152,11 @@ public final class TrialCommand implements Callable<Integer> {
 
   private List<Check> selected() {
     try {
-      return Runner.select(size().checks(), only, skip, small ? "--small --list" : "--list");
+      return Runner.select(
+          size().checks(),
+          only,
+          skip,
+          small ? "./apiarist trial --small --list" : "./apiarist trial --list");
     } catch (CommandException unknown) {
       throw new ParameterException(spec.commandLine(), unknown.getMessage(), unknown);
     }

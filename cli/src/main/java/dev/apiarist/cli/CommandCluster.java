@@ -4,19 +4,20 @@ import dev.apiarist.cli.access.ClusterOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
-/** Finds the cluster's name among a command's arguments. */
-final class TypedCluster {
-  private TypedCluster() {}
+/** Finds the name of a command's cluster: the chosen one, or else that among its arguments. */
+final class CommandCluster {
+  private CommandCluster() {}
 
   /** Empty before the arguments are parsed, and if they do not clearly name a cluster. */
   static String name(CommandLine commands) {
     ParseResult parsed = commands.getParseResult();
-    if (parsed == null || !parsed.hasSubcommand() || mayNamePart(parsed.subcommand())) {
+    if (parsed == null || !parsed.hasSubcommand()) {
       return "";
     }
     for (Object mixin : parsed.subcommand().commandSpec().commandLine().getMixins().values()) {
       if (mixin instanceof ClusterOptions options) {
-        return options.name();
+        boolean isTyped = options.chosenName().isEmpty() && !mayNamePart(parsed.subcommand());
+        return isTyped ? options.name() : options.chosenName();
       }
     }
     return "";
