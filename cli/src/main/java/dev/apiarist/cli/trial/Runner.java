@@ -43,7 +43,7 @@ final class Runner {
     return select(all, names, skipped, "./apiarist trial --list");
   }
 
-  /** Names these flags, which list all checks, if a check is unknown. */
+  /** Names the command that lists all checks, if a check is unknown. */
   static List<Check> select(
       List<Check> all, List<String> names, List<String> skipped, String listCommand) {
     List<String> known = all.stream().map(Check::name).toList();
