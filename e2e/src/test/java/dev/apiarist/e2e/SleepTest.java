@@ -49,7 +49,7 @@ class SleepTest {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private SmallCloud cloud;
-  private List<String> routers;
+  private List<String> routers = List.of();
 
   @BeforeEach
   void start() throws IOException {

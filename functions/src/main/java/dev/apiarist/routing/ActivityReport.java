@@ -35,7 +35,7 @@ public record ActivityReport(String router, Instant since, Map<String, Instant> 
       return Optional.empty();
     }
     Map<String, Instant> lastRequests = new TreeMap<>();
-    for (String text : report.group(3).split(",")) {
+    for (String text : report.group(3).replaceFirst(",$", "").split(",", -1)) {
       Matcher server = SERVER.matcher(text);
       if (!server.matches()) {
         return Optional.empty();

@@ -32,8 +32,8 @@ final class WaitingBackend {
   private static final int MOST_REQUESTS = 250;
 
   private static final String PAGE =
-      "<!DOCTYPE html><meta charset=utf-8><meta http-equiv=refresh content=5><title>Starting</title>"
-          + "<p>This service is starting. The page reloads itself.";
+      "<!DOCTYPE html><meta charset=utf-8><meta http-equiv=refresh content=5><title>Please wait</title>"
+          + "<p>This service is not available yet. The page reloads itself.";
 
   /**
    * Only a refused connection is repeated, so no task gets a request twice. With {@code MAXCONN},

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.Sleep;
+import dev.apiarist.cluster.load.SleepLabel;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
@@ -16,6 +17,7 @@ import dev.apiarist.request.ReplicaChanges.Refusal;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.request.ScalingRecord;
 import dev.apiarist.routing.RouterConfiguration;
+import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.settings.Quantities;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -64,6 +66,9 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
 
   /** Wakes the services that have a request, or have been changed. It runs in every pass. */
   public void wake(ClusterState state, Guard guard) {
+    if (state.services().stream().anyMatch(ServiceSleeper::concernsSleep)) {
+      recordOtherWakes(state);
+    }
     List<Service> marked = state.services().stream().filter(Sleep::isMarked).toList();
     if (marked.isEmpty()) {
       return;
@@ -84,15 +89,31 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       return;
     }
     SwarmActivity activity = SwarmActivity.read(state, clients.now());
-    // A deployment or a request for replicas ends a sleep without this class.
-    List<String> asleep =
-        sleepers.stream().filter(it -> Sleep.of(it).isPresent()).map(Service::name).toList();
-    state.memory().retain(RouterActivity.ASLEEP, asleep::contains);
     if (activity.hasGap()) {
       state.memory().restart(ACTIVITY_GAP, ControllerMemory.CLUSTER);
     }
     for (Service service : sleepers) {
       guard.run(Subject.of(service), () -> review(state, service, activity));
+    }
+  }
+
+  /** With a router, the pass has read the list of {@link RouterActivity#ASLEEP} anyway. */
+  private static boolean concernsSleep(Service service) {
+    return service.name().equals(ServiceRoutes.ROUTER)
+        || service.label(SleepLabel.NAME).isPresent();
+  }
+
+  /** A deployment or a request for replicas ends a sleep without this class. */
+  private void recordOtherWakes(ClusterState state) {
+    for (String name : state.memory().subjects(RouterActivity.ASLEEP)) {
+      Optional<Service> service =
+          state.services().stream().filter(it -> it.name().equals(name)).findFirst();
+      if (service.flatMap(Sleep::of).isEmpty()) {
+        service.ifPresent(
+            it ->
+                record(it, 0, replicas(it), "its sleep has ended: it has been deployed or scaled"));
+        state.memory().forget(RouterActivity.ASLEEP, name);
+      }
     }
   }
 
@@ -125,9 +146,9 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
 
   /** Somebody has given it replicas. With the mark, a later stop by its user would be a sleep. */
   private void removeOutdatedMark(ClusterState state, Service service) {
-    int replicas = service.replicas().orElse(0);
-    if (replicas > 0 && state.writes().allow(service, Write.END_OF_SLEEP)) {
-      write(state, service, replicas, "it is awake: somebody has given it replicas");
+    if (replicas(service) > 0 && state.writes().allow(service, Write.END_OF_SLEEP)) {
+      var _ = state.swarm().changeSleep(service, replicas(service));
+      state.refresh(service);
     }
   }
 
@@ -160,8 +181,6 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
             && whyNot(state, service, 0).isEmpty()
             && work(state, service).stream().allMatch(it -> it.isKnown() && it.tasks() == 0);
     if (sleeps) {
-      // First, because the webhook must know it when the next request waits.
-      state.memory().put(RouterActivity.ASLEEP, service.name(), true);
       // Its window would bring these replicas back after the wake.
       state.memory().forget(ScalingRecord.SCALING, service.id().value());
       String idle = Quantities.DURATION.write(sleepAfter);
@@ -186,7 +205,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
             .filter(it -> !it.statusUpdatedAt().orElse(Instant.MAX).isAfter(latest))
             .count();
     return settled > 0
-        && settled == service.replicas().orElse(0)
+        && settled == replicas(service)
         && service.deployedAt().filter(latest::isBefore).isEmpty();
   }
 
@@ -231,12 +250,22 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
   /** If somebody else has changed the service meanwhile, the next pass decides again. */
   private void write(ClusterState state, Service service, int to, String what) {
     if (state.swarm().changeSleep(service, to)) {
-      Map<String, ?> inputs = Map.of("from", service.replicas().orElse(0), "to", to);
-      clients
-          .journalWriter(DecisionKind.SLEEP)
-          .record(Subject.of(service), Outcome.DONE, what, inputs);
+      record(service, replicas(service), to, what);
+      if (to == 0) {
+        state.memory().put(RouterActivity.ASLEEP, service.name(), true);
+      }
     }
     state.inProgress().put(service.name(), what);
     state.refresh(service);
+  }
+
+  private void record(Service service, int from, int to, String what) {
+    clients
+        .journalWriter(DecisionKind.SLEEP)
+        .record(Subject.of(service), Outcome.DONE, what, Map.of("from", from, "to", to));
+  }
+
+  private static int replicas(Service service) {
+    return service.replicas().orElse(0);
   }
 }

@@ -23,6 +23,7 @@ import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.store.PauseParameter;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -263,13 +264,16 @@ class ServiceSleeperTest {
     }
 
     @Test
-    void requestsWakeNoControllerAfterAnotherWake() {
+    void recordsAnotherWakeAndNoLongerHurries() {
       fallAsleep();
       bench.swarm.changeReplicas("our_wiki", _ -> OptionalInt.of(1));
       minutes(1);
       bench.clock.advance(Duration.ofSeconds(5));
 
       assertThat(report(FIRST + WAITING)).isFalse();
+      assertThat(bench.journal.recent(100, Instant.EPOCH, Instant.MAX))
+          .filteredOn(it -> it.reason().startsWith("its sleep has ended"))
+          .hasSize(1);
     }
 
     @Test
