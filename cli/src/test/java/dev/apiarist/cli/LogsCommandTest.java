@@ -91,7 +91,7 @@ class LogsCommandTest {
   void doesNotReadAClusterOfTheSameNameInAnotherAccount() throws IOException {
     account.changeAccount();
 
-    assertThat(assertAsksDocker("web")).contains("another account");
+    assertThat(assertAsksDocker("web")).contains("your credentials are for 2");
   }
 
   private String assertReadsCloudWatch(String service) throws IOException {

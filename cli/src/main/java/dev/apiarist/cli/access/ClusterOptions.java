@@ -72,7 +72,7 @@ public abstract sealed class ClusterOptions {
   /** What the user typed as the name. Empty if nothing. */
   public abstract String name();
 
-  /** Returns the name of the local cloud's or the context's cluster, once that is chosen. */
+  /** Returns the name of the cluster that was chosen last; empty if there is none. */
   public String chosenName() {
     return chosenName;
   }
@@ -115,8 +115,8 @@ public abstract sealed class ClusterOptions {
     }
     if (ofContext == null) {
       ofContext = findClusterOfContext().orElse(chosen);
-      chosenName = ofContext.unchecked().map(UncheckedCluster::name).orElse(ofContext.name());
     }
+    chosenName = ofContext.unchecked().map(UncheckedCluster::name).orElse(ofContext.name());
     return ofContext;
   }
 
@@ -141,6 +141,7 @@ public abstract sealed class ClusterOptions {
 
   /** Chooses by a name. Without one, a Docker context stands for its swarm alone. */
   public Cluster swarm(String name) {
+    chosenName = name;
     if (aws && (local || name.isEmpty())) {
       throw wrong(local ? "use either --aws or --local" : "--aws needs the cluster's name");
     }
