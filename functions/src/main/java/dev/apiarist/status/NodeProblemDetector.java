@@ -184,9 +184,7 @@ final class NodeProblemDetector {
           "this global service runs nowhere: no node meets " + constraints,
           service.keepsFiles()
               ? "correct its constraints, or label a node. If it has run before, choose the nodes with its data: it starts empty on any other node"
-              : "correct its constraints, or "
-                  + NodeObstacles.addLabel(
-                      swarm.snapshot().groups().stream().allMatch(Group::isForeign)));
+              : "correct its constraints, or " + NodeObstacles.addLabel(hasNoGroupToTag()));
     } else if (allowed.stream().allMatch(node -> node.availability() == Node.Availability.DRAIN)) {
       Node node = allowed.getFirst();
       swarm.add(
@@ -207,6 +205,11 @@ final class NodeProblemDetector {
                     && it.isEqual()
                     && it.value().equalsIgnoreCase("windows"))
         .anyMatch(it -> swarm.state().nodes().stream().noneMatch(it::isMetBy));
+  }
+
+  private boolean hasNoGroupToTag() {
+    List<Group> groups = swarm.snapshot().groups();
+    return groups.isEmpty() || Group.isForeignSwarm(groups);
   }
 
   /** A group of workers may have no nodes for a while. Its agents then have nothing to do. */

@@ -97,7 +97,7 @@ public final class Reports {
     isForeign =
         status.has("cluster")
             ? status.text("cluster").isEmpty()
-            : !groups.isEmpty() && groups.values().stream().allMatch(Group::isForeign);
+            : Group.isForeignSwarm(groups.values());
     tasksOfNode =
         tasks()
             .filter(Task::holdsResources)

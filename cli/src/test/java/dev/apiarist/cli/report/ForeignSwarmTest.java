@@ -263,7 +263,8 @@ class ForeignSwarmTest {
 
     edit("tools1", "\"tools\":\"true\"", "");
 
-    assertThat(problems()).contains("logs: this global service runs nowhere");
+    assertThat(problems())
+        .contains("logs: this global service runs nowhere", "its constraints, or label a node");
   }
 
   @Test

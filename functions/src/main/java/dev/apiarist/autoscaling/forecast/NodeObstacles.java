@@ -12,6 +12,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.change.Removal;
+import dev.apiarist.cluster.group.Group;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.Scenario;
 import java.util.Comparator;
@@ -34,8 +35,7 @@ public record NodeObstacles(PlanningContext context, TaskSpecRevision revision) 
   }
 
   public static boolean isForeignSwarm(PlanningContext context) {
-    return !context.groups.isEmpty()
-        && context.groups.stream().allMatch(group -> group.facts().isForeign());
+    return Group.isForeignSwarm(context.groups.stream().map(GroupForecast::facts).toList());
   }
 
   public boolean keepsData() {
@@ -151,8 +151,8 @@ public record NodeObstacles(PlanningContext context, TaskSpecRevision revision) 
   }
 
   /** A cluster's new nodes get their labels from the group, so a label set by hand is lost. */
-  public static String addLabel(boolean isForeignSwarm) {
-    return isForeignSwarm ? "label a node" : "give a group the label as a docker.* tag";
+  public static String addLabel(boolean hasNoGroupToTag) {
+    return hasNoGroupToTag ? "label a node" : "give a group the label as a docker.* tag";
   }
 
   /** Explains without groups why more workers do not help. */

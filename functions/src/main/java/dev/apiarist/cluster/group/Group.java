@@ -4,6 +4,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.snapshot.ClusterSnapshot;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,11 @@ public record Group(
   /** Returns whether Apiarist did not launch its nodes: see {@link #LIKE_TAG}. */
   public boolean isForeign() {
     return tags.containsKey(LIKE_TAG);
+  }
+
+  /** Returns whether a swarm has groups, and Apiarist runs none of them. */
+  public static boolean isForeignSwarm(Collection<Group> groups) {
+    return !groups.isEmpty() && groups.stream().allMatch(Group::isForeign);
   }
 
   /** Returns what messages call it: {@code group web}, or {@code workers like apps1}. */
