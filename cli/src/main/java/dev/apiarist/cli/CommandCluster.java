@@ -1,6 +1,8 @@
 package dev.apiarist.cli;
 
 import dev.apiarist.cli.access.ClusterOptions;
+import dev.apiarist.store.Remedies;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
@@ -8,19 +10,33 @@ import picocli.CommandLine.ParseResult;
 final class CommandCluster {
   private CommandCluster() {}
 
+  /** Returns a text whose remedies reach the command's cluster. */
+  static String putInto(String text, CommandLine commands) {
+    String options = options(commands).map(ClusterOptions::remedyOptions).orElse("");
+    return Remedies.forCluster(name(commands), options, text);
+  }
+
   /** Empty before the arguments are parsed, and if they do not clearly name a cluster. */
   static String name(CommandLine commands) {
+    return options(commands).map(it -> name(it, commands.getParseResult().subcommand())).orElse("");
+  }
+
+  private static String name(ClusterOptions options, ParseResult command) {
+    boolean isTyped = options.chosenName().isEmpty() && !mayNamePart(command);
+    return isTyped ? options.name() : options.chosenName();
+  }
+
+  private static Optional<ClusterOptions> options(CommandLine commands) {
     ParseResult parsed = commands.getParseResult();
     if (parsed == null || !parsed.hasSubcommand()) {
-      return "";
+      return Optional.empty();
     }
     for (Object mixin : parsed.subcommand().commandSpec().commandLine().getMixins().values()) {
       if (mixin instanceof ClusterOptions options) {
-        boolean isTyped = options.chosenName().isEmpty() && !mayNamePart(parsed.subcommand());
-        return isTyped ? options.name() : options.chosenName();
+        return Optional.of(options);
       }
     }
-    return "";
+    return Optional.empty();
   }
 
   /** In {@code status [CLUSTER] [NAME]}, a single word may be either. */

@@ -32,6 +32,14 @@ final class EditedOutput extends PrintStream {
     super.print(edit.apply(String.valueOf(text)));
   }
 
+  /** Formats first, so that the edit sees a command together with its arguments. */
+  @Override
+  @SuppressWarnings("AnnotateFormatMethod") // Callers see only PrintStream.
+  public PrintStream format(String format, @Nullable Object... arguments) {
+    print(String.format(format, arguments));
+    return this;
+  }
+
   private PrintWriter writer() {
     return new PrintWriter(this, true, UTF_8) {
       @Override

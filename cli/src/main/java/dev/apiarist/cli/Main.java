@@ -43,7 +43,6 @@ import dev.apiarist.cli.trial.TrialCommand;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.local.checkout.Checkout;
-import dev.apiarist.store.Remedies;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -89,17 +88,19 @@ public final class Main {
     // Without a locale, as in many CI containers, Java would print ? for all but ASCII.
     System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
-    CommandLine commands = commands();
-    if (InstalledName.isWanted(System.getenv(), List.of(arguments))) {
-      EditedOutput.use(commands, text -> InstalledName.shorten(withCluster(commands, text)));
-    } else if (InstalledName.printsAdvice(List.of(arguments))) {
-      EditedOutput.use(commands, text -> withCluster(commands, text));
-    }
-    System.exit(run(commands, arguments));
+    System.exit(runWithRemedies(arguments));
   }
 
-  private static String withCluster(CommandLine commands, String text) {
-    return Remedies.forCluster(CommandCluster.name(commands), text);
+  /** Runs a command, and edits the remedies that it prints so that users can paste them. */
+  static int runWithRemedies(String... arguments) {
+    CommandLine commands = commands();
+    if (InstalledName.isWanted(System.getenv(), List.of(arguments))) {
+      EditedOutput.use(
+          commands, text -> InstalledName.shorten(CommandCluster.putInto(text, commands)));
+    } else if (InstalledName.printsAdvice(List.of(arguments))) {
+      EditedOutput.use(commands, text -> CommandCluster.putInto(text, commands));
+    }
+    return run(commands, arguments);
   }
 
   static int run(CommandLine commandLine, String... arguments) {

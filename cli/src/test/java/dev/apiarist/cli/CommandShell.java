@@ -169,7 +169,7 @@ final class CommandShell implements AutoCloseable {
       System.setOut(new PrintStream(output, true, UTF_8));
       ByteArrayOutputStream errors = new ByteArrayOutputStream();
       System.setErr(new PrintStream(errors, true, UTF_8));
-      int status = Main.run(Main.commands(), line.split(" "));
+      int status = Main.runWithRemedies(line.split(" "));
       answers.println(
           Json.write(
               Json.object(

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -41,10 +42,20 @@ class ContextClusterTest {
       "problems":[{"subject":"controller","problem":"does not run"}]}\
       """;
 
+  /** Names no cluster, so that only the CLI can put the name into the remedy. */
+  private static final HttpAnswer WITH_REMEDY =
+      HttpAnswer.text(
+          200,
+          "application/json",
+          """
+          {"problems":[{"subject":"swarm","problem":"is lost","action":"./apiarist restore CLUSTER"}]}\
+          """);
+
   private final Set<String> regions = ConcurrentHashMap.newKeySet();
   private volatile String account = "123456789012";
   private volatile boolean isDenied;
   private volatile HttpAnswer webhook = HttpAnswer.text(200, "application/json", STATUS);
+  private volatile int planStatus = 200;
 
   @TempDir private Path folder;
   private CommandShell shell;
@@ -124,6 +135,82 @@ class ContextClusterTest {
   }
 
   @Test
+  void readsTheSwarmAfterADenialByTheWebhookOrAProxy() throws IOException {
+    for (int status : List.of(401, 403, 407)) {
+      webhook = HttpAnswer.text(status, "text/plain", "denied");
+
+      Outcome doctor = shell.run("doctor");
+
+      assertThat(doctor.output())
+          .contains("Could not check the cluster shop")
+          .doesNotContain("functions fail", "no problems");
+      assertThat(doctor.status()).as("after %d", status).isZero();
+    }
+  }
+
+  @Test
+  void readsTheSwarmIfTheSnapshotIsTooLargeForTheWebhook() throws IOException {
+    planStatus = 413;
+    for (String command : List.of("snapshot", "plan --json")) {
+      Outcome outcome = shell.run(command);
+      assertThat(outcome.status()).as(outcome.errors()).isZero();
+      assertThat(outcome.errors()).contains("too large for the webhook");
+      assertThat(outcome.called()).contains("swarm");
+      assertThat(Json.parseObject(outcome.output())).isNotEmpty();
+    }
+
+    // The Docker context may lead to another cluster than the named one.
+    assertFailsWithoutTheSwarm("snapshot other");
+    planStatus = 500;
+    assertFailsWithoutTheSwarm("snapshot");
+  }
+
+  private void assertFailsWithoutTheSwarm(String command) throws IOException {
+    Outcome outcome = shell.run(command);
+    assertThat(outcome.errors()).contains("no snapshot");
+    assertThat(outcome.status()).isOne();
+    assertThat(outcome.called()).doesNotContain("swarm");
+  }
+
+  @Test
+  void namesTheClusterThatWasChosenLastInRemedies() throws IOException {
+    webhook = WITH_REMEDY;
+    shell.startLocalCloud("demo");
+
+    Outcome status = shell.run("status shop");
+
+    assertThat(status.errors()).containsSubsequence("demo in the local cloud", "shop on AWS");
+    assertThat(status.output()).contains("./apiarist restore shop\n");
+    assertThat(shell.run("doctor").output()).contains("./apiarist restore demo\n");
+  }
+
+  @Test
+  void addsTheRegionOfTheContextToRemediesIfTheShellHasAnother() throws IOException {
+    webhook = WITH_REMEDY;
+    assertThat(shell.run("doctor").output()).contains("restore shop --region eu-north-1\n");
+    assertThat(shell.run("doctor shop").output()).contains("restore shop\n");
+
+    Files.writeString(folder.resolve("host"), "ssh://shop.eu-west-1.123456789012.apiarist");
+
+    assertThat(shell.run("doctor").output()).contains("restore shop\n");
+  }
+
+  @Test
+  void repeatsTheProfileAndTheRegionInRemedies() throws IOException {
+    webhook = WITH_REMEDY;
+    Path keys =
+        Files.writeString(
+            folder.resolve("keys"), "[me]\naws_access_key_id=id\naws_secret_access_key=secret\n");
+    shell.unset("AWS_ACCESS_KEY_ID");
+    shell.export(Map.of("AWS_PROFILE", "me", "AWS_SHARED_CREDENTIALS_FILE", keys.toString()));
+
+    assertThat(shell.run("doctor shop --profile me --region eu-west-1").output())
+        .contains("./apiarist restore shop --region eu-west-1 --profile me\n");
+    assertThat(shell.run("doctor --profile me").output())
+        .contains("./apiarist restore shop --region eu-north-1 --profile me\n");
+  }
+
+  @Test
   void readsTheSwarmWithoutCredentials() throws IOException {
     shell.unset("AWS_ACCESS_KEY_ID");
 
@@ -147,6 +234,9 @@ class ContextClusterTest {
   }
 
   private HttpAnswer answer(HttpCall call) {
+    if (call.path().startsWith("/v1/plan") && planStatus != 200) {
+      return HttpAnswer.text(planStatus, "application/json", "{\"message\":\"no snapshot\"}");
+    }
     if (call.path().startsWith("/v1/")) {
       return webhook;
     }

@@ -36,6 +36,16 @@ class InstallCommandTest {
   }
 
   @Test
+  void editsAFormattedTextAsAWhole() {
+    ByteArrayOutputStream screen = new ByteArrayOutputStream();
+
+    new EditedOutput(screen, text -> text.replace("upgrade shop", "upgrade shop --profile me"))
+        .printf("upgrade %s", "shop");
+
+    assertThat(screen.toString(UTF_8)).isEqualTo("upgrade shop --profile me");
+  }
+
+  @Test
   void adviceNamesTheInstalledCommand() {
     ByteArrayOutputStream screen = new ByteArrayOutputStream();
 

@@ -2,6 +2,7 @@ package dev.apiarist.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.store.Remedies;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /** Parses the commands in the manual and in remedies with the CLI's parser. */
@@ -87,6 +89,25 @@ class PastedCommandsTest {
 
     assertThat(commands).contains("upgrade shop --back", "restore shop --from-survivor");
     assertThat(errors(commands)).isEmpty();
+  }
+
+  /** The remedy with {@code snapshot} needs the Docker context, which a name would replace. */
+  @Test
+  void remediesNameTheClusterInEveryCommandThatTakesIt() {
+    List<String> commands =
+        Main.commands().getSubcommands().values().stream()
+            .map(CommandLine::getCommandSpec)
+            .filter(it -> !AwsOptions.of(it).isEmpty() && startsWithCluster(it))
+            .map(CommandSpec::name)
+            .filter(it -> !it.equals("snapshot"))
+            .toList();
+
+    assertThat(Remedies.COMMANDS).containsExactlyInAnyOrderElementsOf(commands);
+  }
+
+  private static boolean startsWithCluster(CommandSpec command) {
+    return command.positionalParameters().stream()
+        .anyMatch(it -> it.index().min() == 0 && it.paramLabel().equals("CLUSTER"));
   }
 
   @ParameterizedTest

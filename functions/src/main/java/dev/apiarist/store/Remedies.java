@@ -1,5 +1,7 @@
 package dev.apiarist.store;
 
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,16 +14,35 @@ import java.util.regex.Pattern;
  */
 public final class Remedies {
   /** The commands whose first argument is a running cluster. */
-  private static final String COMMANDS =
-      "adopt|backup|connect|console|doctor|journal|leave|logging|monitoring|new-swarm|output|pause"
-          + "|plan|restore|resume|router|status|takeover|upgrade|volumes";
+  public static final List<String> COMMANDS =
+      List.of(
+          "adopt",
+          "backup",
+          "connect",
+          "console",
+          "doctor",
+          "example",
+          "image",
+          "journal",
+          "leave",
+          "logging",
+          "monitoring",
+          "new-swarm",
+          "output",
+          "pause",
+          "plan",
+          "restore",
+          "resume",
+          "router",
+          "status",
+          "takeover",
+          "upgrade",
+          "volumes");
 
   /** Skips a synopsis, and a piece of output whose arguments are printed separately. */
   private static final Pattern COMMAND =
       Pattern.compile(
-          "(\\./apiarist (?:"
-              + COMMANDS
-              + "))(?![\\w-]| \\[| \\z)(?=(?: ([\\w-]+))?)(?: CLUSTER\\b)?");
+          "(\\./apiarist (?:" + String.join("|", COMMANDS) + "))(?![\\w-]| \\[| \\z)( [\\w-]+)?");
 
   private Remedies() {}
 
@@ -32,14 +53,29 @@ public final class Remedies {
    * @param cluster empty if the name is unknown, which leaves the text unchanged
    */
   public static String forCluster(String cluster, String text) {
+    return forCluster(cluster, "", text);
+  }
+
+  /**
+   * Also adds options after the name.
+   *
+   * @param options each after a space
+   */
+  public static String forCluster(String cluster, String options, String text) {
     if (cluster.isEmpty()) {
       return text;
     }
     return COMMAND
         .matcher(text)
-        .replaceAll(
-            it ->
-                Matcher.quoteReplacement(
-                    cluster.equals(it.group(2)) ? it.group() : it.group(1) + " " + cluster));
+        .replaceAll(it -> Matcher.quoteReplacement(named(it, cluster, options)));
+  }
+
+  private static String named(MatchResult command, String cluster, String options) {
+    String named = command.group(1) + " " + cluster + options;
+    String nextWord = command.group(2);
+    if (nextWord == null || nextWord.equals(" CLUSTER") || nextWord.equals(" " + cluster)) {
+      return named;
+    }
+    return named + nextWord;
   }
 }

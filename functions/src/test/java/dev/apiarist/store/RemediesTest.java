@@ -32,6 +32,13 @@ class RemediesTest {
     assertThat(Remedies.forCluster("shop", text)).isEqualTo(text);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"status web", "status CLUSTER web", "status shop web"})
+  void addsOptionsAfterTheName(String command) {
+    assertThat(Remedies.forCluster("shop", " --profile me", "./apiarist " + command))
+        .isEqualTo("./apiarist status shop --profile me web");
+  }
+
   @Test
   void keepsThePlaceholderWithoutAName() {
     assertThat(Remedies.forCluster("", "./apiarist resume CLUSTER")).endsWith("resume CLUSTER");

@@ -8,4 +8,9 @@ public final class ShellWord {
   public static String quote(String text) {
     return "'" + text.replace("'", "'\\''") + "'";
   }
+
+  /** Like {@link #quote}, but leaves a plain word as it is, for commands that people read. */
+  public static String quoteIfNeeded(String text) {
+    return text.matches("[\\w@:=./-]+") ? text : quote(text);
+  }
 }

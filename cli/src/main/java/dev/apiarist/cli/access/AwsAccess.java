@@ -140,7 +140,20 @@ public final class AwsAccess {
   }
 
   /** Where the credentials belong. */
-  public record Caller(String partition, String account) {}
+  public record Caller(String partition, String account) {
+    /**
+     * Refuses credentials for another account, which may have a cluster of the same name.
+     *
+     * @param owner what the message calls the destination or cluster
+     */
+    public void requireAccount(String owner, String wanted) {
+      if (!account.equals(wanted)) {
+        throw new CommandException(
+            "%s is in the account %s, but your credentials are for %s: choose others with --profile"
+                .formatted(owner, wanted, account));
+      }
+    }
+  }
 
   /** Asks whose credentials these are. That needs no permission. */
   public Caller caller() {

@@ -1,7 +1,9 @@
 package dev.apiarist.cli.access;
 
+import dev.apiarist.program.ShellWord;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,6 +67,21 @@ public final class AwsOptions {
     if (isGiven()) {
       throw wrong("--profile and --region are not for the local cloud: " + remedy);
     }
+  }
+
+  /**
+   * Returns the options that lead another command to the same account and region, each after a
+   * space. Given options are always repeated, because the launcher has replaced the shell's values.
+   *
+   * @param otherRegion the command's region, if the shell would choose another
+   */
+  String forRemedies(Optional<String> otherRegion) {
+    return option("--region", Optional.ofNullable(region).or(() -> otherRegion))
+        + option("--profile", Optional.ofNullable(profile));
+  }
+
+  private static String option(String name, Optional<String> value) {
+    return value.map(it -> " " + name + " " + ShellWord.quoteIfNeeded(it)).orElse("");
   }
 
   boolean isGiven() {

@@ -44,6 +44,7 @@ public final class Cluster {
   private Snapshots.UsageSource usage = Snapshots.UsageSource.NONE;
   private Optional<UncheckedCluster> unchecked = Optional.empty();
   private boolean hasNamedAlertToken;
+  private boolean isOfContext;
 
   Cluster(Place place, String name, Map<String, String> shell) {
     this.place = place;
@@ -81,6 +82,12 @@ public final class Cluster {
     Cluster swarm = new Cluster(Place.DOCKER, "", shell);
     swarm.unchecked = Optional.of(cluster);
     return swarm;
+  }
+
+  /** Returns this cluster, whose swarm the Docker context reaches. */
+  Cluster asClusterOfContext() {
+    isOfContext = true;
+    return this;
   }
 
   /** Present if this is only the swarm of a cluster. */
@@ -265,11 +272,22 @@ public final class Cluster {
   /** A snapshot with one line for each node, service and task. */
   public String snapshotText() {
     if (place == Place.DOCKER) {
-      return Snapshots.take(
-          DockerCommandTransport.connect(), usage, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+      return snapshotOfSwarm();
     }
     try (WebhookClient webhook = webhook()) {
       return Snapshots.take(webhook);
+    } catch (WebhookException refused) {
+      if (!isOfContext || !refused.isTooLarge()) {
+        throw refused;
+      }
+      System.err.println(
+          "apiarist: the snapshot is too large for the webhook. Reading only the swarm, without the groups' limits and settings");
+      return snapshotOfSwarm();
     }
+  }
+
+  private String snapshotOfSwarm() {
+    return Snapshots.take(
+        DockerCommandTransport.connect(), usage, Instant.now().truncatedTo(ChronoUnit.SECONDS));
   }
 }

@@ -57,26 +57,25 @@ public record ClusterContext(Optional<String> name, String host, Map<String, Str
     }
     try (webhook) {
       var _ = webhook.status();
-      return cluster;
+      return cluster.asClusterOfContext();
+    } catch (WebhookException refused) {
+      return swarmOf(cluster, refused, !refused.isDenial());
     } catch (CommandException | JsonException failed) {
       return swarmOf(cluster, failed, true);
     }
   }
 
-  /**
-   * Refuses credentials for another account than the host's, which may have a cluster of the same
-   * name.
-   */
-  public void requireAccount() {
-    partOfHost("account").ifPresent(this::requireAccount);
+  /** Refuses a {@code --region} that is not the host's. */
+  public void requireRegion(AwsOptions options) {
+    region().ifPresent(it -> options.requireRegion("the cluster of your Docker context", it));
   }
 
-  private void requireAccount(String wanted) {
-    String account = new AwsAccess(shell).withRegion(region().orElseThrow()).caller().account();
-    if (!account.equals(wanted)) {
-      throw new CommandException(
-          "it is in the account %s, but your credentials are for %s: choose others with --profile"
-              .formatted(wanted, account));
+  /** Refuses credentials for another account than the host's. */
+  public void requireAccount() {
+    Optional<String> account = partOfHost("account");
+    if (account.isPresent()) {
+      AwsAccess aws = new AwsAccess(shell).withRegion(region().orElseThrow());
+      aws.caller().requireAccount("it", account.get());
     }
   }
 

@@ -40,6 +40,10 @@ public abstract sealed class ClusterOptions {
 
   private @Nullable Cluster ofContext;
   private String chosenName = "";
+  private boolean isContextChosen;
+
+  /** The region of the Docker context's cluster, if the shell would choose another. */
+  private Optional<String> otherRegion = Optional.empty();
 
   /** For commands that destroy something. */
   public static final class RequiredName extends ClusterOptions {
@@ -77,12 +81,17 @@ public abstract sealed class ClusterOptions {
     return chosenName;
   }
 
+  /** Returns the options that a remedy needs to reach the chosen cluster, each after a space. */
+  public String remedyOptions() {
+    return awsOptions.forRemedies(isContextChosen ? otherRegion : Optional.empty());
+  }
+
   /** Chooses a cluster of Apiarist, which has a name and AWS resources. */
   public Cluster cluster() {
     if (name().isEmpty() && !meansLocalCloudWithoutName()) {
       requireName("name a cluster on AWS, or start the local cloud: ./apiarist up");
     }
-    return swarm(name());
+    return byName(name());
   }
 
   /** Like {@link #cluster}, but refuses to guess between the local cloud and AWS. */
@@ -97,12 +106,12 @@ public abstract sealed class ClusterOptions {
 
   /** Chooses a cluster for reading. Without a name, it may be any swarm. */
   public Cluster swarm() {
-    return ofContext(swarm(name()));
+    return ofContext(byName(name()));
   }
 
   /** Like {@link #swarm()}, but {@code --stats-from} takes every Docker context for a swarm. */
   public Cluster swarm(StatsOption stats) {
-    return stats.isGiven() ? swarm(name()) : swarm();
+    return stats.isGiven() ? byName(name()) : swarm();
   }
 
   /**
@@ -117,6 +126,7 @@ public abstract sealed class ClusterOptions {
       ofContext = findClusterOfContext().orElse(chosen);
     }
     chosenName = ofContext.unchecked().map(UncheckedCluster::name).orElse(ofContext.name());
+    isContextChosen = true;
     return ofContext;
   }
 
@@ -127,7 +137,10 @@ public abstract sealed class ClusterOptions {
     if (region.isEmpty()) {
       return Optional.empty();
     }
-    awsOptions.requireRegion("the cluster of your Docker context", region.get());
+    context.requireRegion(awsOptions);
+    if (!region.equals(new AwsLogin(shell, Optional.empty()).knownRegion())) {
+      otherRegion = region;
+    }
     Cluster found = context.clusterOrSwarm();
     say(
         found
@@ -140,8 +153,9 @@ public abstract sealed class ClusterOptions {
   }
 
   /** Chooses by a name. Without one, a Docker context stands for its swarm alone. */
-  public Cluster swarm(String name) {
+  public Cluster byName(String name) {
     chosenName = name;
+    isContextChosen = false;
     if (aws && (local || name.isEmpty())) {
       throw wrong(local ? "use either --aws or --local" : "--aws needs the cluster's name");
     }
@@ -174,11 +188,11 @@ public abstract sealed class ClusterOptions {
   public int withPart(String part, ToIntBiFunction<Cluster, String> show) {
     String word = name();
     if (word.isEmpty() || !part.isEmpty()) {
-      return show.applyAsInt(swarm(word), part);
+      return show.applyAsInt(byName(word), part);
     }
     if (mayNameForeignPart()) {
       try {
-        return show.applyAsInt(swarm(""), word);
+        return show.applyAsInt(byName(""), word);
       } catch (CommandException | DependencyException noSuchPart) {
         // Only now may the metadata service be asked for credentials.
       }
@@ -187,13 +201,13 @@ public abstract sealed class ClusterOptions {
     // other way round, so that nobody asks AWS about its parts.
     boolean isPart = mayNameLocalPart();
     try {
-      return isPart ? show.applyAsInt(swarm(""), word) : show.applyAsInt(swarm(word), "");
+      return isPart ? show.applyAsInt(byName(""), word) : show.applyAsInt(byName(word), "");
     } catch (UnknownNameException unknown) {
       if (hasPlace() || (awsOptions.isGiven() && meansLocalCloudWithoutName())) {
         throw unknown;
       }
       try {
-        return isPart ? show.applyAsInt(swarm(word), "") : show.applyAsInt(swarm(""), word);
+        return isPart ? show.applyAsInt(byName(word), "") : show.applyAsInt(byName(""), word);
       } catch (CommandException | DependencyException failed) {
         if (failed instanceof UnknownNameException) {
           throw new CommandException(unknown.getMessage() + "\n  " + failed.getMessage(), failed);

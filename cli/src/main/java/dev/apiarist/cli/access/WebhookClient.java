@@ -137,7 +137,7 @@ public final class WebhookClient implements AutoCloseable {
     try {
       HttpResponse<byte[]> answer = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
       if (answer.statusCode() == 407) {
-        throw new CommandException("the proxy needs a user and a password in HTTPS_PROXY");
+        throw new WebhookException(407, "the proxy needs a user and a password in HTTPS_PROXY");
       }
       if (answer.statusCode() == 404 && pathAndQuery.equals(CHECKLIST)) {
         throw new CommandException(
@@ -151,7 +151,8 @@ public final class WebhookClient implements AutoCloseable {
                 .formatted(method, request.uri().getPath()));
       }
       if (answer.statusCode() != 200) {
-        throw new CommandException(
+        throw new WebhookException(
+            answer.statusCode(),
             "%s %s returned status %d%s"
                 .formatted(
                     method,

@@ -297,15 +297,15 @@ public final class CdkCommand implements Callable<Integer> {
 
   private String destroyCommand(ConfigurationFile file) {
     StringBuilder command = new StringBuilder("./apiarist destroy " + file.config().cluster());
-    command.append(" --config ").append(quote(file.path().toString()));
+    command.append(" --config ").append(ShellWord.quoteIfNeeded(file.path().toString()));
     context.entrySet().stream()
         .filter(it -> !it.getKey().equals("config"))
-        .forEach(it -> command.append(" -c ").append(quote(it.getKey() + "=" + it.getValue())));
+        .forEach(
+            it ->
+                command
+                    .append(" -c ")
+                    .append(ShellWord.quoteIfNeeded(it.getKey() + "=" + it.getValue())));
     return command.toString();
-  }
-
-  private static String quote(String word) {
-    return word.matches("[\\w@:=./-]+") ? word : ShellWord.quote(word);
   }
 
   private void suggestWithoutTerminal(String option) {

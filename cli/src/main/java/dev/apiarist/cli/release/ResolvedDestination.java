@@ -51,11 +51,8 @@ record ResolvedDestination(
     shell.putAll(region(destination));
     ResolvedDestination target =
         of(destination, shell, Cluster.onAws(place.name(), shell), Optional.empty());
-    if (place.account().filter(it -> !it.equals(target.account)).isPresent()) {
-      throw new CommandException(
-          "%s is in the account %s, but your credentials are for %s\n  Choose another profile: export AWS_PROFILE=…"
-              .formatted(destination.name(), place.account().get(), target.account));
-    }
+    AwsAccess.Caller caller = new AwsAccess.Caller(target.partition, target.account);
+    place.account().ifPresent(it -> caller.requireAccount(destination.name(), it));
     return target;
   }
 

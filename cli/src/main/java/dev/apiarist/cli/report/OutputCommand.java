@@ -17,7 +17,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "output",
     header = "Print an output of the cluster's stack, such as `WebhookUrl`.",
-    description = "See docs/labels.md#stack-outputs.")
+    description = {
+      "For example, run `output my-cluster WebhookUrl`, or `output WebhookUrl` for the local cloud.",
+      "See docs/labels.md#stack-outputs."
+    })
 public final class OutputCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
@@ -34,7 +37,7 @@ public final class OutputCommand implements Callable<Integer> {
   public Integer call() {
     // An output's name starts with a capital letter, and a cluster's name has none.
     if (name.isEmpty() && options.name().matches("[A-Z].*")) {
-      print(options.swarm(""), options.name());
+      print(options.byName(""), options.name());
     } else {
       print(options.cluster(), name);
     }

@@ -57,7 +57,8 @@ class ResolvedDestinationTest {
   @Test
   void refusesAnotherAccount() {
     assertThatThrownBy(() -> target("999999999999"))
-        .hasMessageContaining("account 999999999999, but your credentials are for 123456789012");
+        .hasMessageContaining("account 999999999999, but your credentials are for 123456789012")
+        .hasMessageEndingWith("choose others with --profile");
   }
 
   @Test
