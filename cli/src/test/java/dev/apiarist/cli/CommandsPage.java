@@ -74,7 +74,7 @@ final class CommandsPage {
     for (OptionSpec option :
         spec.options().stream().sorted(Comparator.comparing(OptionSpec::longestName)).toList()) {
       String value = option.arity().max() > 0 ? " " + option.paramLabel() : "";
-      addRow(spec, option, option.longestName() + value, rows);
+      addRow(spec, option, String.join(", ", option.names()) + value, rows);
     }
     if (!rows.isEmpty()) {
       lines.addAll(List.of("", "| argument | meaning |", "| --- | --- |"));

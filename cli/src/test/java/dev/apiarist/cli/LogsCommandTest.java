@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,10 +65,10 @@ class LogsCommandTest {
 
   @Test
   void readsCloudWatchEvenWithoutTheServiceOrAManager() throws IOException {
-    assertReadsCloudWatch("web");
-    assertReadsCloudWatch("gone");
+    assertReadsCloudWatch("web", "hello");
+    assertReadsCloudWatch("gone", "goodbye");
     Files.delete(folder.resolve("driver"));
-    assertThat(assertReadsCloudWatch("web")).contains("no manager answers");
+    assertThat(assertReadsCloudWatch("web", "hello")).contains("no manager answers");
   }
 
   @Test
@@ -94,8 +95,19 @@ class LogsCommandTest {
     assertThat(assertAsksDocker("web")).contains("your credentials are for 2");
   }
 
-  private String assertReadsCloudWatch(String service) throws IOException {
+  @Test
+  void refusesAnotherRegionThanThatOfTheContext() throws IOException {
+    shell.export(Map.of("AWS_REGION", "us-east-2"));
+
+    Outcome outcome = shell.run("logs --region us-east-2 web");
+
+    assertThat(outcome.errors()).contains("is in eu-west-1, not in us-east-2");
+    assertThat(outcome.status()).isEqualTo(2);
+  }
+
+  private String assertReadsCloudWatch(String service, String line) throws IOException {
     Outcome outcome = shell.run("logs " + service);
+    assertThat(outcome.output().lines()).singleElement().asString().endsWith(line);
     assertThat(outcome.errors()).contains("reading /apiarist/shop/containers");
     assertThat(outcome.status()).as(outcome.errors()).isZero();
     assertThat(outcome.called()).isEmpty();

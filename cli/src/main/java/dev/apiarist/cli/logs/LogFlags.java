@@ -20,7 +20,7 @@ final class LogFlags {
       names = "--since",
       paramLabel = "TIME",
       converter = SinceText.class,
-      description = "Start at a time, such as `42m`, `2026-01-02T13:23` or a Unix timestamp.")
+      description = "Start at a time, such as `42m`, `2d`, `2026-01-02T13:23` or a Unix timestamp.")
   Instant since = Instant.EPOCH;
 
   @Option(

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "./apiarist logs [-f] [-t] [-n LINES] [--since TIME] [OPTIONS] SERVICE",
     description = {
       "Like `docker service logs`, in the swarm of your Docker context. With `logs.containers: cloudwatch`, it reads from CloudWatch,"
-          + " and also shows tasks whose node is gone.",
+          + " and also shows tasks whose node is gone. To search the logs of all services, deploy `logging`.",
       "See docs/logs.md."
     })
 public final class LogsCommand implements Callable<Integer> {
@@ -51,6 +51,7 @@ public final class LogsCommand implements Callable<Integer> {
       ClusterContext target =
           new ClusterContext(
               DockerContext.clusterIn(docker.description()), docker.host(), System.getenv());
+      target.requireRegion(awsOptions);
       Optional<ServiceLog> stored = target.anyCluster().flatMap(it -> inCloudWatch(it, target));
       if (stored.isEmpty() || hasOwnDriver(docker)) {
         return askDocker(docker);

@@ -25,10 +25,12 @@ import picocli.CommandLine.TypeConversionException;
 
 /**
  * Reads {@code --since} as Docker does: Go's duration, a Unix timestamp, or a date with an optional
- * time and offset. See https://docs.docker.com/reference/cli/docker/service/logs/
+ * time and offset. A duration may also have days, as in {@code journal}. See
+ * https://docs.docker.com/reference/cli/docker/service/logs/
  */
 final class SinceText implements ITypeConverter<Instant> {
-  private static final Pattern PART = Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|ms|s|m|h)");
+  private static final Pattern PART =
+      Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|ms|s|m|h|d)");
   private static final DateTimeFormatter DATE =
       new DateTimeFormatterBuilder()
           .appendPattern("uuuu-MM-dd['T'HH[:mm[:ss")
@@ -63,7 +65,7 @@ final class SinceText implements ITypeConverter<Instant> {
       return date(text);
     } catch (DateTimeException | ArithmeticException invalid) {
       throw new TypeConversionException(
-          text + " is not a time such as 42m, 48h or 2026-01-02T13:23");
+          text + " is not a time such as 42m, 2d or 2026-01-02T13:23");
     }
   }
 
@@ -85,6 +87,7 @@ final class SinceText implements ITypeConverter<Instant> {
 
   private static ChronoUnit unit(String symbol) {
     return switch (symbol) {
+      case "d" -> ChronoUnit.DAYS;
       case "h" -> ChronoUnit.HOURS;
       case "m" -> ChronoUnit.MINUTES;
       case "s" -> ChronoUnit.SECONDS;

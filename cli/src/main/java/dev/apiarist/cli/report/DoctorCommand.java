@@ -60,7 +60,8 @@ public final class DoctorCommand implements Callable<Integer> {
       split = ",",
       hideParamSyntax = true,
       converter = PointId.class,
-      description = "With `--production`: let this point pass everywhere. Can be repeated.")
+      description =
+          "With `--production`: let this point pass everywhere, such as `--accept mail`. Can be repeated.")
   private List<Point> accepted = new ArrayList<>();
 
   @Option(

@@ -17,6 +17,7 @@ class SinceTextTest {
   @ParameterizedTest
   @CsvSource({
     "42m, 2026-01-02T11:18:00Z",
+    "2d, 2025-12-31T12:00:00Z",
     "1.5h30s500ms, 2026-01-02T10:29:29.5Z",
     "0, 1970-01-01T00:00:00Z",
     "1767225600.25, 2026-01-01T00:00:00.25Z",
@@ -32,7 +33,7 @@ class SinceTextTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"2d", "yesterday", "2026-02-30", "99999999999999h"})
+  @ValueSource(strings = {"2w", "yesterday", "2026-02-30", "99999999999999h"})
   void refusesOtherTexts(String text) {
     assertThatThrownBy(() -> since.convert(text)).hasMessageContaining("not a time such as");
   }

@@ -219,6 +219,14 @@ class PlanCommandTest {
             ":2: not valid JSON: Document nesting depth (101) exceeds the maximum allowed (100)");
   }
 
+  @Test
+  void refusesTwoFormats() {
+    assertThatThrownBy(() -> command("--snapshot", SAVED, "--json", "--format", "text").render())
+        .isInstanceOf(ParameterException.class)
+        .hasMessage("use either --json or --format text");
+    assertThat(command("--snapshot", SAVED, "--json", "--format", "json").render()).startsWith("{");
+  }
+
   @ParameterizedTest
   @CsvSource({"--orders, 0", "--orders, many", "--orders, 99999", "--format, xml"})
   void refusesInvalidOptions(String option, String value) {
