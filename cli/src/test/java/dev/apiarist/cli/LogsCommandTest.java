@@ -76,6 +76,9 @@ class LogsCommandTest {
     assertThat(assertAsksDocker("db")).contains("has no line of db");
     Files.writeString(folder.resolve("driver"), "json-file");
     assertThat(assertAsksDocker("web")).contains("has the log driver json-file");
+    Files.writeString(
+        folder.resolve("driver"), "awslogs\",\"Options\":{\"tag\":\"web\"},\"More\":\"");
+    assertThat(assertAsksDocker("web")).contains("has the log option tag");
     account.keepLogsOnNodes();
     assertThat(assertAsksDocker("web")).doesNotContain("asking Docker");
     assertThat(shell.run("logs gone").errors()).contains("no service is called gone");

@@ -3,6 +3,7 @@ package dev.apiarist.cli.logs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -10,6 +11,9 @@ import picocli.CommandLine.TypeConversionException;
 /** The flags that {@code logs} shares with {@code docker service logs}. */
 final class LogFlags {
   private static final int ALL = -1;
+
+  /** AWS charges for what it sends, and CloudWatch may have weeks of lines. */
+  static final int LINES_FROM_CLOUDWATCH = 1000;
 
   @Option(
       names = {"-f", "--follow"},
@@ -28,16 +32,26 @@ final class LogFlags {
       paramLabel = "LINES",
       converter = TailText.class,
       description =
-          "Start with the last lines (default: all). Docker counts them for each task, CloudWatch for the service.")
-  int tail = ALL;
+          "Start with the last lines or `all`. Docker counts them for each task, CloudWatch for the service. Without `--since`, CloudWatch's default is 1000.")
+  private Optional<Integer> lines = Optional.empty();
 
   @Option(
       names = {"-t", "--timestamps"},
       description = "Print each line's time.")
   boolean showsTimestamps;
 
-  boolean hasTail() {
-    return tail >= 0;
+  /** Whether the user has not said where to start. */
+  boolean lacksStart() {
+    return lines.isEmpty() && since.equals(Instant.EPOCH);
+  }
+
+  /** Returns with how many of the last lines CloudWatch starts; empty for all. */
+  Optional<Integer> tailInCloudWatch() {
+    return lacksStart() ? Optional.of(LINES_FROM_CLOUDWATCH) : tail();
+  }
+
+  private Optional<Integer> tail() {
+    return lines.filter(it -> it >= 0);
   }
 
   String[] dockerArguments(String service) {
@@ -48,9 +62,7 @@ final class LogFlags {
     if (since.isAfter(Instant.EPOCH)) {
       words.add("--since=" + since);
     }
-    if (hasTail()) {
-      words.add("--tail=" + tail);
-    }
+    tail().ifPresent(it -> words.add("--tail=" + it));
     if (showsTimestamps) {
       words.add("--timestamps");
     }

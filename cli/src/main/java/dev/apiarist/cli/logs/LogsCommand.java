@@ -57,6 +57,11 @@ public final class LogsCommand implements Callable<Integer> {
         return askDocker(docker);
       }
       say("reading %s in CloudWatch Logs".formatted(stored.get().group()));
+      if (flags.lacksStart()) {
+        say(
+            "showing the last %d lines at most. For more, add --since or --tail"
+                .formatted(LogFlags.LINES_FROM_CLOUDWATCH));
+      }
       new ServiceLogPrinter(stored.get(), flags, Time.REAL, System.out).print();
       return 0;
     }
@@ -70,7 +75,7 @@ public final class LogsCommand implements Callable<Integer> {
       if (group == null) {
         return Optional.empty();
       }
-      ServiceLog log = new ServiceLog(cluster.aws(), group, service);
+      ServiceLog log = new ServiceLog(cluster.aws(), group, service, Time.REAL);
       if (log.isEmpty()) {
         say("asking Docker, because %s has no line of %s".formatted(group, service));
         return Optional.empty();
@@ -88,13 +93,10 @@ public final class LogsCommand implements Callable<Integer> {
   private boolean hasOwnDriver(DockerContext docker) {
     try {
       Swarm swarm = Swarm.connect(docker, "", Time.REAL);
-      String driver =
-          TaskCommands.findService(swarm, service).map(LogsCommand::driverOf).orElse("");
-      if (driver.isEmpty() || driver.equals("awslogs")) {
-        return false;
-      }
-      say("asking Docker, because %s has the log driver %s".formatted(service, driver));
-      return true;
+      Optional<String> own =
+          TaskCommands.findService(swarm, service).flatMap(LogsCommand::ownSetting);
+      own.ifPresent(it -> say("asking Docker, because %s has %s".formatted(service, it)));
+      return own.isPresent();
     } catch (CommandException | DependencyException unreachable) {
       say(
           "warning: no manager answers, so it is unknown whether the service still logs to CloudWatch");
@@ -102,8 +104,17 @@ public final class LogsCommand implements Callable<Integer> {
     }
   }
 
-  private static String driverOf(LiveService live) {
-    return Json.textAt(live.spec().json(), "", "TaskTemplate", "LogDriver", "Name");
+  /** Names a setting that sends its lines to another place than the cluster's streams. */
+  private static Optional<String> ownSetting(LiveService live) {
+    Object settings = Json.objectAt(live.spec().json(), "TaskTemplate", "LogDriver");
+    String driver = Json.textAt(settings, "", "Name");
+    if (!driver.isEmpty() && !driver.equals("awslogs")) {
+      return Optional.of("the log driver " + driver);
+    }
+    return Json.objectAt(settings, "Options").keySet().stream()
+        .filter(it -> it.matches("tag|awslogs-(group|stream|region)"))
+        .findFirst()
+        .map("the log option "::concat);
   }
 
   private int askDocker(DockerContext docker) throws IOException {

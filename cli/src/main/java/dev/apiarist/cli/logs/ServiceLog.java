@@ -1,7 +1,12 @@
 package dev.apiarist.cli.logs;
 
 import dev.apiarist.aws.AwsClients;
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.stack.engine.Time;
+import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.json.Json;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,9 +19,14 @@ import org.jspecify.annotations.Nullable;
  * A page is fetched only when its lines are needed. See
  * https://docs.aws.amazon.com/AmazonCloudWatchLogs/latest/APIReference/API_FilterLogEvents.html
  */
-record ServiceLog(AwsClients aws, String group, String service) {
+record ServiceLog(AwsClients aws, String group, String service, Time time) {
   /** AWS refuses to read backwards to an earlier time. The retention is at most a year. */
   private static final Instant EARLIEST = Instant.parse("2024-01-01T00:00:00Z");
+
+  /** An account may make only a few of these calls a second. */
+  private static final int ATTEMPTS = 10;
+
+  private static final Duration BACKOFF = Duration.ofSeconds(2);
 
   record Line(String id, Instant time, String stream, String message) {
     /** Returns the task's name as Docker prints it, with 12 characters of its ID. */
@@ -53,14 +63,25 @@ record ServiceLog(AwsClients aws, String group, String service) {
     if (token.isEmpty()) {
       return null;
     }
-    request.put("nextToken", token);
+    if (token.equals(request.put("nextToken", token))) {
+      throw new CommandException("CloudWatch Logs has returned the same page twice");
+    }
     return page(request);
   }
 
   private Object page(Map<String, Object> request) {
-    return aws.forSlowCalls()
-        .aws()
-        .json("logs", "1.1", "Logs_20140328", "FilterLogEvents", request);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return aws.forSlowCalls()
+            .aws()
+            .json("logs", "1.1", "Logs_20140328", "FilterLogEvents", request);
+      } catch (DependencyException failed) {
+        if (failed.code() != ErrorCode.THROTTLED || attempt == ATTEMPTS) {
+          throw failed;
+        }
+        time.pause(BACKOFF);
+      }
+    }
   }
 
   private static Line line(@Nullable Object event) {

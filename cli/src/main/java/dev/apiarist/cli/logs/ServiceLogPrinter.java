@@ -23,6 +23,10 @@ import java.util.TreeSet;
 final class ServiceLogPrinter {
   private static final Duration INTERVAL = Duration.ofSeconds(3);
 
+  // Each reading fetches the overlap again, and AWS charges for it.
+  private static final int BUSY = 1000;
+  private static final Duration INTERVAL_WHILE_BUSY = Duration.ofSeconds(20);
+
   /** Docker sends a batch every five seconds. */
   private static final Duration OVERLAP = Duration.ofSeconds(30);
 
@@ -50,13 +54,9 @@ final class ServiceLogPrinter {
 
   /** With {@code --follow}, it returns only when the output is closed. */
   void print() {
-    if (flags.hasTail()) {
-      printTail();
-    } else {
-      printNewLines();
-    }
+    flags.tailInCloudWatch().ifPresentOrElse(this::printTail, this::printNewLines);
     while (flags.follows && !out.checkError()) {
-      time.pause(INTERVAL);
+      time.pause(seen.size() > BUSY ? INTERVAL_WHILE_BUSY : INTERVAL);
       poll();
     }
   }
@@ -73,14 +73,14 @@ final class ServiceLogPrinter {
   }
 
   /** To follow, it also notes the earlier lines of the overlap, so that they stay unprinted. */
-  private void printTail() {
+  private void printTail(int count) {
     Instant now = time.instant();
     Deque<Line> tail = new ArrayDeque<>();
     Iterator<Line> lines = log.newestFirst(flags.since).iterator();
-    while ((flags.follows || tail.size() < flags.tail) && lines.hasNext()) {
+    while ((flags.follows || tail.size() < count) && lines.hasNext()) {
       Line line = lines.next();
       remember(line, now);
-      if (tail.size() < flags.tail) {
+      if (tail.size() < count) {
         tail.addFirst(line);
       } else if (line.time().isBefore(nextStart)) {
         break;

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** An account with the local cloud's CloudWatch Logs, and with the outputs of a cluster. */
 public final class LogAccount implements AutoCloseable {
@@ -63,12 +64,15 @@ public final class LogAccount implements AutoCloseable {
   }
 
   /** Writes a line as the node of a task such as {@code web.1} does. */
-  public void write(String task, Instant time, String message) {
+  public void write(String task, Instant time, String... messages) {
     String stream = task + ".abcdefghijklmnopqrstuvwxy/0123456789ab";
     if (streams.add(stream)) {
       call("CreateLogStream", Map.of("logGroupName", GROUP, "logStreamName", stream));
     }
-    List<?> events = List.of(Map.of("timestamp", time.toEpochMilli(), "message", message));
+    List<?> events =
+        Stream.of(messages)
+            .map(it -> Map.of("timestamp", time.toEpochMilli(), "message", it))
+            .toList();
     call(
         "PutLogEvents",
         Map.of("logGroupName", GROUP, "logStreamName", stream, "logEvents", events));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.stack.fake.SimulatedTime;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +53,14 @@ class ServiceLogPrinterTest {
   }
 
   @Test
+  void startsWithTheLastThousandLinesUnlessToldOtherwise() {
+    account.write("web.1", time.instant(), Collections.nCopies(999, "more").toArray(String[]::new));
+
+    assertThat(messages()).hasSize(1000).startsWith("three");
+    assertThat(messages("--tail=all")).hasSize(1002);
+  }
+
+  @Test
   void followsNewTasksAndLateLinesAndRepeatsNone() {
     time.after(4, () -> write("web.3", 0, "new"));
     time.after(10, () -> write("web.1", -15, "late"));
@@ -94,7 +103,7 @@ class ServiceLogPrinterTest {
           }
         };
     ServiceLog log =
-        new ServiceLog(account.clients("logs:FilterLogEvents"), LogAccount.GROUP, "web");
+        new ServiceLog(account.clients("logs:FilterLogEvents"), LogAccount.GROUP, "web", time);
     LogFlags flags = CommandLine.populateCommand(new LogFlags(), arguments);
     new ServiceLogPrinter(log, flags, time, out).print();
     return printed.toString(UTF_8).lines().toList();
