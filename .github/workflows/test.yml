@@ -13,6 +13,11 @@ on:
 permissions:
   contents: read
 
+# A new push to a pull request replaces its earlier run.
+concurrency:
+  group: test-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
+
 env:
   ALL: ${{ inputs.all && '--all' || '' }}
   # The jobs run in parallel, so a pull request can afford every share.

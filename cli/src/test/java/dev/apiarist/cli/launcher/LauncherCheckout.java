@@ -69,7 +69,10 @@ abstract class LauncherCheckout {
   Command.Result run(String program, Map<String, String> environment, String... arguments) {
     ProcessBuilder builder = new ProcessBuilder(checkout.resolve(program).toString());
     builder.command().addAll(List.of(arguments));
-    builder.environment().keySet().removeIf(name -> name.startsWith("DOCKER_"));
+    builder
+        .environment()
+        .keySet()
+        .removeIf(name -> name.startsWith("DOCKER_") || name.equals("CI_SHARES"));
     builder.environment().put("PATH", checkout.resolve("bin") + ":/usr/sbin:/usr/bin:/sbin:/bin");
     builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
     builder.environment().put("CHECKOUT", checkout.toString());
