@@ -53,7 +53,7 @@ class ContextClusterTest {
 
   private final Set<String> regions = ConcurrentHashMap.newKeySet();
   private volatile String account = "123456789012";
-  private volatile boolean isDenied;
+  private volatile int awsStatus = 200;
   private volatile HttpAnswer webhook = HttpAnswer.text(200, "application/json", STATUS);
   private volatile int planStatus = 200;
 
@@ -125,11 +125,18 @@ class ContextClusterTest {
   }
 
   @Test
+  void countsAnErrorThatIsNoDenialAsAProblem() throws IOException {
+    awsStatus = 500;
+
+    assertThat(shell.run("doctor --json").status()).isOne();
+  }
+
+  @Test
   void readsTheSwarmAfterADenialOrInAnotherAccount() throws IOException {
-    isDenied = true;
+    awsStatus = 403;
     assertReadsOnlyTheSwarm("HTTP 403");
 
-    isDenied = false;
+    awsStatus = 200;
     account = "999999999999";
     assertReadsOnlyTheSwarm("your credentials are for 999999999999");
   }
@@ -244,8 +251,8 @@ class ContextClusterTest {
     if (call.text().contains("GetCallerIdentity")) {
       return result("GetCallerIdentity", "<Arn>arn:aws:iam::" + account + ":user/me</Arn>");
     }
-    if (isDenied) {
-      return HttpAnswer.empty(403);
+    if (awsStatus != 200) {
+      return HttpAnswer.empty(awsStatus);
     }
     if (call.text().contains("DescribeStacks")) {
       return result(

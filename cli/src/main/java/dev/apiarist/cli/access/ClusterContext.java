@@ -1,6 +1,7 @@
 package dev.apiarist.cli.access;
 
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.JsonException;
 import dev.apiarist.local.checkout.Checkout;
@@ -48,18 +49,18 @@ public record ClusterContext(Optional<String> name, String host, Map<String, Str
    */
   Cluster clusterOrSwarm() {
     Cluster cluster = onAws(partOfHost("cluster").orElseThrow());
-    WebhookClient webhook;
     try {
       requireAccount();
-      webhook = cluster.webhook();
-    } catch (CommandException | DependencyException denied) {
-      return swarmOf(cluster, denied, false);
+    } catch (CommandException | DependencyException withoutLogin) {
+      return swarmOf(cluster, withoutLogin, false);
     }
-    try (webhook) {
+    try (WebhookClient webhook = cluster.webhook()) {
       var _ = webhook.status();
       return cluster.asClusterOfContext();
     } catch (WebhookException refused) {
       return swarmOf(cluster, refused, !refused.isDenial());
+    } catch (DependencyException failed) {
+      return swarmOf(cluster, failed, failed.code() != ErrorCode.ACCESS_DENIED);
     } catch (CommandException | JsonException failed) {
       return swarmOf(cluster, failed, true);
     }

@@ -125,7 +125,13 @@ public abstract sealed class ClusterOptions {
     if (ofContext == null) {
       ofContext = findClusterOfContext().orElse(chosen);
     }
-    chosenName = ofContext.unchecked().map(UncheckedCluster::name).orElse(ofContext.name());
+    // After a denial, the name might lead a pasted remedy to another account's cluster.
+    chosenName =
+        ofContext
+            .unchecked()
+            .filter(UncheckedCluster::isProblem)
+            .map(UncheckedCluster::name)
+            .orElse(ofContext.name());
     isContextChosen = true;
     return ofContext;
   }
@@ -164,6 +170,9 @@ public abstract sealed class ClusterOptions {
       if (!WebhookClient.isConfigured(shell)) {
         // DockerCommandTransport names the context.
         return new Cluster(Place.DOCKER, "", shell);
+      }
+      if (awsOptions.isGiven()) {
+        throw wrong("--profile and --region are not for WEBHOOK_URL: add the cluster's name");
       }
       say("using the cluster at WEBHOOK_URL");
       return new Cluster(Place.WEBHOOK, "", shell);

@@ -34,7 +34,7 @@ public record UncheckedCluster(String name, String reason, boolean isProblem) {
               "subject",
               "cluster " + name,
               "problem",
-              "its functions fail: " + reason,
+              "its functions fail, or cannot be found: " + reason,
               "action",
               "Run the command again. If they keep failing, read the functions' logs",
               "docs",

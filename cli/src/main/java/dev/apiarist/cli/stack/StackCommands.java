@@ -1,6 +1,7 @@
 package dev.apiarist.cli.stack;
 
 import dev.apiarist.cli.access.AwsOptions;
+import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Prompt;
 import dev.apiarist.cli.access.Terminal;
@@ -56,6 +57,8 @@ public final class StackCommands {
       DockerContext docker = new DockerContext(context);
       System.err.printf(
           "apiarist: using the Docker context %s (%s)%n", docker.name(), docker.host());
+      new ClusterContext(Optional.empty(), docker.host(), System.getenv())
+          .requireRegion(awsOptions);
       return docker;
     }
 
