@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where {@code logs} reads, in a context from {@code connect}. */
 @Tag("slow")
@@ -98,11 +100,12 @@ class LogsCommandTest {
     assertThat(assertAsksDocker("web")).contains("your credentials are for 2");
   }
 
-  @Test
-  void refusesAnotherRegionThanThatOfTheContext() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"logs, web", "exec, web -- true", "run, web -- true", "stack releases, shop"})
+  void refusesAnotherRegionThanThatOfTheContext(String command, String words) throws IOException {
     shell.export(Map.of("AWS_REGION", "us-east-2"));
 
-    Outcome outcome = shell.run("logs --region us-east-2 web");
+    Outcome outcome = shell.run(command + " --region us-east-2 " + words);
 
     assertThat(outcome.errors()).contains("is in eu-west-1, not in us-east-2");
     assertThat(outcome.status()).isEqualTo(2);

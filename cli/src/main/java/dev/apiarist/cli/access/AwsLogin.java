@@ -114,6 +114,7 @@ public record AwsLogin(Map<String, String> shell, Optional<String> chosen) {
     String name = profile.name();
     ProfileFile files = files();
     List<Profile> chain = chain(files, name);
+    requireSourceInShell(chain);
     boolean needsCli = chain.stream().anyMatch(AwsLogin::needsAwsCli);
     AwsCredentialsProvider provider =
         needsCli
@@ -143,6 +144,19 @@ public record AwsLogin(Map<String, String> shell, Optional<String> chosen) {
             failed);
       }
     };
+  }
+
+  /** Refuses a role that is assumed with the shell's credentials, if the shell has none. */
+  private void requireSourceInShell(List<Profile> chain) {
+    String source = chain.getLast().property("credential_source").orElse("");
+    if (source.equalsIgnoreCase("Environment") && variable("AWS_ACCESS_KEY_ID").isEmpty()) {
+      throw new CommandException(
+          """
+          the AWS profile %1$s needs AWS_ACCESS_KEY_ID, which is not set, or was removed by --profile
+            Assume its role first, and leave out --profile: eval "$(aws configure export-credentials --format env --profile %1$s)"\
+          """
+              .formatted(chain.getFirst().name()));
+    }
   }
 
   /** A profile, its {@code source_profile}, and so on. */

@@ -75,9 +75,13 @@ public final class AwsOptions {
    *
    * @param otherRegion the command's region, if the shell would choose another
    */
-  String forRemedies(Optional<String> otherRegion) {
-    return option("--region", Optional.ofNullable(region).or(() -> otherRegion))
-        + option("--profile", Optional.ofNullable(profile));
+  public String forRemedies(Optional<String> otherRegion) {
+    return asText(Optional.ofNullable(region).or(() -> otherRegion), Optional.ofNullable(profile));
+  }
+
+  /** Returns the options for a printed command, each after a space. */
+  public static String asText(Optional<String> region, Optional<String> profile) {
+    return option("--region", region) + option("--profile", profile);
   }
 
   private static String option(String name, Optional<String> value) {

@@ -82,11 +82,11 @@ public final class AdoptCommand implements Callable<Integer> {
     parameters.putSecret(ExistingSwarm.TOKEN, swarm.joinToken(Node.Role.MANAGER));
     return """
         The join token is stored until the cluster's first manager has joined. Read %1$s, then:
-          ./apiarist deploy --config %1$s
+          ./apiarist deploy --config %1$s%2$s
         A failed first deployment deletes the token: run this command again before the next one.
         If you give up instead, invalidate the token: docker swarm join-token --rotate manager
         """
-            .formatted(file)
+            .formatted(file, awsOptions.forRemedies(Optional.empty()))
         + (remarks.isEmpty() ? "" : "\n" + remarks);
   }
 

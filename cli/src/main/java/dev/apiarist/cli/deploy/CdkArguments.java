@@ -1,6 +1,7 @@
 package dev.apiarist.cli.deploy;
 
 import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.access.AwsOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,6 +77,11 @@ record CdkArguments(List<String> stacks, List<String> options) {
             .filter(it -> it.startsWith(option + "="))
             .map(it -> it.substring(option.length() + 1))
             .findFirst();
+  }
+
+  /** Returns {@code --region} and {@code --profile} for a printed command, if they were given. */
+  String forRemedies() {
+    return AwsOptions.asText(value("--region"), value("--profile"));
   }
 
   /** Returns the account and region that the CDK will use. */

@@ -261,7 +261,8 @@ public final class CdkCommand implements Callable<Integer> {
   private int update(CdkRun run) {
     Account reader = reader(run);
     StackUpdate update = run.compare(reader);
-    NewNodeScript.warning(run.config(), reader).ifPresent(this::say);
+    Consumer<String> advise = text -> say(run.withRemedies(text));
+    NewNodeScript.warning(run.config(), reader).ifPresent(advise);
     update.warnings().forEach(this::say);
     if (!update.warnings().isEmpty() && cdk.mayAsk(run.arguments())) {
       Prompt.standard().requireYes("Deploy this update?");
@@ -269,7 +270,7 @@ public final class CdkCommand implements Callable<Integer> {
     String earlierVersion = update.deployedVersion();
     int status = deploy(run, reader);
     if (status == 0) {
-      update.remainingSteps(earlierVersion, run.account().aws()).ifPresent(this::say);
+      update.remainingSteps(earlierVersion, run.account().aws()).ifPresent(advise);
     }
     return status;
   }
@@ -282,7 +283,7 @@ public final class CdkCommand implements Callable<Integer> {
         arguments.value("--progress").orElse("").equals("bar") ? _ -> {} : this::say;
     DeploymentWatch watch =
         new DeploymentWatch(reader.aws(), run.cluster(), isCreation, folder.resolve(OUT), progress);
-    int status = watch.during(WATCH_INTERVAL, run.command(), this::print);
+    int status = watch.during(WATCH_INTERVAL, run.command(), text -> print(run.withRemedies(text)));
     if (status != 0) {
       String destroy = destroyCommand(run.file()) + reader.options();
       print(KeptResources.afterFailure(run.assembly(), reader, destroy));

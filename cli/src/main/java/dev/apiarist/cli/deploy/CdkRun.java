@@ -4,6 +4,7 @@ import dev.apiarist.cli.access.ClusterStack.StackResource;
 import dev.apiarist.cli.access.ConfigurationFile;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.local.cloudformation.CloudAssembly;
+import dev.apiarist.store.Remedies;
 import java.util.List;
 import java.util.function.IntSupplier;
 
@@ -27,6 +28,11 @@ record CdkRun(
 
   String cluster() {
     return config().cluster().value();
+  }
+
+  /** Returns a text whose remedies reach this cluster, in its account and region. */
+  String withRemedies(String text) {
+    return Remedies.forCluster(cluster(), arguments.forRemedies(), text);
   }
 
   /** Compares the deployed stack with the assembly. */

@@ -2,9 +2,9 @@ package dev.apiarist.cli.exec;
 
 import static dev.apiarist.cli.exec.TaskCommands.say;
 
-import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.ShutdownHook;
+import dev.apiarist.cli.stack.engine.ContextOptions;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -36,10 +36,7 @@ public final class ExecCommand implements Callable<Integer> {
 
   @Mixin private CommandWords command = new CommandWords();
   @Mixin private NodeAccess nodes = new NodeAccess();
-  @Mixin AwsOptions awsOptions = new AwsOptions();
-
-  @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
-  private String context = "";
+  @Mixin private ContextOptions context = new ContextOptions();
 
   @Option(
       names = {"-T", "--no-tty"},
@@ -68,7 +65,7 @@ public final class ExecCommand implements Callable<Integer> {
   }
 
   private TaskContainer open() {
-    try (DockerContext manager = new DockerContext(context)) {
+    try (DockerContext manager = context.open()) {
       RunningTask task = RunningTask.find(TaskCommands.connect(manager), target);
       say(
           "using %s on %s, in the Docker context %s"

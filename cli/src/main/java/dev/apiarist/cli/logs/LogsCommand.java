@@ -2,12 +2,12 @@ package dev.apiarist.cli.logs;
 
 import static dev.apiarist.cli.exec.TaskCommands.say;
 
-import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.exec.TaskCommands;
 import dev.apiarist.cli.stack.ShutdownHook;
+import dev.apiarist.cli.stack.engine.ContextOptions;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -20,7 +20,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Prints a service's logs. It prefers CloudWatch, which also has the tasks whose node is gone. */
@@ -40,18 +39,14 @@ public final class LogsCommand implements Callable<Integer> {
   @ArgGroup(validate = false)
   private LogFlags flags = new LogFlags();
 
-  @Mixin AwsOptions awsOptions = new AwsOptions();
-
-  @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
-  private String context = "";
+  @Mixin private ContextOptions context = new ContextOptions();
 
   @Override
   public Integer call() throws IOException {
-    try (DockerContext docker = new DockerContext(context)) {
+    try (DockerContext docker = context.open()) {
       ClusterContext target =
           new ClusterContext(
               DockerContext.clusterIn(docker.description()), docker.host(), System.getenv());
-      target.requireRegion(awsOptions);
       Optional<ServiceLog> stored = target.anyCluster().flatMap(it -> inCloudWatch(it, target));
       if (stored.isEmpty() || hasOwnDriver(docker)) {
         return askDocker(docker);

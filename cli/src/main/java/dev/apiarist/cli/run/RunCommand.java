@@ -2,7 +2,6 @@ package dev.apiarist.cli.run;
 
 import static dev.apiarist.cli.exec.TaskCommands.say;
 
-import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.exec.CommandWords;
@@ -11,6 +10,7 @@ import dev.apiarist.cli.exec.TaskCommands;
 import dev.apiarist.cli.exec.TaskContainer;
 import dev.apiarist.cli.stack.ShutdownHook;
 import dev.apiarist.cli.stack.StackCommands;
+import dev.apiarist.cli.stack.engine.ContextOptions;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -81,11 +81,8 @@ public final class RunCommand implements Callable<Integer> {
   @Option(names = "--with-registry-auth", description = "Send your registry login to the node.")
   boolean sendsLogin;
 
-  @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
-  String context = "";
-
   @Mixin NodeAccess nodes = new NodeAccess();
-  @Mixin AwsOptions awsOptions = new AwsOptions();
+  @Mixin private ContextOptions context = new ContextOptions();
 
   @Override
   public Integer call() {
@@ -96,7 +93,7 @@ public final class RunCommand implements Callable<Integer> {
     if (!hasSession() && hasInput()) {
       say("warning: without -i, the command does not get your input");
     }
-    try (DockerContext docker = new DockerContext(context)) {
+    try (DockerContext docker = context.open()) {
       say("using the Docker context %s (%s)".formatted(docker.name(), docker.host()));
       int status = run(docker, TaskCommands.connect(docker), words);
       if (status == KILLED) {

@@ -1,10 +1,9 @@
 package dev.apiarist.cli.stack;
 
-import dev.apiarist.cli.access.AwsOptions;
-import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Prompt;
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.stack.engine.ContextOptions;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
@@ -45,20 +44,15 @@ public final class StackCommands {
     @Parameters(paramLabel = "STACK", description = "The stack's name.")
     String stack = "";
 
-    @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
-    String context = "";
-
-    @Mixin AwsOptions awsOptions = new AwsOptions();
+    @Mixin ContextOptions context = new ContextOptions();
 
     DockerContext connect() {
       if (!stack.matches("[a-zA-Z0-9][\\w.-]*")) {
         throw new CommandException("not a valid stack name: " + stack);
       }
-      DockerContext docker = new DockerContext(context);
+      DockerContext docker = context.open();
       System.err.printf(
           "apiarist: using the Docker context %s (%s)%n", docker.name(), docker.host());
-      new ClusterContext(Optional.empty(), docker.host(), System.getenv())
-          .requireRegion(awsOptions);
       return docker;
     }
 

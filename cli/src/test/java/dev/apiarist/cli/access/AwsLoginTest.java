@@ -96,6 +96,16 @@ class AwsLoginTest {
   }
 
   @Test
+  void explainsARoleThatNeedsTheCredentialsOfTheShell() {
+    configure("role_arn = arn:aws:iam::1:role/deploy\ncredential_source = Environment\n");
+
+    assertThatExceptionOfType(CommandException.class)
+        .isThrownBy(() -> call(new AwsAccess(shell)))
+        .withMessageContainingAll("default needs AWS_ACCESS_KEY_ID", "export-credentials");
+    assertThat(metadata.calls()).isEmpty();
+  }
+
+  @Test
   void refusesAnUnknownProfile() {
     configure(KEYS.formatted("mine"));
 

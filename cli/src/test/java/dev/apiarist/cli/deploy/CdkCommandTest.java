@@ -377,6 +377,15 @@ class CdkCommandTest {
     }
 
     @Test
+    void isAdvisedInTheRegionOfTheDeployment() throws Exception {
+      deployOver("Version", "0.6.0", "off");
+
+      run("", "deploy", "--config", config, "--skip-preflight", "--region=us-east-2");
+
+      assertThat(beforeTheCdk).contains("./apiarist upgrade bees --region us-east-2");
+    }
+
+    @Test
     void isNotAnnouncedAgain() throws Exception {
       deployOver("NodeScriptVersion", "" + OutOfDateNodes.SCRIPT_VERSION, "on");
 
