@@ -73,6 +73,7 @@ class HaproxyTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final String BEHIND_A_PROXY = "behind-a-proxy";
   private static final String SHORT_PAUSES = "short-pauses";
+  private static final String NO_MAXCONN = "no-maxconn";
   private static final String PASSWORD = "ä:' \"$HOME\" #\\";
   private static final String CHECK = ServiceRoutes.CHECK_HEADER + ": 1";
   private static final List<String> FORGED =
@@ -112,7 +113,7 @@ class HaproxyTest {
     environment.put("LEAVE_SECONDS", "5");
     environment.put("TRUST_FORWARDED_HEADERS", "" + test.getTags().contains(BEHIND_A_PROXY));
     environment.put("TMPDIR", folder.toString());
-    environment.put("MAXCONN", "100");
+    environment.put("MAXCONN", test.getTags().contains(NO_MAXCONN) ? "" : "100");
     environment.put("BALANCE", "leastconn");
     environment.put("TIMEOUT_SERVER", "");
     Files.writeString(folder.resolve("token"), "secret");
@@ -846,6 +847,23 @@ class HaproxyTest {
       assertThat(first.headers().firstValue("Retry-After")).hasValue("5");
       assertThat(get("/hello/v1")).isEqualTo("hello1 /hello/v1");
       assertThat(answers).as("those that still wait").anyMatch(it -> !it.isDone());
+    }
+
+    @Test
+    @Tag(SHORT_PAUSES)
+    @Tag(NO_MAXCONN)
+    void holdsAtMost250Requests() throws IOException {
+      addSleeper(Map.of());
+      var answers = Stream.generate(() -> ask("/wiki")).limit(300).toList();
+      assertThat(
+              Polling.until(
+                  LIMIT, () -> answers.stream().filter(CompletableFuture::isDone).count() >= 50))
+          .isTrue();
+
+      startTask(exchange -> answer(exchange, "wiki"));
+
+      // A request counts while it is being refused, so a few more can be refused beside it.
+      assertThat(answers).filteredOn(it -> it.join().statusCode() == 200).hasSizeBetween(200, 250);
     }
 
     @Test
