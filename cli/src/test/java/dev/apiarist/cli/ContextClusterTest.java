@@ -27,7 +27,7 @@ class ContextClusterTest {
   private static final String DOCKER =
       """
       #!/bin/bash
-      [[ $1 == context ]] && exec cat "$HOME/host"
+      [[ $1 == context ]] && exec cat "$HOME/context"
       echo swarm >>"$HOME/called"
       while read -r method path _; do
         [[ $method == GET ]] || continue
@@ -68,7 +68,7 @@ class ContextClusterTest {
     Files.writeString(
         folder.resolve("nodes"),
         Stream.of(1, 2, 3).map(ContextClusterTest::manager).toList().toString());
-    Files.writeString(folder.resolve("host"), "ssh://shop.eu-north-1.123456789012.apiarist");
+    useContext("ssh://shop.eu-north-1.123456789012.apiarist", "");
   }
 
   @AfterEach
@@ -104,7 +104,7 @@ class ContextClusterTest {
       assertThat(outcome.called()).as(command).isEmpty();
     }
 
-    Files.writeString(folder.resolve("host"), "ssh://admin@manager");
+    useContext("ssh://admin@manager", "");
     Outcome foreign = shell.run("doctor");
 
     assertThat(foreign.output()).contains("no problems found");
@@ -197,7 +197,7 @@ class ContextClusterTest {
     assertThat(shell.run("doctor").output()).contains("restore shop --region eu-north-1\n");
     assertThat(shell.run("doctor shop").output()).contains("restore shop\n");
 
-    Files.writeString(folder.resolve("host"), "ssh://shop.eu-west-1.123456789012.apiarist");
+    useContext("ssh://shop.eu-west-1.123456789012.apiarist", "");
 
     assertThat(shell.run("doctor").output()).contains("restore shop\n");
   }
@@ -222,6 +222,34 @@ class ContextClusterTest {
     shell.unset("AWS_ACCESS_KEY_ID");
 
     assertReadsOnlyTheSwarm("found no AWS credentials");
+  }
+
+  @Test
+  void readsTheSwarmOfAnotherLocalCloud() throws IOException {
+    useContext("tcp://127.0.0.1:2376", "Apiarist cluster shop");
+
+    assertReadsOnlyTheSwarm("a local cloud");
+  }
+
+  @Test
+  void saysWhyAWordWasNotTakenForACluster() throws IOException {
+    useContext("ssh://admin@manager", "");
+    shell.export(Map.of("AWS_PROFILE", "typo"));
+    shell.unset("AWS_ACCESS_KEY_ID");
+
+    Outcome status = shell.run("status m1");
+
+    assertThat(status.status()).as(status.errors()).isZero();
+    assertThat(status.errors()).contains("only a part", "there is no AWS profile typo");
+  }
+
+  private void useContext(String host, String description) throws IOException {
+    Files.writeString(
+        folder.resolve("context"),
+        """
+        {"Metadata": {"Description": "%s"}, "Endpoints": {"docker": {"Host": "%s"}}}
+        """
+            .formatted(description, host));
   }
 
   private void assertReadsOnlyTheSwarm(String reason) throws IOException {

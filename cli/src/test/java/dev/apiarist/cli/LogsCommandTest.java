@@ -41,7 +41,7 @@ class LogsCommandTest {
             esac
             printf 'HTTP/1.1 %s X\\r\\nContent-Length: %s\\r\\n\\r\\n%s' $status ${#body} "$body"
           done ;;
-        *) echo "$*" >>~/called ;;
+        *) echo "$*" >>~/called; [[ ! -e ~/node-is-gone ]] ;;
       esac
       """;
 
@@ -84,6 +84,17 @@ class LogsCommandTest {
     account.keepLogsOnNodes();
     assertThat(assertAsksDocker("web")).doesNotContain("asking Docker");
     assertThat(shell.run("logs gone").errors()).contains("no service is called gone");
+  }
+
+  @Test
+  void explainsWhyDockerLacksLines() throws IOException {
+    assertThat(assertAsksDocker("db")).contains("db has no task").doesNotContain("not available");
+    Files.createFile(folder.resolve("node-is-gone"));
+
+    Outcome outcome = shell.run("logs db");
+
+    assertThat(outcome.errors()).contains("if a node is not available");
+    assertThat(outcome.status()).isOne();
   }
 
   @Test

@@ -84,7 +84,7 @@ class MetadataServiceTest {
         folder.resolve("docker"),
         """
         #!/bin/sh
-        [ "$1" != context ] || exec echo mine
+        [ "$1" != context ] || exec echo '{}'
         read -r method path rest
         cat "$HOME/$(basename "${path%%[?]*}")"
         """);

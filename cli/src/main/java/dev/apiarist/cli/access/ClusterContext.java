@@ -3,6 +3,7 @@ package dev.apiarist.cli.access;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
 import dev.apiarist.local.checkout.Checkout;
 import java.util.HashMap;
@@ -18,8 +19,24 @@ import java.util.regex.Pattern;
  * @param host Docker's endpoint
  */
 public record ClusterContext(Optional<String> name, String host, Map<String, String> shell) {
+  private static final Pattern DESCRIPTION = Pattern.compile("Apiarist cluster (\\S+)");
   private static final Pattern ON_AWS =
       Pattern.compile("ssh://(?<cluster>[^.]+)\\.(?<region>[^.]+)\\.(?<account>\\d+)\\.apiarist");
+
+  /** Returns the context that the {@code docker} command uses. */
+  static ClusterContext current(Map<String, String> shell) {
+    Object context = DockerCommandTransport.inspectContext();
+    return new ClusterContext(
+        clusterIn(Json.textAt(context, "", "Metadata", "Description")),
+        Json.textAt(context, "", "Endpoints", "docker", "Host"),
+        shell);
+  }
+
+  /** Returns the cluster that the description of a context from {@code connect} names. */
+  public static Optional<String> clusterIn(String description) {
+    Matcher cluster = DESCRIPTION.matcher(description);
+    return cluster.matches() ? Optional.of(cluster.group(1)) : Optional.empty();
+  }
 
   /** Returns the cluster that the description names, in the region of the host. */
   public Optional<Cluster> cluster() {
@@ -64,6 +81,12 @@ public record ClusterContext(Optional<String> name, String host, Map<String, Str
     } catch (CommandException | JsonException failed) {
       return swarmOf(cluster, failed, true);
     }
+  }
+
+  /** Returns the swarm of a cluster that only the description names, as in another local cloud. */
+  Optional<Cluster> swarmOfUnknownCloud() {
+    String reason = "It is neither on AWS nor in a local cloud that this copy of Apiarist runs";
+    return name.map(it -> Cluster.swarmOf(new UncheckedCluster(it, reason, false), shell));
   }
 
   /** Refuses a {@code --region} that is not the host's. */

@@ -41,6 +41,7 @@ public abstract sealed class ClusterOptions {
   private @Nullable Cluster ofContext;
   private String chosenName = "";
   private boolean isContextChosen;
+  private boolean hasAnnouncedAws;
 
   /** The region of the Docker context's cluster, if the shell would choose another. */
   private Optional<String> otherRegion = Optional.empty();
@@ -124,6 +125,7 @@ public abstract sealed class ClusterOptions {
     }
     if (ofContext == null) {
       ofContext = findClusterOfContext().orElse(chosen);
+      ofContext.unchecked().ifPresent(it -> say(it.text()));
     }
     // After a denial, the name might lead a pasted remedy to another account's cluster.
     chosenName =
@@ -137,24 +139,21 @@ public abstract sealed class ClusterOptions {
   }
 
   private Optional<Cluster> findClusterOfContext() {
-    ClusterContext context =
-        new ClusterContext(Optional.empty(), DockerCommandTransport.host(), shell);
+    ClusterContext context = ClusterContext.current(shell);
     Optional<String> region = context.region();
     if (region.isEmpty()) {
-      return Optional.empty();
+      return context.swarmOfUnknownCloud();
     }
     context.requireRegion(awsOptions);
     if (!region.equals(new AwsLogin(shell, Optional.empty()).knownRegion())) {
       otherRegion = region;
     }
     Cluster found = context.clusterOrSwarm();
-    say(
-        found
-            .unchecked()
-            .map(UncheckedCluster::text)
-            .orElse(
-                "using the cluster %s of your Docker context, on AWS in %s"
-                    .formatted(found.name(), region.get())));
+    if (found.unchecked().isEmpty()) {
+      say(
+          "using the cluster %s of your Docker context, on AWS in %s"
+              .formatted(found.name(), region.get()));
+    }
     return Optional.of(found);
   }
 
@@ -216,7 +215,7 @@ public abstract sealed class ClusterOptions {
         throw unknown;
       }
       try {
-        return isPart ? show.applyAsInt(byName(word), "") : show.applyAsInt(byName(""), word);
+        return isPart ? show.applyAsInt(byName(word), "") : showAsPart(word, unknown, show);
       } catch (CommandException | DependencyException failed) {
         if (failed instanceof UnknownNameException) {
           throw new CommandException(unknown.getMessage() + "\n  " + failed.getMessage(), failed);
@@ -226,6 +225,18 @@ public abstract sealed class ClusterOptions {
         throw isPart || hasCluster ? failed : unknown;
       }
     }
+  }
+
+  /**
+   * Shows a word as a part after all, and says why, because a stack may have its cluster's name.
+   */
+  private int showAsPart(
+      String word, UnknownNameException noCluster, ToIntBiFunction<Cluster, String> show) {
+    int status = show.applyAsInt(byName(""), word);
+    if (hasAnnouncedAws) {
+      say("this shows only a part of a swarm: " + noCluster.getMessage());
+    }
+    return status;
   }
 
   private Cluster onAws(String name, Optional<String> running) {
@@ -245,6 +256,7 @@ public abstract sealed class ClusterOptions {
                     .orElse(""),
                 variable("AWS_ENDPOINT_URL").map(url -> " at " + url).orElse(""),
                 running.map(it -> ". The local cluster is called " + it).orElse("")));
+    hasAnnouncedAws = true;
     return cluster;
   }
 

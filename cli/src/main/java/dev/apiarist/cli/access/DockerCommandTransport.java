@@ -3,6 +3,7 @@ package dev.apiarist.cli.access;
 import com.github.dockerjava.transport.DockerHttpClient;
 import dev.apiarist.docker.DockerSwarmClient;
 import dev.apiarist.docker.DockerSwarmClientFactory;
+import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
 import dev.apiarist.program.ProgramException;
 import java.io.ByteArrayInputStream;
@@ -96,9 +97,9 @@ public final class DockerCommandTransport implements DockerHttpClient {
     return DockerSwarmClientFactory.connect(new DockerCommandTransport());
   }
 
-  /** Returns the endpoint that docker is connected to. */
-  static String host() {
-    return context("docker", "context", "inspect", "--format", "{{.Endpoints.docker.Host}}");
+  /** Returns the JSON of the context that docker uses. */
+  static Map<String, @Nullable Object> inspectContext() {
+    return Json.parseObject(context("docker", "context", "inspect", "--format", "{{json .}}"));
   }
 
   /**

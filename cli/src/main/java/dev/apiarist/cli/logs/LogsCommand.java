@@ -46,7 +46,7 @@ public final class LogsCommand implements Callable<Integer> {
     try (DockerContext docker = context.open()) {
       ClusterContext target =
           new ClusterContext(
-              DockerContext.clusterIn(docker.description()), docker.host(), System.getenv());
+              ClusterContext.clusterIn(docker.description()), docker.host(), System.getenv());
       Optional<ServiceLog> stored = target.anyCluster().flatMap(it -> inCloudWatch(it, target));
       if (stored.isEmpty() || hasOwnDriver(docker)) {
         return askDocker(docker);
@@ -113,12 +113,20 @@ public final class LogsCommand implements Callable<Integer> {
   }
 
   private int askDocker(DockerContext docker) throws IOException {
-    String name = TaskCommands.service(TaskCommands.connect(docker), service).name();
+    LiveService live = TaskCommands.service(TaskCommands.connect(docker), service);
     say("using the Docker context " + docker.name());
+    if (live.tasks().stream().allMatch(it -> it.node().isEmpty())) {
+      say(service + " has no task on a node, so Docker has no lines of it");
+    }
     Process client =
-        new ProcessBuilder(docker.command(flags.dockerArguments(name))).inheritIO().start();
+        new ProcessBuilder(docker.command(flags.dockerArguments(service))).inheritIO().start();
     try (var _ = new ShutdownHook(client::destroy)) {
-      return client.onExit().join().exitValue();
+      int status = client.onExit().join().exitValue();
+      if (status == 1) {
+        say(
+            "if a node is not available, only its own lines are missing. To keep such lines, see docs/logs.md#containers");
+      }
+      return status;
     }
   }
 }

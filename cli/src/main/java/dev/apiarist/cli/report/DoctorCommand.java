@@ -115,7 +115,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private static Optional<MinorVersion> versionOfPresentContext() {
     try (DockerContext docker = new DockerContext("")) {
-      Optional<String> name = DockerContext.clusterIn(docker.description());
+      Optional<String> name = ClusterContext.clusterIn(docker.description());
       return new ClusterContext(name, docker.host(), System.getenv()).version();
     } catch (ProgramException | JsonException unknown) {
       return Optional.empty();

@@ -4,7 +4,6 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.KnownLabels;
-import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.LabelKeys;
@@ -47,7 +46,7 @@ final class ContextFacts implements ClusterFacts {
 
   /** Takes the description and the host of a context. */
   ContextFacts(String description, String host, Map<String, String> shell) {
-    ClusterContext context = new ClusterContext(DockerContext.clusterIn(description), host, shell);
+    ClusterContext context = new ClusterContext(ClusterContext.clusterIn(description), host, shell);
     cluster = context.cluster();
     labels = () -> new KnownLabels(context::version);
   }

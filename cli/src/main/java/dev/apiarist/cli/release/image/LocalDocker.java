@@ -2,7 +2,6 @@ package dev.apiarist.cli.release.image;
 
 import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.files.CallerEnvironment;
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
@@ -70,7 +69,7 @@ public final class LocalDocker {
     Object context =
         Json.listAt(Json.parse(ask("context", "inspect").required("docker"))).getFirst();
     Optional<String> name =
-        DockerContext.clusterIn(Json.textAt(context, "", "Metadata", "Description"));
+        ClusterContext.clusterIn(Json.textAt(context, "", "Metadata", "Description"));
     String host = Json.textAt(context, "", "Endpoints", "docker", "Host");
     return new ClusterContext(name, host, Map.of()).anyCluster().isPresent();
   }

@@ -16,14 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The manager of a Docker context, by its API and by the {@code docker} command. */
 public final class DockerContext implements Engine, AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(15);
-  private static final Pattern DESCRIPTION = Pattern.compile("Apiarist cluster (\\S+)");
 
   private final String name;
   private final String host;
@@ -57,12 +54,6 @@ public final class DockerContext implements Engine, AutoCloseable {
     description = Json.textAt(found, "", "Metadata", "Description");
     docker = Stream.concat(program.stream(), Stream.of("--context", name)).toList();
     transport = DockerCommandTransport.writing(command("system", "dial-stdio"));
-  }
-
-  /** Returns the cluster that the description of a context from {@code connect} names. */
-  public static Optional<String> clusterIn(String description) {
-    Matcher cluster = DESCRIPTION.matcher(description);
-    return cluster.matches() ? Optional.of(cluster.group(1)) : Optional.empty();
   }
 
   public String name() {
