@@ -151,6 +151,7 @@ public final class DoctorCommand implements Callable<Integer> {
             + StatusNotes.spotOnly(status)
             + StatusNotes.unspread(status)
             + StatusNotes.idleConnections(status)
+            + StatusNotes.publicNames(status)
             + StatusText.unreserved(reports)
             + (isOnAws(cluster) ? new MailSubscription(cluster).note() : "")
             + UpgradeNote.of(status)

@@ -110,6 +110,14 @@ final class StatusNotes {
         "To keep them, add sysctls: {net.ipv4.tcp_keepalive_time: 600} to the service. See docs/production.md#idle-connections");
   }
 
+  /** Names the routed services that public DNS could know. Most such names are nobody's domain. */
+  static String publicNames(Map<String, @Nullable Object> status) {
+    return note(
+        "a stranger could get the requests for ",
+        Json.textsAt(status, "publicNames"),
+        "While a service has no task, the router finds tasks.NAME in public DNS, if that domain exists. Deploy the service in a stack, or put a hyphen in its name");
+  }
+
   /**
    * Names the services whose requests keep failing. Visitors can cause that, so it is no problem.
    */

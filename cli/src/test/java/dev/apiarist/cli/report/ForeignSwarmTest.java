@@ -107,6 +107,20 @@ class ForeignSwarmTest {
   }
 
   @Test
+  void notesARoutedServiceThatPublicDnsCouldKnow() throws IOException {
+    edit("logs", "\"Name\":\"logs\"", "\"Name\":\"ingress_router\"");
+    assertThat(StatusNotes.publicNames(Json.objectAt(reports(), "status"))).isEmpty();
+
+    edit(
+        "portal",
+        "\"Labels\":{",
+        "\"Labels\":{\"apiarist.port\":\"80\",\"apiarist.servicePath\":\"/\"");
+
+    assertThat(StatusNotes.publicNames(Json.objectAt(reports(), "status")))
+        .contains("a stranger could get the requests for portal.", "hyphen");
+  }
+
+  @Test
   void aGlobalServiceForWindowsNeedsNoNode() throws IOException {
     edit("logs", "\"Replicated\"", "\"Global\"");
     edit("logs", "node.labels.tools == true", "node.platform.os == linus");

@@ -2,6 +2,7 @@ package dev.apiarist.cluster.load;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceLabels;
+import dev.apiarist.cluster.TasksDomain;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,11 +15,6 @@ public final class SleepLabel {
   private static final Duration SHORTEST = Duration.ofMinutes(1);
 
   private static final Duration LONGEST = Duration.ofDays(30);
-
-  /**
-   * Without tasks, Docker asks public DNS for {@code tasks.NAME}, and the router uses the answer.
-   */
-  private static final String LIKE_TOP_LEVEL_DOMAIN = "(?i)[a-z]+|xn--.*";
 
   private SleepLabel() {}
 
@@ -67,7 +63,7 @@ public final class SleepLabel {
     if (hasTraefikLabels(service)) {
       return Optional.of("requests through Traefik could not wake it");
     }
-    if (service.name().matches(LIKE_TOP_LEVEL_DOMAIN)) {
+    if (TasksDomain.couldBePublic(service)) {
       return Optional.of(
           "tasks.%s could be a stranger's domain: deploy it in a stack, or put a hyphen in its name"
               .formatted(service.name()));

@@ -1,0 +1,29 @@
+package dev.apiarist.status;
+
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.TasksDomain;
+import dev.apiarist.routing.ServiceRoutes;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the services whose requests the router could send to a stranger while they have no task.
+ */
+final class PublicNames {
+  private PublicNames() {}
+
+  /** Returns their names under the key of the status, or nothing. */
+  static Map<String, List<String>> find(List<Service> services) {
+    if (services.stream().noneMatch(it -> it.name().equals(ServiceRoutes.ROUTER))) {
+      return Map.of();
+    }
+    List<String> names =
+        services.stream()
+            .filter(TasksDomain::couldBePublic)
+            .filter(ServiceRoutes::exist)
+            .map(Service::name)
+            .sorted()
+            .toList();
+    return names.isEmpty() ? Map.of() : Map.of("publicNames", names);
+  }
+}
