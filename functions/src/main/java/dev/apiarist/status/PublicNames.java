@@ -1,7 +1,7 @@
 package dev.apiarist.status;
 
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.TasksDomain;
+import dev.apiarist.cluster.load.TasksDomain;
 import dev.apiarist.routing.ServiceRoutes;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package dev.apiarist.cluster.load;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceLabels;
-import dev.apiarist.cluster.TasksDomain;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
 import java.util.Optional;

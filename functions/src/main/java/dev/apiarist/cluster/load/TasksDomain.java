@@ -1,5 +1,6 @@
-package dev.apiarist.cluster;
+package dev.apiarist.cluster.load;
 
+import dev.apiarist.cluster.Service;
 import java.util.regex.Pattern;
 
 /**
