@@ -385,8 +385,8 @@ public final class PlanningContext {
         .map(removal -> removal.cause().addsNodes())
         .orElseGet(
             () ->
-                node.instance().isEmpty()
-                    && node.availability() == Node.Availability.PAUSE
+                node.availability() == Node.Availability.PAUSE
+                    && node.instance().isEmpty()
                     && node.nodeLabels().containsKey(LabelKeys.CORDONED));
   }
 

@@ -107,11 +107,16 @@ public final class Consolidation {
    * A node that can be removed if all its tasks fit elsewhere.
    *
    * @param runs the scheduled jobs that run on it. They do not move, but their next runs need room
+   * @param tasks the sum of the moves, which every sort of the candidates compares many times
    */
   record Candidate(
-      Node node, GroupForecast group, Map<ServiceId, Integer> moves, List<Service> runs) {
-    int tasks() {
-      return moves.values().stream().mapToInt(Integer::intValue).sum();
+      Node node,
+      GroupForecast group,
+      Map<ServiceId, Integer> moves,
+      List<Service> runs,
+      int tasks) {
+    Candidate(Node node, GroupForecast group, Map<ServiceId, Integer> moves, List<Service> runs) {
+      this(node, group, moves, runs, moves.values().stream().mapToInt(Integer::intValue).sum());
     }
   }
 

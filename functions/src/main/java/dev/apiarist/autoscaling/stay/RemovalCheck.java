@@ -238,8 +238,8 @@ public final class RemovalCheck {
   /** Whether plans add no node for some tasks, because a dead worker is about to be replaced. */
   public boolean awaitsReplacement() {
     return context.swarm.nodes().stream()
-        .filter(node -> node.role() == Node.Role.WORKER && node.instance().isPresent())
-        .anyMatch(context::diedRecently);
+        .filter(context::diedRecently)
+        .anyMatch(node -> node.role() == Node.Role.WORKER && node.instance().isPresent());
   }
 
   /** Returns the leaving nodes that pending tasks need, each with the service of such a task. */
