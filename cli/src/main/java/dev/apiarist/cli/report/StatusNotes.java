@@ -110,7 +110,7 @@ final class StatusNotes {
         "To keep them, add sysctls: {net.ipv4.tcp_keepalive_time: 600} to the service. See docs/production.md#idle-connections");
   }
 
-  /** Names the routed services that public DNS could know. Most such names are nobody's domain. */
+  /** Names the routed services whose {@code tasks.NAME} could be a public domain. */
   static String publicNames(Map<String, @Nullable Object> status) {
     return note(
         "a stranger could get the requests for ",
