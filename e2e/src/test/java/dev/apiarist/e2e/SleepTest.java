@@ -67,35 +67,31 @@ class SleepTest {
     deployAll();
     InputStream stream =
         client
-            .sendAsync(request(1, "/our-chat/stream").build(), BodyHandlers.ofInputStream())
+            .sendAsync(request(1, "/chat/stream").build(), BodyHandlers.ofInputStream())
             .join()
             .body();
     cloud.await(
-        "three that sleep",
-        () -> isAsleep("our-wiki") && isAsleep("our-staff") && isAsleep("our-model"));
+        "three that sleep", () -> isAsleep("wiki") && isAsleep("staff") && isAsleep("model"));
     List<String> loads = configurationLoads();
 
-    assertThat(send(request(0, "/our-staff/")).statusCode()).isEqualTo(401);
+    assertThat(send(request(0, "/staff/")).statusCode()).isEqualTo(401);
     deliversEachOfAHundredRequestsOnce();
     asksToReturnLaterForAServiceThatItsUserHasStopped();
-    assertThat(isAsleep("our-staff")).as("after a refused request").isTrue();
-    assertThat(send(request(0, "/our-staff/").header("Authorization", login())).statusCode())
+    assertThat(isAsleep("staff")).as("after a refused request").isTrue();
+    assertThat(send(request(0, "/staff/").header("Authorization", login())).statusCode())
         .isEqualTo(200);
 
-    assertThat(cloud.journal("sleep", "our-chat", Decision.Outcome.DONE))
-        .as("with a stream")
-        .isEmpty();
+    assertThat(cloud.journal("sleep", "chat", Decision.Outcome.DONE)).as("with a stream").isEmpty();
     stream.close();
     cloud.await("a group without nodes", () -> cloud.members("web").isEmpty());
-    cloud.await(
-        "a node for the request", () -> send(request(1, "/our-model/")).statusCode() == 200);
-    cloud.await("its sleep after the stream", () -> isAsleep("our-chat"));
+    cloud.await("a node for the request", () -> send(request(1, "/model/")).statusCode() == 200);
+    cloud.await("its sleep after the stream", () -> isAsleep("chat"));
     assertThat(configurationLoads()).as("reloads").isEqualTo(loads);
-    assertThat(service("our-stopped").replicas()).hasValue(0);
+    assertThat(service("stopped").replicas()).hasValue(0);
 
-    cloud.run("docker service update --detach --env-add VERSION=2 our-chat");
-    cloud.awaitReplicas("our-chat", 1);
-    assertThat(cloud.journal("sleep", "our-chat", Decision.Outcome.DONE))
+    cloud.run("docker service update --detach --env-add VERSION=2 chat");
+    cloud.awaitReplicas("chat", 1);
+    assertThat(cloud.journal("sleep", "chat", Decision.Outcome.DONE))
         .extracting(Decision::reason)
         .containsExactlyInAnyOrder(
             "it falls asleep: it has had no request for 1m", "it wakes: it has been deployed");
@@ -111,12 +107,12 @@ class SleepTest {
     String image = cloud.images().publishProgram("python3");
     cloud.copy(Path.of("src/test/resources/dev/apiarist/e2e/sleeper"), "/sleeper");
     cloud.run("docker config create sleeper /sleeper/server.py");
-    deploy("our-model", "web", image);
-    deploy("our-wiki", "front", image);
-    deploy("our-stopped", "front", "--replicas 0 " + image);
-    deploy("our-staff", "front", "--label apiarist.users=ann:secret " + image);
-    deploy("our-chat", "front", image);
-    for (String name : List.of("our-model", "our-wiki", "our-chat")) {
+    deploy("model", "web", image);
+    deploy("wiki", "front", image);
+    deploy("stopped", "front", "--replicas 0 " + image);
+    deploy("staff", "front", "--label apiarist.users=ann:secret " + image);
+    deploy("chat", "front", image);
+    for (String name : List.of("model", "wiki", "chat")) {
       cloud.await(name, () -> answers(0, "/" + name + "/") && answers(1, "/" + name + "/"));
     }
   }
@@ -139,7 +135,7 @@ class SleepTest {
     List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
-      HttpRequest.Builder request = request(i % 2, "/our-wiki/" + i);
+      HttpRequest.Builder request = request(i % 2, "/wiki/" + i);
       int size = i < 50 ? UPLOAD : 0;
       if (size > 0) {
         request.POST(BodyPublishers.ofByteArray(new byte[size]));
@@ -149,16 +145,16 @@ class SleepTest {
     }
 
     assertThat(answers).allSatisfy(it -> assertThat(it.join().statusCode()).isEqualTo(200));
-    Instant wake = cloud.journal("sleep", "our-wiki", Decision.Outcome.DONE).getFirst().at();
+    Instant wake = cloud.journal("sleep", "wiki", Decision.Outcome.DONE).getFirst().at();
     System.out.printf(
         "wiki woke after %s, and had answered all requests after %s%n",
         Duration.between(start, wake), Duration.between(start, Instant.now()));
-    assertThat(send(request(0, "/our-wiki/seen")).body().lines())
+    assertThat(send(request(0, "/wiki/seen")).body().lines())
         .containsExactlyInAnyOrderElementsOf(expected);
   }
 
   private void asksToReturnLaterForAServiceThatItsUserHasStopped() {
-    HttpResponse<String> answer = send(request(0, "/our-stopped/"));
+    HttpResponse<String> answer = send(request(0, "/stopped/"));
 
     assertThat(answer.statusCode()).isEqualTo(503);
     assertThat(answer.headers().firstValue("Retry-After")).isPresent();

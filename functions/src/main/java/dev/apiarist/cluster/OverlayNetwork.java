@@ -6,7 +6,7 @@ package dev.apiarist.cluster;
  * @param addresses how many its subnets can give out
  * @param used how many of these its gateways, services, tasks and nodes have
  */
-public record OverlayNetwork(String name, long addresses, long used) {
+public record OverlayNetwork(String id, String name, long addresses, long used) {
   /** The rest is needed for more replicas, and for updates that start new tasks first. */
   private static final int NEARLY_FULL_PERCENT = 80;
 

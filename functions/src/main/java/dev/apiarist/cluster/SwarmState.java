@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * searching the lists. Each builds its index at the first call, and keeps the order of the list.
  */
 public final class SwarmState {
+  public static final SwarmState EMPTY =
+      new SwarmState(List.of(), List.of(), List.of(), List.of(), List.of());
+
   private final List<Node> nodes;
   private final List<Service> services;
   private final List<Task> tasks;

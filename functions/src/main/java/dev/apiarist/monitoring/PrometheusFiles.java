@@ -3,6 +3,8 @@ package dev.apiarist.monitoring;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.json.Json;
 import java.util.List;
@@ -28,9 +30,11 @@ public final class PrometheusFiles {
       Pattern.compile("(?:apiarist|com\\.df)\\.alert(?:Name|If)((?:\\.\\d+)?)");
 
   private final Map<String, Map<String, @Nullable Object>> files = new TreeMap<>();
+  private final TasksDomains domains;
   private final BiConsumer<String, String> refused;
 
-  private PrometheusFiles(BiConsumer<String, String> refused) {
+  private PrometheusFiles(TasksDomains domains, BiConsumer<String, String> refused) {
+    this.domains = domains;
     this.refused = refused;
   }
 
@@ -43,10 +47,16 @@ public final class PrometheusFiles {
   public static Map<String, Map<String, @Nullable Object>> of(
       Function<Service, ScalingLabels> scaling,
       List<Service> services,
+      TasksDomains domains,
       BiConsumer<String, String> refused) {
-    PrometheusFiles files = new PrometheusFiles(refused);
+    PrometheusFiles files = new PrometheusFiles(domains, refused);
     services.forEach(service -> files.add(service, scaling.apply(service)));
     return files.files;
+  }
+
+  /** Returns the domains under which the Prometheus of stacks/monitoring finds the tasks. */
+  public static TasksDomains domains(SwarmState swarm) {
+    return new TasksDomains(swarm, "monitoring_prometheus", "monitoring");
   }
 
   /** Returns the file with the job for the metrics of engines, by name; empty if none has any. */
@@ -122,7 +132,7 @@ public final class PrometheusFiles {
   }
 
   /** Prometheus finds the tasks by DNS, so it must share a network with the service. */
-  private static Map<String, @Nullable Object> scrapeJob(Service service) {
+  private Map<String, @Nullable Object> scrapeJob(Service service) {
     String port = service.label("scrapePort").orElse("").strip();
     if (port.isEmpty()) {
       return Map.of();
@@ -139,7 +149,7 @@ public final class PrometheusFiles {
             List.of(
                 Json.object(
                     "names",
-                    List.of("tasks." + service.name()),
+                    List.of(domains.of(service)),
                     "type",
                     "A",
                     "port",

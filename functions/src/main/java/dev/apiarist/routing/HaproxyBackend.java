@@ -47,9 +47,10 @@ record HaproxyBackend(
   /**
    * Reads the labels of a port.
    *
+   * @param domain the name of the tasks in DNS
    * @throws IllegalArgumentException with the reason when a label is missing or not valid
    */
-  static HaproxyBackend of(RouteLabels labels) {
+  static HaproxyBackend of(RouteLabels labels, String domain) {
     String service = labels.service().name();
     String name = service + labels.number();
     String port = labels.value("port", Format.PORT);
@@ -69,12 +70,14 @@ record HaproxyBackend(
     lines.addAll(limits);
     replacePaths(labels, lines);
     boolean holdsRequests = SleepLabel.read(labels.service()).isPresent();
+    String address = domain + ":" + port;
     String text =
         users.map(UserList::text).orElse("")
             + section(name, lines)
-            + servers(labels, port, slots(mostTasks(labels.service())), holdsRequests);
+            + servers(labels, address, slots(mostTasks(labels.service())), holdsRequests);
     if (holdsRequests) {
-      text += WaitingBackend.text(name, lines, servers(labels, port, WaitingBackend.SERVERS, true));
+      text +=
+          WaitingBackend.text(name, lines, servers(labels, address, WaitingBackend.SERVERS, true));
     }
     // The request of a two-way stream never ends.
     Optional<String> clientTimeout =
@@ -100,14 +103,14 @@ record HaproxyBackend(
    * block on that name while it starts. After a wake, DNS has its tasks before they may listen.
    */
   private static String servers(
-      RouteLabels labels, String port, long slots, boolean holdsRequests) {
+      RouteLabels labels, String address, long slots, boolean holdsRequests) {
     if (holdsRequests) {
       return DOWN_UNTIL_CHECKED
           + "  "
-          + serverTemplate(labels, port, slots, "sleepers init-addr none")
+          + serverTemplate(labels, address, slots, "sleepers init-addr none")
           + "\n";
     }
-    return "  " + serverTemplate(labels, port, slots, "docker init-addr libc,none") + "\n";
+    return "  " + serverTemplate(labels, address, slots, "docker init-addr libc,none") + "\n";
   }
 
   private static List<String> options(RouteLabels labels, String name) {
@@ -157,10 +160,10 @@ record HaproxyBackend(
 
   /** {@code resolvers} says how HAProxy finds the tasks, also while it starts. */
   private static String serverTemplate(
-      RouteLabels labels, String port, long servers, String resolvers) {
+      RouteLabels labels, String address, long servers, String resolvers) {
     String line =
-        "server-template t %d tasks.%s:%s resolvers %s check inter 1s fall 1 rise 1"
-                .formatted(servers, labels.service().name(), port, resolvers)
+        "server-template t %d %s resolvers %s check inter 1s fall 1 rise 1"
+                .formatted(servers, address, resolvers)
             + labels
                 .option("maxConnections", Format.CONNECTIONS)
                 .map(" maxconn "::concat)

@@ -3,6 +3,7 @@ package dev.apiarist.routing;
 import static java.util.Comparator.comparingInt;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.dns.TasksDomains;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -131,12 +132,18 @@ final class HaproxyConfiguration {
 
   private final Map<String, HttpRoute> routes = new LinkedHashMap<>();
   private final Set<String> counted = new TreeSet<>();
+  private final TasksDomains domains;
+
+  HaproxyConfiguration(TasksDomains domains) {
+    this.domains = domains;
+  }
 
   /** Adds the routes of a service. Services that were added earlier keep their hosts and paths. */
   RouteProblems add(Service service) {
     Set<String> ignored = new HashSet<>();
     try {
-      return new RouteProblems(addRoutes(service, HttpRoute.of(service, ignored)), ignored);
+      return new RouteProblems(
+          addRoutes(service, HttpRoute.of(service, domains, ignored)), ignored);
     } catch (IllegalArgumentException refused) {
       return new RouteProblems(Optional.of(String.valueOf(refused.getMessage())), Set.of());
     }

@@ -1,6 +1,7 @@
 package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.routing.RouteLabels.Format;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
    * @throws IllegalArgumentException with the reason when a label is missing, or limits access in a
    *     way that is not supported
    */
-  static List<HttpRoute> of(Service service, Set<String> ignored) {
+  static List<HttpRoute> of(Service service, TasksDomains tasks, Set<String> ignored) {
     Map<String, String> labels = new TreeMap<>();
     for (String prefix : List.of("com.df.", "apiarist.")) {
       service.labels().entrySet().stream()
@@ -62,7 +63,8 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
       numbers.remove("");
     }
     return numbers.stream()
-        .flatMap(number -> routes(new RouteLabels(service, labels, number, ignored)).stream())
+        .map(number -> new RouteLabels(service, labels, number, ignored))
+        .flatMap(it -> routes(it, tasks).stream())
         .toList();
   }
 
@@ -80,7 +82,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
                             key -> labels.containsKey(key) && labels.containsKey(key + number)));
   }
 
-  private static List<HttpRoute> routes(RouteLabels labels) {
+  private static List<HttpRoute> routes(RouteLabels labels, TasksDomains tasks) {
     List<String> domains = labels.values("serviceDomain", Format.DOMAIN);
     List<String> paths = labels.values("servicePath", Format.PATH);
     if ((domains.getFirst() + paths.getFirst()).isEmpty()) {
@@ -89,7 +91,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
     labels.value("reqMode", Format.REQUEST_MODE);
     String port = labels.value("srcPort", Format.SOURCE_PORT);
     boolean matchesSegments = labels.value("pathType", Format.PATH_TYPE).isEmpty();
-    HaproxyBackend backend = HaproxyBackend.of(labels);
+    HaproxyBackend backend = HaproxyBackend.of(labels, tasks.of(labels.service()));
     List<HttpRoute> routes = new ArrayList<>();
     for (String domain : domains) {
       String host = domain.replaceFirst("\\.$", "").toLowerCase(Locale.ROOT);

@@ -2,10 +2,10 @@ package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.SleepLabel;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -23,8 +23,9 @@ public final class RouterConfiguration {
    *
    * @param refused receives the name of a service and the reason for refusing its routes
    */
-  public static String haproxy(List<Service> services, BiConsumer<String, String> refused) {
-    HaproxyConfiguration haproxy = new HaproxyConfiguration();
+  public static String haproxy(
+      List<Service> services, TasksDomains domains, BiConsumer<String, String> refused) {
+    HaproxyConfiguration haproxy = new HaproxyConfiguration(domains);
     for (Service service : oldestFirst(services)) {
       String problems = haproxy.add(service).text();
       if (!problems.isEmpty()) {
@@ -32,6 +33,11 @@ public final class RouterConfiguration {
       }
     }
     return haproxy.text();
+  }
+
+  /** Returns that file for a router that has only its usual network. */
+  public static String haproxy(List<Service> services, BiConsumer<String, String> refused) {
+    return haproxy(services, ServiceRoutes.USUAL_DOMAINS, refused);
   }
 
   /**
@@ -57,19 +63,10 @@ public final class RouterConfiguration {
     return traefik.json();
   }
 
-  /** Whether the service's labels describe a valid route for HAProxy. */
-  public static boolean hasHaproxyRoute(Service service) {
-    try {
-      return !HttpRoute.of(service, new HashSet<>()).isEmpty();
-    } catch (IllegalArgumentException refused) {
-      return false;
-    }
-  }
-
   /** Returns after how long without a request a service sleeps; empty if it never does. */
   public static Optional<Duration> sleepAfter(Service service) {
     Optional<Duration> time = SleepLabel.read(service);
-    return time.isPresent() && hasHaproxyRoute(service) ? time : Optional.empty();
+    return time.isPresent() && ServiceRoutes.exist(service) ? time : Optional.empty();
   }
 
   public static boolean needsTasks(Service service) {

@@ -1,6 +1,8 @@
 package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.dns.TasksDomains;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,11 +15,17 @@ public final class ServiceRoutes {
   /** The service that serves these routes. */
   public static final String ROUTER = "ingress_router";
 
+  /** The router's network. stacks/ingress/ingress.yml has its name too. */
+  public static final String NETWORK = "proxy";
+
   /** A request with this header, of any value, gets {@link #BACKEND_HEADER} in its response. */
   public static final String CHECK_HEADER = "Apiarist-Check";
 
   /** Names the backend that has answered a check: see {@link #serviceOfBackend}. */
   public static final String BACKEND_HEADER = "Apiarist-Backend";
+
+  /** The domains for a router that has no other network than {@link #NETWORK}. */
+  static final TasksDomains USUAL_DOMAINS = domains(SwarmState.EMPTY);
 
   /**
    * One route of a service.
@@ -30,6 +38,11 @@ public final class ServiceRoutes {
   public record Endpoint(String host, String path, int port, boolean speaksPlainHttp1) {}
 
   private ServiceRoutes() {}
+
+  /** Returns the domains under which the router finds the tasks. */
+  public static TasksDomains domains(SwarmState swarm) {
+    return new TasksDomains(swarm, ROUTER, NETWORK);
+  }
 
   /** Returns an endpoint for each route; none if the router refuses the service's labels. */
   public static List<Endpoint> endpoints(Service service) {
@@ -51,7 +64,7 @@ public final class ServiceRoutes {
    */
   public static Optional<String> serviceFor(
       List<Service> services, String host, String path, int routerPort) {
-    HaproxyConfiguration haproxy = new HaproxyConfiguration();
+    HaproxyConfiguration haproxy = new HaproxyConfiguration(USUAL_DOMAINS);
     RouterConfiguration.oldestFirst(services).forEach(haproxy::add);
     return haproxy.serviceFor(
         host.replaceFirst("\\.*(:\\d*)?$", "").toLowerCase(Locale.ROOT),
@@ -69,7 +82,7 @@ public final class ServiceRoutes {
 
   /** Returns the problems of each service of a swarm, by its name. */
   public static Map<String, RouteProblems> problems(List<Service> services) {
-    HaproxyConfiguration haproxy = new HaproxyConfiguration();
+    HaproxyConfiguration haproxy = new HaproxyConfiguration(USUAL_DOMAINS);
     Map<String, RouteProblems> problems = new LinkedHashMap<>();
     for (Service service : RouterConfiguration.oldestFirst(services)) {
       problems.put(service.name(), haproxy.add(service));
@@ -84,7 +97,7 @@ public final class ServiceRoutes {
   /** Returns why its labels leave it without any route. */
   public static Optional<String> refusal(Service service) {
     try {
-      var _ = HttpRoute.of(service, new HashSet<>());
+      var _ = HttpRoute.of(service, USUAL_DOMAINS, new HashSet<>());
       return Optional.empty();
     } catch (IllegalArgumentException refused) {
       return Optional.of(String.valueOf(refused.getMessage()));
@@ -97,6 +110,10 @@ public final class ServiceRoutes {
   }
 
   private static List<HttpRoute> of(Service service) {
-    return refusal(service).isPresent() ? List.of() : HttpRoute.of(service, new HashSet<>());
+    try {
+      return HttpRoute.of(service, USUAL_DOMAINS, new HashSet<>());
+    } catch (IllegalArgumentException refused) {
+      return List.of();
+    }
   }
 }

@@ -92,7 +92,7 @@ final class OverlayNetworkReader {
         (id, network) -> {
           long ofNodes = network.isIngress() ? allNodes : nodes.getOrDefault(id, Set.of()).size();
           long total = network.gateways() + ofNodes + used.getOrDefault(id, 0L);
-          all.add(new OverlayNetwork(network.name(), network.addresses(), total));
+          all.add(new OverlayNetwork(id, network.name(), network.addresses(), total));
         });
     return all.stream()
         .filter(network -> network.addresses() > 0)

@@ -102,9 +102,6 @@ public record ClusterStatus(
     RequestReport requests,
     Optional<Pause> pause,
     Map<String, String> errors) {
-  private static final SwarmState NOTHING =
-      new SwarmState(List.of(), List.of(), List.of(), List.of(), List.of());
-
   /** Longer than an instance takes to start Docker. */
   private static final Duration FIRST_MANAGER = Duration.ofMinutes(5);
 
@@ -182,7 +179,7 @@ public record ClusterStatus(
       ClusterClients clients, ClusterObserver observer, List<ServiceRole> roles) {
     Optional<Pause> pause = Optional.empty();
     List<Group> groups = List.of();
-    SwarmState state = NOTHING;
+    SwarmState state = SwarmState.EMPTY;
     Usage usage = Usage.NONE;
     Map<NodeId, Long> memoryUsed = Map.of();
     Map<InstanceId, InstanceCost> instances = Map.of();

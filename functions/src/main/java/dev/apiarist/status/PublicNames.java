@@ -1,7 +1,8 @@
 package dev.apiarist.status;
 
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.load.TasksDomain;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.routing.ServiceRoutes;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +14,14 @@ final class PublicNames {
   private PublicNames() {}
 
   /** Returns their names under the key of the status, or nothing. */
-  static Map<String, List<String>> find(List<Service> services) {
-    if (services.stream().noneMatch(it -> it.name().equals(ServiceRoutes.ROUTER))) {
+  static Map<String, List<String>> find(SwarmState swarm) {
+    if (swarm.services().stream().noneMatch(it -> it.name().equals(ServiceRoutes.ROUTER))) {
       return Map.of();
     }
+    TasksDomains domains = ServiceRoutes.domains(swarm);
     List<String> names =
-        services.stream()
-            .filter(TasksDomain::couldBePublic)
+        swarm.services().stream()
+            .filter(domains::couldBePublic)
             .filter(ServiceRoutes::exist)
             .map(Service::name)
             .sorted()

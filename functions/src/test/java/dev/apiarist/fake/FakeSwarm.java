@@ -8,6 +8,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.OverlayNetwork;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
@@ -851,7 +852,16 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
         allServices(),
         tasks(),
         volumes,
-        List.of());
+        List.of(),
+        networks.stream().filter(this::hasTasks).map(FakeSwarm::overlay).toList());
+  }
+
+  private boolean hasTasks(SwarmClient.Network network) {
+    return tasks().stream().anyMatch(it -> it.revision().networks().contains(network.id()));
+  }
+
+  private static OverlayNetwork overlay(SwarmClient.Network network) {
+    return new OverlayNetwork(network.id(), network.name(), 4094, 1);
   }
 
   /** Also works while no manager answers. */

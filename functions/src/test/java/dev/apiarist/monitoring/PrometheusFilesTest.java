@@ -6,6 +6,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.fake.MutableClock;
@@ -37,6 +38,7 @@ class PrometheusFilesTest {
     PrometheusFiles.of(
             ScalingPolicy.ServiceDefaults.STANDARD::labelsOf,
             List.of(web.labels(map).service()),
+            PrometheusFiles.domains(SwarmState.EMPTY),
             (service, why) -> refused.add(service + ": " + why))
         .forEach((name, content) -> files.put(name, Json.write(content)));
     return files;

@@ -26,7 +26,7 @@ class HaproxyBackendTest {
     Map<String, String> all = new HashMap<>(labels);
     all.put("port", "80");
     var service = new ServiceDraft(new ServiceId("id"), "web").service();
-    return HaproxyBackend.of(new RouteLabels(service, all, "", ignored))
+    return HaproxyBackend.of(new RouteLabels(service, all, "", ignored), "tasks.web")
         .text()
         .lines()
         .map(String::strip)

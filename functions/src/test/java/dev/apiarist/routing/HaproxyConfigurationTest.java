@@ -208,7 +208,7 @@ class HaproxyConfigurationTest {
     assertThat(rules())
         .extracting(rule -> rule.replaceFirst(" \\|\\|.*", ""))
         .containsExactly("web.1 if { path /a }", "web.1 if { path /b }", "web.2 if { path /c }");
-    assertThat(haproxy()).contains("tasks.web:80 ", "tasks.web:90 ");
+    assertThat(haproxy()).contains("tasks.web.proxy:80 ", "tasks.web.proxy:90 ");
   }
 
   @Test

@@ -60,21 +60,23 @@ class OverlayNetworksTest {
     task("t4", "n2", "failed", "back", BACK);
     task("t5", "n3", "new", "back", BACK);
 
-    assertThat(networks()).containsExactly(new OverlayNetwork("back", 14, 1 + 1 + 3 + 1));
+    assertThat(networks()).containsExactly(new OverlayNetwork("back", "back", 14, 1 + 1 + 3 + 1));
   }
 
   @Test
   void countsEveryNodeInTheIngressNetwork() {
     task("t1", "n1", "running", "ingress", "{\"Subnet\": \"10.0.0.0/24\"}");
 
-    assertThat(networks()).containsExactly(new OverlayNetwork("ingress", 254, 1 + 1 + 3));
+    assertThat(networks())
+        .containsExactly(new OverlayNetwork("ingress", "ingress", 254, 1 + 1 + 3));
   }
 
   @Test
   void ignoresTheEmptyRangeOfDocker29() {
     task("t1", "n1", "running", "ingress", "{\"Subnet\": \"10.0.0.0/24\", \"Range\": \"\"}");
 
-    assertThat(networks()).containsExactly(new OverlayNetwork("ingress", 254, 1 + 1 + 3));
+    assertThat(networks())
+        .containsExactly(new OverlayNetwork("ingress", "ingress", 254, 1 + 1 + 3));
   }
 
   @Test
@@ -83,7 +85,8 @@ class OverlayNetworksTest {
     task("t1", "n1", "running", "back", BACK + "," + range + ",{\"Subnet\": \"fd00::/24\"}");
     task("t2", "n1", "running", "six", "{\"Subnet\": \"fd00::/64\"}");
 
-    assertThat(networks()).containsExactly(new OverlayNetwork("back", 14 + 254, 2 + 1 + 1 + 1));
+    assertThat(networks())
+        .containsExactly(new OverlayNetwork("back", "back", 14 + 254, 2 + 1 + 1 + 1));
   }
 
   @Test

@@ -2,10 +2,9 @@ package dev.apiarist.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cluster.Service;
-import dev.apiarist.json.Json;
+import dev.apiarist.fake.FakeSwarm;
+import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.routing.ServiceRoutes;
-import dev.apiarist.snapshot.SwarmReader;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,34 +12,33 @@ import org.junit.jupiter.api.Test;
 class PublicNamesTest {
   private static final Map<String, String> ROUTE =
       Map.of("apiarist.port", "80", "apiarist.servicePath", "/");
-  private static final Service ROUTER = service(ServiceRoutes.ROUTER, Map.of());
+
+  private final FakeSwarm swarm = TestWebhook.standard().swarm;
+  private final String proxy = swarm.createNetwork("proxy");
+  private final String other = swarm.createNetwork("other");
 
   @Test
-  void namesTheRoutedServicesThatCouldBeATopLevelDomain() {
-    List<Service> services =
-        List.of(
-            ROUTER,
-            service("Shop", ROUTE),
-            service("app", ROUTE),
-            service("shop_app", ROUTE),
-            service("my-app", ROUTE),
-            service("hello1", ROUTE),
-            service("worker", Map.of()));
+  void namesTheRoutedServicesWhoseDomainCouldBePublic() {
+    run(ServiceRoutes.ROUTER, Map.of(), proxy, other);
+    run("shop", ROUTE, other);
+    run("app", ROUTE, other);
+    run("dev", ROUTE, proxy);
+    run("worker", Map.of(), other);
 
-    assertThat(PublicNames.find(services)).isEqualTo(Map.of("publicNames", List.of("Shop", "app")));
+    assertThat(PublicNames.find(swarm.state()))
+        .isEqualTo(Map.of("publicNames", List.of("app", "shop")));
   }
 
   @Test
   void isSilentWithoutTheRouter() {
-    assertThat(PublicNames.find(List.of(service("app", ROUTE)))).isEmpty();
+    run("app", ROUTE, other);
+
+    assertThat(PublicNames.find(swarm.state())).isEmpty();
   }
 
-  private static Service service(String name, Map<String, String> labels) {
-    return SwarmReader.readService(
-        Json.parse(
-            """
-            {"ID": "%1$s", "Spec": {"Name": "%1$s", "Labels": %2$s, "Mode": {"Replicated": {"Replicas": 1}}}}
-            """
-                .formatted(name, Json.write(labels))));
+  private void run(String name, Map<String, String> labels, String... networks) {
+    swarm.change(
+        swarm.createService(name, 1, labels, List.of()), it -> it.networks(networks).newRevision());
+    swarm.settle();
   }
 }

@@ -115,7 +115,7 @@ final class StatusNotes {
     return note(
         "a stranger could get the requests for ",
         Json.textsAt(status, "publicNames"),
-        "While a service has no task, the router finds tasks.NAME in public DNS, if that domain exists. Deploy the service in a stack, or put a hyphen in its name");
+        "While a service has no task, the router finds tasks.NAME in public DNS, if that domain exists. To prevent that, add the service to the network proxy");
   }
 
   /**

@@ -109,15 +109,25 @@ class ForeignSwarmTest {
   @Test
   void notesARoutedServiceThatPublicDnsCouldKnow() throws IOException {
     edit("logs", "\"Name\":\"logs\"", "\"Name\":\"ingress_router\"");
-    assertThat(StatusNotes.publicNames(Json.objectAt(reports(), "status"))).isEmpty();
-
     edit(
         "portal",
         "\"Labels\":{",
         "\"Labels\":{\"apiarist.port\":\"80\",\"apiarist.servicePath\":\"/\"");
+    assertThat(StatusNotes.publicNames(Json.objectAt(reports(), "status"))).isEmpty();
+
+    for (String service : List.of("logs", "portal")) {
+      edit(service, "\"ForceUpdate\"", "\"Networks\":[{\"Target\":\"n1\"}],\"ForceUpdate\"");
+    }
+    edit(
+        "t005",
+        "\"Slot\"",
+        """
+        "NetworksAttachments":[{"Addresses":["10.0.1.3/24"],"Network":{"ID":"n1","Spec":{"Name":"other"},\
+        "DriverState":{"Name":"overlay"},"IPAMOptions":{"Configs":[{"Subnet":"10.0.1.0/24"}]}}}],"Slot"\
+        """);
 
     assertThat(StatusNotes.publicNames(Json.objectAt(reports(), "status")))
-        .contains("a stranger could get the requests for portal.", "hyphen");
+        .contains("a stranger could get the requests for portal.", "network proxy");
   }
 
   @Test

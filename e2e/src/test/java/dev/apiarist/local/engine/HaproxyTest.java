@@ -916,7 +916,8 @@ class HaproxyTest {
     for (Map.Entry<String, Integer> each : ports.entrySet()) {
       text =
           text.replaceAll(
-              "t \\d+ tasks\\." + each.getKey() + ":8080", "t 1 127.0.0.1:" + each.getValue());
+              "t \\d+ tasks\\." + each.getKey() + "(\\.proxy)?:8080",
+              "t 1 127.0.0.1:" + each.getValue());
     }
     routes =
         text.replace("bind :80\n", "bind 127.0.0.1:" + port + "\n")

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
@@ -78,6 +79,7 @@ class PromtoolTest {
     PrometheusFiles.of(
             ScalingPolicy.ServiceDefaults.STANDARD::labelsOf,
             services,
+            PrometheusFiles.domains(SwarmState.EMPTY),
             (service, why) -> {
               throw new AssertionError(service + ": " + why);
             })

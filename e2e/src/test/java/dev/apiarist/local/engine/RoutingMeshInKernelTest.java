@@ -1,6 +1,7 @@
 package dev.apiarist.local.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.apiarist.bootstrap.EngineConfiguration;
 import dev.apiarist.bootstrap.EnrollSettings;
@@ -61,9 +62,9 @@ class RoutingMeshInKernelTest {
             .map(address -> Long.valueOf(address.replaceAll(".*\\.|/.*", "")))
             .toList();
     assertThat(networks())
+        .extracting(OverlayNetwork::name, OverlayNetwork::addresses, OverlayNetwork::used)
         .containsExactly(
-            new OverlayNetwork("back", 4094, last.getLast()),
-            new OverlayNetwork("ingress", 4094, last.getFirst()));
+            tuple("back", 4094L, last.getLast()), tuple("ingress", 4094L, last.getFirst()));
   }
 
   private void configure(String node, Node.Role role, String address) throws IOException {

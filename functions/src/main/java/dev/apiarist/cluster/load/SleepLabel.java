@@ -62,11 +62,6 @@ public final class SleepLabel {
     if (hasTraefikLabels(service)) {
       return Optional.of("requests through Traefik could not wake it");
     }
-    if (TasksDomain.couldBePublic(service)) {
-      return Optional.of(
-          "tasks.%s could be a stranger's domain: deploy it in a stack, or put a hyphen in its name"
-              .formatted(service.name()));
-    }
     return Optional.empty();
   }
 

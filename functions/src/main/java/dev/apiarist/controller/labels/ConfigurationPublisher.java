@@ -12,6 +12,7 @@ import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.routing.RouterConfiguration;
+import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.routing.TraefikFilter;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -89,7 +90,8 @@ public final class ConfigurationPublisher {
         SUBJECT,
         Map.of(
             HAPROXY,
-            RouterConfiguration.haproxy(state.services(), into(refused)),
+            RouterConfiguration.haproxy(
+                state.services(), ServiceRoutes.domains(state.swarmState()), into(refused)),
             TRAEFIK,
             traefik(state, TraefikFilter.NONE, conflicts)));
     memory.retain(ROUTES, subject -> subject.equals(SUBJECT) || filters.contains(subject));
@@ -128,7 +130,7 @@ public final class ConfigurationPublisher {
           .forEach(why -> into(refused).accept(service.name(), why));
       MemoryEffect.problem(service, labels, state.memory())
           .ifPresent(why -> into(refused).accept(service.name(), why));
-      ServiceSleeper.problem(service, state.memory())
+      ServiceSleeper.problem(service, state)
           .ifPresent(why -> into(refused).accept(service.name(), why));
       ServiceLoads.problems(service, clients.loadSources())
           .forEach(why -> into(refused).accept(service.name(), why));
@@ -137,7 +139,11 @@ public final class ConfigurationPublisher {
     UseDemand use = new UseDemand(clients.usage(), clients.clock(), state);
     if (memory.has(PROMETHEUS, SUBJECT)) {
       Map<String, Map<String, @Nullable Object>> files =
-          PrometheusFiles.of(defaults::labelsOf, state.services(), into(refused));
+          PrometheusFiles.of(
+              defaults::labelsOf,
+              state.services(),
+              PrometheusFiles.domains(state.swarmState()),
+              into(refused));
       for (Service service : state.services()) {
         // Either Prometheus or the controller scales a service down by use.
         String rules = PrometheusFiles.useRules(service);

@@ -7,7 +7,7 @@ import dev.apiarist.cluster.load.LoadTarget;
 import dev.apiarist.cluster.port.LoadSources;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.replicas.ReplicaDemand;
-import dev.apiarist.routing.RouterConfiguration;
+import dev.apiarist.routing.ServiceRoutes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -154,9 +154,7 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
       Service service, String label, Consumer<LoadTarget> valid, Consumer<String> wrong) {
     try {
       Optional<LoadTarget> target = LoadTarget.of(service, label);
-      if (target.isPresent()
-          && label.equals("requests")
-          && !RouterConfiguration.hasHaproxyRoute(service)) {
+      if (target.isPresent() && label.equals("requests") && !ServiceRoutes.exist(service)) {
         wrong.accept(
             "its label %s needs a route of HAProxy, such as apiarist.port=80 with apiarist.servicePath=/. Traefik does not report requests"
                 .formatted(service.labelKey(label)));

@@ -3,7 +3,7 @@ package dev.apiarist.controller.load;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.load.LoadTarget;
 import dev.apiarist.cluster.load.Responses;
-import dev.apiarist.routing.RouterConfiguration;
+import dev.apiarist.routing.ServiceRoutes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public record ServiceResponses(List<List<Responses>> reports, int routers) {
 
   /** Whether routers should report a service. Traefik reports nothing. */
   public static boolean areExpected(Service service) {
-    return RouterConfiguration.hasHaproxyRoute(service);
+    return ServiceRoutes.exist(service);
   }
 
   /** Empty if no router reports the service. */

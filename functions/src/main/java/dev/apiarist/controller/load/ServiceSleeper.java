@@ -4,6 +4,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.ServiceWrites.Write;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.cluster.load.SleepLabel;
@@ -49,14 +50,22 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
   private static final String NO_ROUTER = "not every router can wake it";
 
   /** Says why the routers keep a service awake, and what to do. */
-  public static Optional<String> problem(Service service, ControllerMemory memory) {
-    if (RouterConfiguration.sleepAfter(service).isEmpty() || !lacksRouters(service, memory)) {
-      return Optional.empty();
+  public static Optional<String> problem(Service service, ClusterState state) {
+    return RouterConfiguration.sleepAfter(service)
+        .flatMap(_ -> routerObstacle(service, state))
+        .map("it stays awake, because "::concat);
+  }
+
+  private static Optional<String> routerObstacle(Service service, ClusterState state) {
+    TasksDomains domains = ServiceRoutes.domains(state.swarmState());
+    if (domains.couldBePublic(service)) {
+      return Optional.of(
+          "the router would ask public DNS for %s: add it to the network %s"
+              .formatted(domains.of(service), ServiceRoutes.NETWORK));
     }
-    return Optional.of(
-        "it stays awake, because "
-            + NO_ROUTER
-            + ": deploy or update HAProxy with ./apiarist router");
+    return lacksRouters(service, state.memory())
+        ? Optional.of(NO_ROUTER + ": deploy or update HAProxy with ./apiarist router")
+        : Optional.empty();
   }
 
   private static boolean lacksRouters(Service service, ControllerMemory memory) {
@@ -160,7 +169,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     }
     if (Sleep.of(service).isEmpty()) {
       sleepIfIdle(state, service, activity);
-    } else if (lacksRouters(service, state.memory())) {
+    } else if (routerObstacle(service, state).isPresent()) {
       wake(state, service, NO_ROUTER);
     } else {
       work(state, service).stream()
@@ -174,6 +183,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     Duration sleepAfter = RouterConfiguration.sleepAfter(service).orElseThrow();
     boolean sleeps =
         activity.isIdleFor(sleepAfter, service)
+            && routerObstacle(service, state).isEmpty()
             && !hadGapWithin(sleepAfter, state.memory())
             && hasRunFor(sleepAfter, service, state.tasksOf(service))
             && state.gate().whyWait(pools(state, service), Duration.ZERO).isEmpty()

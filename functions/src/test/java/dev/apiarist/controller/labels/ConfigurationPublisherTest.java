@@ -62,8 +62,17 @@ class ConfigurationPublisherTest {
     service("web", Map.of("com.df.port", "80", "com.df.servicePath", "/"));
     service("api", Map.of("traefik.http.services.api.loadbalancer.server.port", "80"));
 
-    assertThat(haproxy()).contains("tasks.web:80");
+    assertThat(haproxy()).contains("tasks.web.proxy:80");
     assertThat(traefik(true).orElseThrow()).contains("http://api:80");
+  }
+
+  @Test
+  void letsPrometheusFindTasksOnlyInItsNetwork() {
+    assertThat(rules()).isEmpty();
+
+    service("web", Map.of("apiarist.scrapePort", "80"));
+
+    assertThat(rules()).anyMatch(it -> it.contains("[\"tasks.web.monitoring\"]"));
   }
 
   @Test

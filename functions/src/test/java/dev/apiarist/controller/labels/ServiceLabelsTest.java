@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
 import dev.apiarist.monitoring.PrometheusFiles;
@@ -102,6 +103,7 @@ class ServiceLabelsTest {
     PrometheusFiles.of(
             ScalingPolicy.ServiceDefaults.STANDARD::labelsOf,
             services,
+            PrometheusFiles.domains(SwarmState.EMPTY),
             (name, why) -> effects.add(why))
         .keySet()
         .forEach(file -> effects.add("has " + file));

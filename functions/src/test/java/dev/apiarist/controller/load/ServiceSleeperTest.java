@@ -43,8 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServiceSleeperTest {
   private static final String FIRST = "aaaaaaaaaaaa";
   private static final String SECOND = "bbbbbbbbbbbb";
-  private static final String IDLE = " 9999 our_wiki.waiting=0/-1,";
-  private static final String WAITING = " 9999 our_wiki.waiting=0/0,";
+  private static final String IDLE = " 9999 wiki.waiting=0/-1,";
+  private static final String WAITING = " 9999 wiki.waiting=0/0,";
 
   private final TestWebhook bench = TestWebhook.standard();
   private final ServiceSleeper sleeper =
@@ -65,7 +65,7 @@ class ServiceSleeperTest {
     bench.swarm.identify(routers.getLast(), "router-2", SECOND + "0".repeat(52));
     Map<String, String> labels =
         Map.of("apiarist.port", "80", "apiarist.servicePath", "/", "apiarist.sleepAfter", "5m");
-    wiki = bench.swarm.createService("our_wiki", 3, labels, List.of());
+    wiki = bench.swarm.createService("wiki", 3, labels, List.of());
     bench.swarm.settle();
     bench.storeRoutes(routes(), "{}");
     bench.rememberManagers();
@@ -145,9 +145,9 @@ class ServiceSleeperTest {
         delimiter = '|',
         textBlock =
             """
-            9999 our_wiki=0/200,our_wiki.waiting=0/-1,  | a request
-            9999 our_wiki=1/9000,our_wiki.waiting=0/-1, | an open stream
-            0 our_wiki.waiting=0/-1,                | an old process
+            9999 wiki=0/200,wiki.waiting=0/-1,  | a request
+            9999 wiki=1/9000,wiki.waiting=0/-1, | an open stream
+            0 wiki.waiting=0/-1,                | an old process
             9999 other.waiting=0/-1,            | other routes
             nothing                             | no report
             """)
@@ -266,7 +266,7 @@ class ServiceSleeperTest {
     @Test
     void recordsAnotherWakeAndNoLongerHurries() {
       fallAsleep();
-      bench.swarm.changeReplicas("our_wiki", _ -> OptionalInt.of(1));
+      bench.swarm.changeReplicas("wiki", _ -> OptionalInt.of(1));
       minutes(1);
       bench.clock.advance(Duration.ofSeconds(5));
 
@@ -289,7 +289,7 @@ class ServiceSleeperTest {
     @Test
     void aReloadWakesNothing() {
       fallAsleep();
-      secondReport = " 0 our_wiki.waiting=0/-1,";
+      secondReport = " 0 wiki.waiting=0/-1,";
 
       assertThat(minutes(10)).isZero();
     }
@@ -349,7 +349,7 @@ class ServiceSleeperTest {
 
       assertThat(minutes(3)).isZero();
       assertThat(minutes(2)).isEqualTo(3);
-      assertThat(ServiceSleeper.problem(service(), bench.clients.memory()).orElseThrow())
+      assertThat(ServiceSleeper.problem(service(), state()).orElseThrow())
           .contains("./apiarist router");
     }
 
@@ -408,9 +408,29 @@ class ServiceSleeperTest {
     }
 
     @Test
-    void aNameThatPublicDnsCouldKnow() {
-      wiki = bench.swarm.createService("wiki", 3, service().labels(), List.of());
-      neverSleeps(it -> it, "tasks.wiki");
+    void aDomainThatPublicDnsCouldKnow() {
+      joinOtherNetwork();
+
+      assertThat(minutes(20)).isEqualTo(3);
+      assertThat(ServiceSleeper.problem(service(), state()).orElseThrow())
+          .contains("public DNS for tasks.wiki:", "network proxy");
+    }
+
+    @Test
+    void aDomainThatBecomesPublicDuringTheSleep() {
+      fallAsleep();
+      joinOtherNetwork();
+
+      assertThat(minutes(1)).isEqualTo(3);
+    }
+
+    private void joinOtherNetwork() {
+      String other = bench.swarm.createNetwork("other");
+      bench.swarm.change(wiki, it -> it.networks(other).newRevision());
+      bench.swarm.change(
+          bench.swarm.createService("neighbour", 1, Map.of(), List.of()),
+          it -> it.networks(other).newRevision());
+      bench.swarm.settle();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.controller.LifecycleTestCluster;
@@ -133,7 +134,11 @@ class SleepHealthTest {
   }
 
   private Map<String, ?> rules() {
-    return PrometheusFiles.of(ServiceDefaults.STANDARD::labelsOf, List.of(service()), (_, _) -> {});
+    return PrometheusFiles.of(
+        ServiceDefaults.STANDARD::labelsOf,
+        List.of(service()),
+        PrometheusFiles.domains(SwarmState.EMPTY),
+        (_, _) -> {});
   }
 
   private ClusterStatus status() {
