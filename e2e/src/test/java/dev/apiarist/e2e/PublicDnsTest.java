@@ -91,7 +91,7 @@ class PublicDnsTest {
 
   /** HAProxy looks names up once a second. */
   private void staysUnavailable(String service) {
-    cloud.await("the route of " + service, () -> !status(service).equals("404"));
+    cloud.await("the route of " + service, () -> status(service).matches("200|503"));
     assertThat(Polling.until(Duration.ofSeconds(5), () -> !status(service).equals(UNAVAILABLE)))
         .as("somebody answers for " + service)
         .isFalse();
@@ -107,10 +107,9 @@ class PublicDnsTest {
   }
 
   private String get(String service, String options) {
-    String command = "curl --silent --max-time 30 %s --header 'Host: %s' http://%s/";
-    return cloud
-        .engine()
-        .exec(front, command.formatted(options, service, cloud.address(front)))
-        .strip();
+    String curl =
+        "curl --silent --max-time 30 %s --header 'Host: %s' http://%s/"
+            .formatted(options, service, cloud.address(front));
+    return cloud.engine().exec(front, curl).strip();
   }
 }

@@ -364,6 +364,8 @@ public record Service(
     DATABASE,
     DROPS_NET_RAW,
     HEALTH_CHECK_OFF,
+    /** Its networks are in the deprecated {@code Spec.Networks}, so its revisions lack them. */
+    OLD_NETWORKS_FIELD,
     PASSWORD_IN_VARIABLE,
     /** It writes to a volume of any driver that is not known to be shared. */
     OWN_VOLUME

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * its own file, so that Prometheus can refuse one and use the others.
  */
 public final class PrometheusFiles {
+  /** The service of stacks/monitoring that reads these files. */
+  public static final String PROMETHEUS = "monitoring_prometheus";
+
   private static final String USE_RULES = "scaleMax.rules";
   private static final Pattern ALERT =
       Pattern.compile("(?:apiarist|com\\.df)\\.alert(?:Name|If)((?:\\.\\d+)?)");
@@ -54,9 +57,9 @@ public final class PrometheusFiles {
     return files.files;
   }
 
-  /** Returns the domains under which the Prometheus of stacks/monitoring finds the tasks. */
+  /** Returns the domains under which Prometheus finds the tasks. */
   public static TasksDomains domains(SwarmState swarm) {
-    return new TasksDomains(swarm, "monitoring_prometheus", "monitoring");
+    return new TasksDomains(swarm, PROMETHEUS, "monitoring");
   }
 
   /** Returns the file with the job for the metrics of engines, by name; empty if none has any. */
@@ -131,9 +134,17 @@ public final class PrometheusFiles {
                     "rules", rules.stream().map(AlertRule::json).toList())));
   }
 
+  public static boolean scrapes(Service service) {
+    return !scrapePort(service).isEmpty();
+  }
+
+  private static String scrapePort(Service service) {
+    return service.label("scrapePort").orElse("").strip();
+  }
+
   /** Prometheus finds the tasks by DNS, so it must share a network with the service. */
   private Map<String, @Nullable Object> scrapeJob(Service service) {
-    String port = service.label("scrapePort").orElse("").strip();
+    String port = scrapePort(service);
     if (port.isEmpty()) {
       return Map.of();
     }

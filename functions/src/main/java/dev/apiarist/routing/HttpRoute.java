@@ -34,7 +34,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
    * @throws IllegalArgumentException with the reason when a label is missing, or limits access in a
    *     way that is not supported
    */
-  static List<HttpRoute> of(Service service, TasksDomains tasks, Set<String> ignored) {
+  static List<HttpRoute> of(Service service, TasksDomains tasksDomains, Set<String> ignored) {
     Map<String, String> labels = new TreeMap<>();
     for (String prefix : List.of("com.df.", "apiarist.")) {
       service.labels().entrySet().stream()
@@ -64,7 +64,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
     }
     return numbers.stream()
         .map(number -> new RouteLabels(service, labels, number, ignored))
-        .flatMap(it -> routes(it, tasks).stream())
+        .flatMap(it -> routes(it, tasksDomains).stream())
         .toList();
   }
 
@@ -82,7 +82,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
                             key -> labels.containsKey(key) && labels.containsKey(key + number)));
   }
 
-  private static List<HttpRoute> routes(RouteLabels labels, TasksDomains tasks) {
+  private static List<HttpRoute> routes(RouteLabels labels, TasksDomains tasksDomains) {
     List<String> domains = labels.values("serviceDomain", Format.DOMAIN);
     List<String> paths = labels.values("servicePath", Format.PATH);
     if ((domains.getFirst() + paths.getFirst()).isEmpty()) {
@@ -91,7 +91,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
     labels.value("reqMode", Format.REQUEST_MODE);
     String port = labels.value("srcPort", Format.SOURCE_PORT);
     boolean matchesSegments = labels.value("pathType", Format.PATH_TYPE).isEmpty();
-    HaproxyBackend backend = HaproxyBackend.of(labels, tasks.of(labels.service()));
+    HaproxyBackend backend = HaproxyBackend.of(labels, tasksDomains.of(labels.service()));
     List<HttpRoute> routes = new ArrayList<>();
     for (String domain : domains) {
       String host = domain.replaceFirst("\\.$", "").toLowerCase(Locale.ROOT);

@@ -84,7 +84,7 @@ record ServiceReader(
     String templateHash = templateHash(tree);
     UpdateConfig updateConfig = readUpdateConfig(Json.objectAt(spec, "UpdateConfig"));
     boolean losesIdleConnections = IdleConnectionReader.losesIdleConnections(tree);
-    Set<Service.Trait> traits = TraitReader.read(Json.objectAt(template, "ContainerSpec"));
+    Set<Service.Trait> traits = TraitReader.read(spec);
     List<String> environment = Json.textsAt(template, "ContainerSpec", "Env");
     Optional<String> misspeltRoleVariable = ServiceRole.misspeltVariable(environment);
     Optional<String> awsRole =

@@ -19,8 +19,13 @@ final class TraitReader {
 
   private TraitReader() {}
 
-  static Set<Trait> read(Object container) {
+  static Set<Trait> read(Object spec) {
+    Object container = Json.objectAt(spec, "TaskTemplate", "ContainerSpec");
     Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    if (!Json.listAt(spec, "Networks").isEmpty()
+        && Json.listAt(spec, "TaskTemplate", "Networks").isEmpty()) {
+      traits.add(Trait.OLD_NETWORKS_FIELD);
+    }
     if (IdleConnectionReader.isDatabase(container)) {
       traits.add(Trait.DATABASE);
     }

@@ -145,6 +145,8 @@ public final class DoctorCommand implements Callable<Integer> {
             + StatusNotes.fallbackGroups(status)
             + StatusNotes.busyNodes(status)
             + StatusNotes.missingReserves(status)
+            + StatusNotes.unreachableRoutes(status)
+            + StatusNotes.ambiguousNames(status)
             + StatusNotes.failingRequests(status)
             + StatusNotes.requestedNodes(status)
             + StatusNotes.ignoredAlertLabels(status)

@@ -110,12 +110,28 @@ final class StatusNotes {
         "To keep them, add sysctls: {net.ipv4.tcp_keepalive_time: 600} to the service. See docs/production.md#idle-connections");
   }
 
-  /** Names the routed services whose {@code tasks.NAME} could be a public domain. */
+  /** Names the routed services outside the router's networks. Another proxy may serve them. */
+  static String unreachableRoutes(Map<String, @Nullable Object> status) {
+    return note(
+        "the router answers 503, because it shares no network with ",
+        Json.textsAt(status, "unreachableRoutes"),
+        "Add the network proxy in the stack file, or run: docker service update --network-add proxy NAME");
+  }
+
+  /** Names the services that share their name in DNS with a service of a stack. */
+  static String ambiguousNames(Map<String, @Nullable Object> status) {
+    return note(
+        "a stack's service of the same name also gets the requests for ",
+        Json.textsAt(status, "ambiguousNames"),
+        "Docker's DNS knows STACK_NAME as NAME too. Rename one of the two, or deploy both in stacks");
+  }
+
+  /** Names the services whose {@code tasks.NAME} could be a public domain. */
   static String publicNames(Map<String, @Nullable Object> status) {
     return note(
         "a stranger could get the requests for ",
         Json.textsAt(status, "publicNames"),
-        "While a service has no task, the router finds tasks.NAME in public DNS, if that domain exists. To prevent that, add the service to the network proxy");
+        "While a service has no task, the router or Prometheus finds tasks.NAME in public DNS, if that domain exists. To prevent that, add the service to the network proxy for its route, or monitoring for its metrics. That restarts its tasks");
   }
 
   /**

@@ -42,6 +42,8 @@ public final class StatusText {
     List<@Nullable Object> journal = Json.listAt(reports, "decisions", "decisions");
     return summary(status)
         + StatusNotes.busyNodes(status)
+        + StatusNotes.unreachableRoutes(status)
+        + StatusNotes.ambiguousNames(status)
         + StatusNotes.failingRequests(status)
         + StatusNotes.requestedNodes(status)
         + unreserved(reports)

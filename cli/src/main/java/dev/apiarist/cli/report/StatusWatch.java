@@ -76,6 +76,8 @@ public final class StatusWatch {
             .orElse(Stream.of(cluster.reports.failure));
     return StatusText.summary(status)
         + StatusNotes.busyNodes(status)
+        + StatusNotes.unreachableRoutes(status)
+        + StatusNotes.ambiguousNames(status)
         + StatusNotes.failingRequests(status)
         + StatusNotes.requestedNodes(status)
         + StatusText.unreserved(reports)

@@ -107,17 +107,32 @@ class ForeignSwarmTest {
   }
 
   @Test
+  void notesARoutedServiceOutsideTheRoutersNetworks() throws IOException {
+    routePortal();
+    assertThat(status()).doesNotContain("shares no network");
+
+    addRouter();
+    join("logs");
+    assertThat(status()).contains("shares no network with portal.", "--network-add proxy");
+
+    join("portal");
+    assertThat(status()).doesNotContain("shares no network");
+  }
+
+  @Test
+  void notesARoutedServiceWhoseNameIsAnAlias() {
+    assertThat(StatusNotes.ambiguousNames(Json.object("ambiguousNames", List.of("web"))))
+        .contains("also gets the requests for web.", "Rename");
+  }
+
+  @Test
   void notesARoutedServiceThatPublicDnsCouldKnow() throws IOException {
-    edit("logs", "\"Name\":\"logs\"", "\"Name\":\"ingress_router\"");
-    edit(
-        "portal",
-        "\"Labels\":{",
-        "\"Labels\":{\"apiarist.port\":\"80\",\"apiarist.servicePath\":\"/\"");
+    addRouter();
+    routePortal();
     assertThat(StatusNotes.publicNames(Json.objectAt(reports(), "status"))).isEmpty();
 
-    for (String service : List.of("logs", "portal")) {
-      edit(service, "\"ForceUpdate\"", "\"Networks\":[{\"Target\":\"n1\"}],\"ForceUpdate\"");
-    }
+    join("logs");
+    join("portal");
     edit(
         "t005",
         "\"Slot\"",
@@ -341,6 +356,21 @@ class ForeignSwarmTest {
         swarm.replace(
             image,
             image + ",\"Mounts\":[{\"Type\":\"volume\",\"Source\":\"db\",\"Target\":\"/db\"}]");
+  }
+
+  private void addRouter() {
+    edit("logs", "\"Name\":\"logs\"", "\"Name\":\"ingress_router\"");
+  }
+
+  private void routePortal() {
+    edit(
+        "portal",
+        "\"Labels\":{",
+        "\"Labels\":{\"apiarist.port\":\"80\",\"apiarist.servicePath\":\"/\"");
+  }
+
+  private void join(String service) {
+    edit(service, "\"ForceUpdate\"", "\"Networks\":[{\"Target\":\"n1\"}],\"ForceUpdate\"");
   }
 
   private void edit(String id, String old, String replacement) {

@@ -47,25 +47,28 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
   /** A new or restarted router needs some time for its first report. */
   private static final Duration TIME_TO_REPORT = Duration.ofMinutes(2);
 
-  private static final String NO_ROUTER = "not every router can wake it";
+  private record Obstacle(String cause, String remedy) {}
+
+  private static final Obstacle NO_ROUTER =
+      new Obstacle(
+          "not every router can wake it", "deploy or update HAProxy with ./apiarist router");
 
   /** Says why the routers keep a service awake, and what to do. */
   public static Optional<String> problem(Service service, ClusterState state) {
     return RouterConfiguration.sleepAfter(service)
         .flatMap(_ -> routerObstacle(service, state))
-        .map("it stays awake, because "::concat);
+        .map(it -> "it stays awake, because " + it.cause() + ": " + it.remedy());
   }
 
-  private static Optional<String> routerObstacle(Service service, ClusterState state) {
+  private static Optional<Obstacle> routerObstacle(Service service, ClusterState state) {
     TasksDomains domains = ServiceRoutes.domains(state.swarmState());
     if (domains.couldBePublic(service)) {
       return Optional.of(
-          "the router would ask public DNS for %s: add it to the network %s"
-              .formatted(domains.of(service), ServiceRoutes.NETWORK));
+          new Obstacle(
+              "the router would ask public DNS for " + domains.of(service),
+              "add it to the network " + ServiceRoutes.NETWORK));
     }
-    return lacksRouters(service, state.memory())
-        ? Optional.of(NO_ROUTER + ": deploy or update HAProxy with ./apiarist router")
-        : Optional.empty();
+    return lacksRouters(service, state.memory()) ? Optional.of(NO_ROUTER) : Optional.empty();
   }
 
   private static boolean lacksRouters(Service service, ControllerMemory memory) {
@@ -167,23 +170,28 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     } else {
       state.memory().since(NO_WAKE, service.id().value(), clients.now());
     }
-    if (Sleep.of(service).isEmpty()) {
+    Optional<Obstacle> obstacle = routerObstacle(service, state);
+    if (Sleep.of(service).isPresent()) {
+      obstacle
+          .map(Obstacle::cause)
+          .or(() -> whyNeeded(state, service))
+          .ifPresent(cause -> wake(state, service, cause));
+    } else if (obstacle.isEmpty()) {
       sleepIfIdle(state, service, activity);
-    } else if (routerObstacle(service, state).isPresent()) {
-      wake(state, service, NO_ROUTER);
-    } else {
-      work(state, service).stream()
-          .filter(it -> it.tasks() > 0)
-          .findFirst()
-          .ifPresent(it -> wake(state, service, it.reason()));
     }
+  }
+
+  private Optional<String> whyNeeded(ClusterState state, Service service) {
+    return work(state, service).stream()
+        .filter(it -> it.tasks() > 0)
+        .findFirst()
+        .map(ReplicaDemand::reason);
   }
 
   private void sleepIfIdle(ClusterState state, Service service, SwarmActivity activity) {
     Duration sleepAfter = RouterConfiguration.sleepAfter(service).orElseThrow();
     boolean sleeps =
         activity.isIdleFor(sleepAfter, service)
-            && routerObstacle(service, state).isEmpty()
             && !hadGapWithin(sleepAfter, state.memory())
             && hasRunFor(sleepAfter, service, state.tasksOf(service))
             && state.gate().whyWait(pools(state, service), Duration.ZERO).isEmpty()

@@ -2,9 +2,12 @@ package dev.apiarist.cluster.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.fake.TestWebhook;
+import dev.apiarist.json.Json;
+import dev.apiarist.snapshot.SwarmReader;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -66,6 +69,23 @@ class TasksDomainsTest {
   void expectsAClientOfAnotherNameInAnyNetwork() {
     assertThat(domain(run("app", other))).isEqualTo("tasks.app");
     assertThat(domain(run("dev", proxy, other))).isEqualTo("tasks.dev.proxy");
+  }
+
+  @Test
+  void expectsAServiceWithTheDeprecatedFieldInAnyNetworkOfTheClient() {
+    Service app =
+        SwarmReader.readService(
+            Json.parse(
+                """
+                {"ID": "app", "Spec": {"Name": "app", "Mode": {"Replicated": {}}, "Networks": [{"Target": "any"}]}}
+                """));
+    ServiceId router = run("router", proxy);
+    assertThat(domains().of(app)).isEqualTo("tasks.app.proxy");
+    assertThat(domains().isOutOfReach(app)).isFalse();
+
+    swarm.change(router, it -> it.networks(proxy, other).newRevision());
+    swarm.settle();
+    assertThat(domains().of(app)).isEqualTo("tasks.app");
   }
 
   private ServiceId run(String name, String... networks) {

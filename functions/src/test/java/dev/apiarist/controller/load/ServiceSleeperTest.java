@@ -422,6 +422,9 @@ class ServiceSleeperTest {
       joinOtherNetwork();
 
       assertThat(minutes(1)).isEqualTo(3);
+      assertThat(bench.journal.recent(100, Instant.EPOCH, Instant.MAX))
+          .anyMatch(
+              it -> it.reason().equals("it wakes: the router would ask public DNS for tasks.wiki"));
     }
 
     private void joinOtherNetwork() {

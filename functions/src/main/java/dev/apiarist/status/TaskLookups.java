@@ -1,0 +1,55 @@
+package dev.apiarist.status;
+
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.dns.TasksDomains;
+import dev.apiarist.monitoring.PrometheusFiles;
+import dev.apiarist.routing.ServiceRoutes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the services for which DNS can give the router or Prometheus no tasks, or wrong ones. */
+final class TaskLookups {
+  private final List<Service> services;
+  private final Client router;
+  private final Client prometheus;
+
+  private record Client(TasksDomains domains, Predicate<Service> calls) {
+    /** Without the bundled client, a service's labels may be meant for another program. */
+    boolean has(BiPredicate<TasksDomains, Service> fault, Service service) {
+      return domains.hasClient() && fault.test(domains, service) && calls.test(service);
+    }
+  }
+
+  private TaskLookups(SwarmState swarm) {
+    this.services = swarm.services();
+    this.router = new Client(ServiceRoutes.domains(swarm), ServiceRoutes::exist);
+    this.prometheus = new Client(PrometheusFiles.domains(swarm), PrometheusFiles::scrapes);
+  }
+
+  /** Returns their names under the keys of the status. A key without names is left out. */
+  static Map<String, List<String>> find(SwarmState swarm) {
+    return new TaskLookups(swarm).byKey();
+  }
+
+  private Map<String, List<String>> byKey() {
+    Map<String, List<String>> found = new LinkedHashMap<>();
+    found.put("unreachableRoutes", names(TasksDomains::isOutOfReach, router));
+    found.put("publicNames", names(TasksDomains::couldBePublic, router, prometheus));
+    found.put("ambiguousNames", names(TasksDomains::isAmbiguous, router, prometheus));
+    found.values().removeIf(List::isEmpty);
+    return found;
+  }
+
+  private List<String> names(BiPredicate<TasksDomains, Service> fault, Client... clients) {
+    return services.stream()
+        .filter(service -> Stream.of(clients).anyMatch(it -> it.has(fault, service)))
+        .map(Service::name)
+        .sorted()
+        .toList();
+  }
+}

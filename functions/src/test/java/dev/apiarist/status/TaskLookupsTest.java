@@ -1,0 +1,80 @@
+package dev.apiarist.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.fake.FakeSwarm;
+import dev.apiarist.fake.TestWebhook;
+import dev.apiarist.routing.ServiceRoutes;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class TaskLookupsTest {
+  private static final Map<String, String> ROUTE =
+      Map.of("apiarist.port", "80", "apiarist.servicePath", "/");
+
+  private final FakeSwarm swarm = TestWebhook.standard().swarm;
+  private final String proxy = swarm.createNetwork("proxy");
+  private final String other = swarm.createNetwork("other");
+
+  @Test
+  void namesTheRoutedServicesWhoseDomainCouldBePublic() {
+    run(ServiceRoutes.ROUTER, Map.of(), proxy, other);
+    run("shop", ROUTE, other);
+    run("app", ROUTE, other);
+    run("dev", ROUTE, proxy);
+    run("worker", Map.of(), other);
+
+    assertThat(TaskLookups.find(swarm.state()))
+        .isEqualTo(Map.of("publicNames", List.of("app", "shop")));
+  }
+
+  @Test
+  void namesTheScrapedServicesToo() {
+    String monitoring = swarm.createNetwork("monitoring");
+    Map<String, String> scraped = Map.of("apiarist.scrapePort", "80");
+    run("monitoring_prometheus", Map.of(), monitoring, other);
+    run("app", scraped, other);
+    run("dev", scraped, monitoring);
+    run("shop", scraped, proxy);
+
+    assertThat(TaskLookups.find(swarm.state())).isEqualTo(Map.of("publicNames", List.of("app")));
+  }
+
+  @Test
+  void namesTheRoutedServicesOutsideTheRoutersNetworks() {
+    run(ServiceRoutes.ROUTER, Map.of(), proxy);
+    run("app", ROUTE);
+    run("shop_web", ROUTE, other);
+    run("dev", ROUTE, proxy, other);
+    run("worker", Map.of());
+
+    assertThat(TaskLookups.find(swarm.state()))
+        .isEqualTo(Map.of("unreachableRoutes", List.of("app", "shop_web")));
+  }
+
+  @Test
+  void namesAServiceWhoseNameIsAnAliasInTheRoutersNetwork() {
+    Map<String, String> stack = Map.of("com.docker.stack.namespace", "shop");
+    run(ServiceRoutes.ROUTER, Map.of(), proxy);
+    List.of("web", "db", "api").forEach(name -> run(name, ROUTE, proxy));
+    run("shop_web", stack, proxy);
+    run("shop_db", stack, other);
+    run("shop_api", Map.of(), proxy);
+
+    assertThat(TaskLookups.find(swarm.state())).isEqualTo(Map.of("ambiguousNames", List.of("web")));
+  }
+
+  @Test
+  void isSilentWithoutTheRouter() {
+    run("app", ROUTE, other);
+
+    assertThat(TaskLookups.find(swarm.state())).isEmpty();
+  }
+
+  private void run(String name, Map<String, String> labels, String... networks) {
+    swarm.change(
+        swarm.createService(name, 1, labels, List.of()), it -> it.networks(networks).newRevision());
+    swarm.settle();
+  }
+}
