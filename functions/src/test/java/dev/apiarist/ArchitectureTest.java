@@ -89,7 +89,7 @@ class ArchitectureTest {
     "controller, cluster json settings monitoring routing scheduler snapshot store autoscaling pass"
         + " node replicas service request",
     "status, cluster json scheduler settings snapshot store autoscaling pass node service"
-        + " controller routing",
+        + " controller routing monitoring",
     "bootstrap, cluster json settings store pass node controller",
     "aws, cluster json store notification pass request",
     "http, cluster json routing convert store pass request controller status settings snapshot",
