@@ -6,6 +6,7 @@ import dev.apiarist.program.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -13,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A stranger owns {@code tasks.app} and {@code tasks.dev} in the DNS that the router uses. Each
- * service has its name as its host.
+ * A stranger owns {@code tasks.app}, {@code tasks.dev} and {@code tasks.shop} in the DNS that the
+ * routers use. Each service has its name as its host.
  */
 @Tag("integration")
 class PublicDnsTest {
@@ -28,6 +29,9 @@ class PublicDnsTest {
       """;
 
   private static final String UNAVAILABLE = "503";
+  private static final int BUNDLED = 80;
+  private static final int OWN = 8081;
+  private static final List<String> SERVICES = List.of("app", "dev", "shop");
 
   @TempDir private Path home;
   private SmallCloud cloud;
@@ -44,25 +48,51 @@ class PublicDnsTest {
   }
 
   @Test
-  void theRouterSendsNoRequestToAStranger() {
+  void routersFindTheTasksAndNoStranger() {
     cloud.await("all nodes", () -> cloud.cluster().swarm().nodes().size() == 2);
     front = cloud.members("front").getFirst().instance().value();
     cloud.deployRouter();
     startStranger();
 
-    deploy("app", 0, "--network proxy");
-    deploy("dev", 1, "");
-    staysUnavailable("app");
-    staysUnavailable("dev");
+    cloud.run("for name in other our_net; do docker network create --driver overlay $name; done");
+    startOwnRouter("--network other --network our_net");
 
-    cloud.run("docker service scale --detach app=1");
-    awaitAnswerOf("app");
-
-    cloud.run("docker network create --driver overlay other");
-    cloud.run("docker service update --detach --network-add other ingress_router");
+    deploy("app", 0, "--network proxy --network other");
+    deploy("dev", 0, "--network our_net");
     deploy("shop", 1, "--network other");
-    awaitAnswerOf("shop");
-    awaitAnswerOf("app");
+    staysUnavailable(BUNDLED, "app");
+    staysUnavailable(BUNDLED, "dev");
+    staysUnavailable(BUNDLED, "shop");
+    staysUnavailable(OWN, "dev");
+    assertThat(cloud.engine().exec(front, "docker logs $(docker ps -qf name=own) 2>&1"))
+        .contains("tasks.app could be a public domain");
+
+    cloud.run("docker service scale --detach app=1 dev=1");
+    awaitAnswerOf(BUNDLED, "app");
+    SERVICES.forEach(service -> awaitAnswerOf(OWN, service));
+
+    cloud.run(
+        "docker service update --detach --network-add other --network-add our_net ingress_router");
+    SERVICES.forEach(service -> awaitAnswerOf(BUNDLED, service));
+  }
+
+  /** It has the bundled router's image and script, but none of its networks. */
+  private void startOwnRouter(String networks) {
+    cloud.run(
+        """
+        docker service create --quiet --detach --name own --endpoint-mode dnsrr %s --dns %s \
+          --constraint node.labels.apiarist.group==front --publish mode=host,published=%d,target=80 \
+          --secret source=$(docker secret ls -f name=ingress --format '{{.Name}}'),target=token \
+          --config source=$(docker config ls -f name=ingress --format '{{.Name}}'),target=/run.sh \
+          --env ROUTES_TOKEN_FILE=/run/secrets/token --env WEBHOOK_URL=%s --env LEAVE_SECONDS=0 \
+          --workdir /routes --entrypoint sh %s /run.sh
+        """
+            .formatted(
+                networks,
+                cloud.address(front),
+                OWN,
+                cloud.webhookUrl(),
+                cloud.images().publishRouter()));
   }
 
   private void startStranger() {
@@ -90,26 +120,28 @@ class PublicDnsTest {
   }
 
   /** HAProxy looks names up once a second. */
-  private void staysUnavailable(String service) {
-    cloud.await("the route of " + service, () -> status(service).matches("200|503"));
-    assertThat(Polling.until(Duration.ofSeconds(5), () -> !status(service).equals(UNAVAILABLE)))
+  private void staysUnavailable(int router, String service) {
+    cloud.await("the route of " + service, () -> status(router, service).matches("200|503"));
+    assertThat(
+            Polling.until(
+                Duration.ofSeconds(5), () -> !status(router, service).equals(UNAVAILABLE)))
         .as("somebody answers for " + service)
         .isFalse();
   }
 
-  private void awaitAnswerOf(String service) {
-    cloud.await(service, () -> status(service).equals("200"));
-    assertThat(get(service, "")).doesNotContain("stranger");
+  private void awaitAnswerOf(int router, String service) {
+    cloud.await(service, () -> status(router, service).equals("200"));
+    assertThat(get(router, service, "")).doesNotContain("stranger");
   }
 
-  private String status(String service) {
-    return get(service, "--output /dev/null --write-out %{http_code}");
+  private String status(int router, String service) {
+    return get(router, service, "--output /dev/null --write-out %{http_code}");
   }
 
-  private String get(String service, String options) {
+  private String get(int router, String service, String options) {
     String curl =
-        "curl --silent --max-time 30 %s --header 'Host: %s' http://%s/"
-            .formatted(options, service, cloud.address(front));
+        "curl --silent --max-time 30 %s --header 'Host: %s' http://%s:%d/"
+            .formatted(options, service, cloud.address(front), router);
     return cloud.engine().exec(front, curl).strip();
   }
 }

@@ -460,8 +460,11 @@ final class SmallCloud implements AutoCloseable {
     copy(Path.of("../stacks", folder), "/" + folder);
     run(
         "%s WEBHOOK_URL=%s WEBHOOK_TOKEN=%s sh /%s/deploy.sh"
-            .formatted(
-                variables, cloud.outputs().get("WebhookUrl"), parameter("webhook-token"), folder));
+            .formatted(variables, webhookUrl(), parameter("webhook-token"), folder));
+  }
+
+  String webhookUrl() {
+    return cloud.outputs().get("WebhookUrl");
   }
 
   /** Waits until every manager exchanges the names of tasks with these workers. */

@@ -364,7 +364,10 @@ public record Service(
     DATABASE,
     DROPS_NET_RAW,
     HEALTH_CHECK_OFF,
-    /** Its networks are in the deprecated {@code Spec.Networks}, so its revisions lack them. */
+    /**
+     * Its networks are in {@code Spec.Networks}, so its revisions lack them. That field is
+     * deprecated (moby/moby {@code api/docs/v1.44.yaml}: {@code ServiceSpec}).
+     */
     OLD_NETWORKS_FIELD,
     PASSWORD_IN_VARIABLE,
     /** It writes to a volume of any driver that is not known to be shared. */

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.json.Json;
@@ -25,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  * its own file, so that Prometheus can refuse one and use the others.
  */
 public final class PrometheusFiles {
-  /** The service of stacks/monitoring that reads these files. */
-  public static final String PROMETHEUS = "monitoring_prometheus";
-
   private static final String USE_RULES = "scaleMax.rules";
   private static final Pattern ALERT =
       Pattern.compile("(?:apiarist|com\\.df)\\.alert(?:Name|If)((?:\\.\\d+)?)");
@@ -59,7 +57,7 @@ public final class PrometheusFiles {
 
   /** Returns the domains under which Prometheus finds the tasks. */
   public static TasksDomains domains(SwarmState swarm) {
-    return new TasksDomains(swarm, PROMETHEUS, "monitoring");
+    return new TasksDomains(swarm, BundledClient.PROMETHEUS);
   }
 
   /** Returns the file with the job for the metrics of engines, by name; empty if none has any. */
@@ -160,7 +158,7 @@ public final class PrometheusFiles {
             List.of(
                 Json.object(
                     "names",
-                    List.of(domains.of(service)),
+                    List.of(domains.of(service).name()),
                     "type",
                     "A",
                     "port",

@@ -2,9 +2,9 @@ package dev.apiarist.node;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.LastRouter;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
-import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
@@ -26,7 +26,7 @@ public record LastRouterCleanup(JournalWriter journal, InstantSource clock) {
   private boolean isOver(LastRouter last, ClusterState state) {
     Instant now = clock.instant();
     return state.services().stream()
-        .filter(it -> it.name().equals(ServiceRoutes.ROUTER))
+        .filter(it -> it.name().equals(BundledClient.ROUTER.service()))
         .noneMatch(
             it ->
                 (last.serves(state.tasksOf(it)) && last.mayPrecedeUpdate(it, now))

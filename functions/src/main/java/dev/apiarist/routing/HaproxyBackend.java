@@ -47,10 +47,9 @@ record HaproxyBackend(
   /**
    * Reads the labels of a port.
    *
-   * @param domain the name of the tasks in DNS
    * @throws IllegalArgumentException with the reason when a label is missing or not valid
    */
-  static HaproxyBackend of(RouteLabels labels, String domain) {
+  static HaproxyBackend of(RouteLabels labels, TasksLookup lookup) {
     String service = labels.service().name();
     String name = service + labels.number();
     String port = labels.value("port", Format.PORT);
@@ -70,14 +69,13 @@ record HaproxyBackend(
     lines.addAll(limits);
     replacePaths(labels, lines);
     boolean holdsRequests = SleepLabel.read(labels.service()).isPresent();
-    String address = domain + ":" + port;
     String text =
         users.map(UserList::text).orElse("")
             + section(name, lines)
-            + servers(labels, address, slots(mostTasks(labels.service())), holdsRequests);
+            + servers(labels, lookup, slots(mostTasks(labels.service())), holdsRequests);
     if (holdsRequests) {
       text +=
-          WaitingBackend.text(name, lines, servers(labels, address, WaitingBackend.SERVERS, true));
+          WaitingBackend.text(name, lines, servers(labels, lookup, WaitingBackend.SERVERS, true));
     }
     // The request of a two-way stream never ends.
     Optional<String> clientTimeout =
@@ -103,14 +101,10 @@ record HaproxyBackend(
    * block on that name while it starts. After a wake, DNS has its tasks before they may listen.
    */
   private static String servers(
-      RouteLabels labels, String address, long slots, boolean holdsRequests) {
-    if (holdsRequests) {
-      return DOWN_UNTIL_CHECKED
-          + "  "
-          + serverTemplate(labels, address, slots, "sleepers init-addr none")
-          + "\n";
-    }
-    return "  " + serverTemplate(labels, address, slots, "docker init-addr libc,none") + "\n";
+      RouteLabels labels, TasksLookup lookup, long slots, boolean holdsRequests) {
+    String resolvers = holdsRequests ? "sleepers init-addr none" : "docker init-addr libc,none";
+    return (holdsRequests ? DOWN_UNTIL_CHECKED : "")
+        + lookup.lines(domain -> serverTemplate(labels, domain, slots, resolvers));
   }
 
   private static List<String> options(RouteLabels labels, String name) {
@@ -160,10 +154,10 @@ record HaproxyBackend(
 
   /** {@code resolvers} says how HAProxy finds the tasks, also while it starts. */
   private static String serverTemplate(
-      RouteLabels labels, String address, long servers, String resolvers) {
+      RouteLabels labels, String domain, long servers, String resolvers) {
     String line =
-        "server-template t %d %s resolvers %s check inter 1s fall 1 rise 1"
-                .formatted(servers, address, resolvers)
+        "server-template t %d %s:%s resolvers %s check inter 1s fall 1 rise 1"
+                .formatted(servers, domain, labels.value("port", Format.PORT), resolvers)
             + labels
                 .option("maxConnections", Format.CONNECTIONS)
                 .map(" maxconn "::concat)

@@ -91,7 +91,8 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
     labels.value("reqMode", Format.REQUEST_MODE);
     String port = labels.value("srcPort", Format.SOURCE_PORT);
     boolean matchesSegments = labels.value("pathType", Format.PATH_TYPE).isEmpty();
-    HaproxyBackend backend = HaproxyBackend.of(labels, tasksDomains.of(labels.service()));
+    HaproxyBackend backend =
+        HaproxyBackend.of(labels, TasksLookup.of(labels.service(), tasksDomains));
     List<HttpRoute> routes = new ArrayList<>();
     for (String domain : domains) {
       String host = domain.replaceFirst("\\.$", "").toLowerCase(Locale.ROOT);

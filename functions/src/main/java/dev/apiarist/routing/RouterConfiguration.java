@@ -35,7 +35,7 @@ public final class RouterConfiguration {
     return haproxy.text();
   }
 
-  /** Returns that file for a router that has only its usual network. */
+  /** Returns that file for services without networks, as in tests and benchmarks. */
   public static String haproxy(List<Service> services, BiConsumer<String, String> refused) {
     return haproxy(services, ServiceRoutes.USUAL_DOMAINS, refused);
   }

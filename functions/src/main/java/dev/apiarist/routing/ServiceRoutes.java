@@ -2,6 +2,7 @@ package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomains;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,10 +14,7 @@ import java.util.Optional;
 /** Answers questions about the routes that HAProxy would have for a service. */
 public final class ServiceRoutes {
   /** The service that serves these routes. */
-  public static final String ROUTER = "ingress_router";
-
-  /** The router's network. stacks/ingress/ingress.yml has its name too. */
-  public static final String NETWORK = "proxy";
+  public static final String ROUTER = BundledClient.ROUTER.service();
 
   /** A request with this header, of any value, gets {@link #BACKEND_HEADER} in its response. */
   public static final String CHECK_HEADER = "Apiarist-Check";
@@ -24,7 +22,7 @@ public final class ServiceRoutes {
   /** Names the backend that has answered a check: see {@link #serviceOfBackend}. */
   public static final String BACKEND_HEADER = "Apiarist-Backend";
 
-  /** The domains for a router that has no other network than {@link #NETWORK}. */
+  /** For answers that do not depend on the networks. */
   static final TasksDomains USUAL_DOMAINS = domains(SwarmState.EMPTY);
 
   /**
@@ -41,7 +39,7 @@ public final class ServiceRoutes {
 
   /** Returns the domains under which the router finds the tasks. */
   public static TasksDomains domains(SwarmState swarm) {
-    return new TasksDomains(swarm, ROUTER, NETWORK);
+    return new TasksDomains(swarm, BundledClient.ROUTER);
   }
 
   /** Returns an endpoint for each route; none if the router refuses the service's labels. */

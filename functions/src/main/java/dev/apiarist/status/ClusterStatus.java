@@ -72,6 +72,7 @@ import java.util.stream.Collectors;
  * @param volumePercents how full the mounted ones are
  * @param spotOnly the names of the services that only Spot instances can run
  * @param fallbackGroups the pools with work that one of a higher priority could run
+ * @param lookups the services with a fault in DNS: see {@link TaskLookups}
  * @param scaling why services that scale by their labels have their replicas
  * @param jobs the last runs of scheduled jobs
  * @param operations the progress of an {@code upgrade} and a {@code takeover} that are running
@@ -93,6 +94,7 @@ public record ClusterStatus(
     List<Problem> problems,
     List<String> spotOnly,
     List<String> fallbackGroups,
+    Map<String, List<String>> lookups,
     AlarmNotes alarmNotes,
     Map<ServiceId, String> scaling,
     Map<ServiceId, JobRecord> jobs,
@@ -290,6 +292,7 @@ public record ClusterStatus(
         problems,
         spotOnly,
         fallbackGroups,
+        TaskLookups.find(state, memory),
         alarmNotes,
         scaling,
         jobs,
@@ -371,6 +374,7 @@ public record ClusterStatus(
         problems,
         List.of(),
         List.of(),
+        TaskLookups.find(snapshot.swarm(), Optional.empty()),
         AlarmNotes.NONE,
         Map.of(),
         Map.of(),

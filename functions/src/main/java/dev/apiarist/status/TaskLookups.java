@@ -3,11 +3,14 @@ package dev.apiarist.status;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.dns.TasksDomains;
+import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.monitoring.PrometheusFiles;
 import dev.apiarist.routing.ServiceRoutes;
+import dev.apiarist.store.ControllerMemory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -18,28 +21,43 @@ final class TaskLookups {
   private final Client router;
   private final Client prometheus;
 
-  private record Client(TasksDomains domains, Predicate<Service> calls) {
-    /** Without the bundled client, a service's labels may be meant for another program. */
+  /**
+   * A router or Prometheus. Without one, a service's labels may be meant for another program.
+   *
+   * @param isServed whether its configuration is published, perhaps for a user's own
+   */
+  private record Client(TasksDomains domains, boolean isServed, Predicate<Service> calls) {
     boolean has(BiPredicate<TasksDomains, Service> fault, Service service) {
-      return domains.hasClient() && fault.test(domains, service) && calls.test(service);
+      return (domains.hasClient() || isServed)
+          && fault.test(domains, service)
+          && calls.test(service);
     }
   }
 
-  private TaskLookups(SwarmState swarm) {
+  private TaskLookups(SwarmState swarm, Optional<ControllerMemory> memory) {
     this.services = swarm.services();
-    this.router = new Client(ServiceRoutes.domains(swarm), ServiceRoutes::exist);
-    this.prometheus = new Client(PrometheusFiles.domains(swarm), PrometheusFiles::scrapes);
+    this.router =
+        new Client(
+            ServiceRoutes.domains(swarm),
+            memory.filter(ConfigurationPublisher::publishesRoutes).isPresent(),
+            ServiceRoutes::exist);
+    this.prometheus =
+        new Client(
+            PrometheusFiles.domains(swarm),
+            memory.filter(ConfigurationPublisher::publishesRules).isPresent(),
+            PrometheusFiles::scrapes);
   }
 
   /** Returns their names under the keys of the status. A key without names is left out. */
-  static Map<String, List<String>> find(SwarmState swarm) {
-    return new TaskLookups(swarm).byKey();
+  static Map<String, List<String>> find(SwarmState swarm, Optional<ControllerMemory> memory) {
+    return new TaskLookups(swarm, memory).byKey();
   }
 
   private Map<String, List<String>> byKey() {
     Map<String, List<String>> found = new LinkedHashMap<>();
     found.put("unreachableRoutes", names(TasksDomains::isOutOfReach, router));
-    found.put("publicNames", names(TasksDomains::couldBePublic, router, prometheus));
+    found.put(
+        "publicNames", names((domains, it) -> domains.of(it).couldBePublic(), router, prometheus));
     found.put("ambiguousNames", names(TasksDomains::isAmbiguous, router, prometheus));
     found.values().removeIf(List::isEmpty);
     return found;

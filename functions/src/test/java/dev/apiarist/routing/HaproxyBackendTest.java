@@ -26,7 +26,8 @@ class HaproxyBackendTest {
     Map<String, String> all = new HashMap<>(labels);
     all.put("port", "80");
     var service = new ServiceDraft(new ServiceId("id"), "web").service();
-    return HaproxyBackend.of(new RouteLabels(service, all, "", ignored), "tasks.web")
+    var lookup = TasksLookup.of(service, ServiceRoutes.USUAL_DOMAINS);
+    return HaproxyBackend.of(new RouteLabels(service, all, "", ignored), lookup)
         .text()
         .lines()
         .map(String::strip)

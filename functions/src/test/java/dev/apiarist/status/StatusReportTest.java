@@ -98,6 +98,7 @@ class StatusReportTest {
             List.of(problems),
             List.of(),
             List.of(),
+            Map.of(),
             AlarmNotes.NONE,
             Map.of(),
             Map.of(),

@@ -2,18 +2,21 @@ package dev.apiarist.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.routing.ServiceRoutes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TaskLookupsTest {
   private static final Map<String, String> ROUTE =
       Map.of("apiarist.port", "80", "apiarist.servicePath", "/");
 
-  private final FakeSwarm swarm = TestWebhook.standard().swarm;
+  private final TestWebhook bench = TestWebhook.standard();
+  private final FakeSwarm swarm = bench.swarm;
   private final String proxy = swarm.createNetwork("proxy");
   private final String other = swarm.createNetwork("other");
 
@@ -25,8 +28,7 @@ class TaskLookupsTest {
     run("dev", ROUTE, proxy);
     run("worker", Map.of(), other);
 
-    assertThat(TaskLookups.find(swarm.state()))
-        .isEqualTo(Map.of("publicNames", List.of("app", "shop")));
+    assertThat(find()).isEqualTo(Map.of("publicNames", List.of("app", "shop")));
   }
 
   @Test
@@ -38,7 +40,7 @@ class TaskLookupsTest {
     run("dev", scraped, monitoring);
     run("shop", scraped, proxy);
 
-    assertThat(TaskLookups.find(swarm.state())).isEqualTo(Map.of("publicNames", List.of("app")));
+    assertThat(find()).isEqualTo(Map.of("publicNames", List.of("app")));
   }
 
   @Test
@@ -49,8 +51,7 @@ class TaskLookupsTest {
     run("dev", ROUTE, proxy, other);
     run("worker", Map.of());
 
-    assertThat(TaskLookups.find(swarm.state()))
-        .isEqualTo(Map.of("unreachableRoutes", List.of("app", "shop_web")));
+    assertThat(find()).isEqualTo(Map.of("unreachableRoutes", List.of("app", "shop_web")));
   }
 
   @Test
@@ -62,14 +63,31 @@ class TaskLookupsTest {
     run("shop_db", stack, other);
     run("shop_api", Map.of(), proxy);
 
-    assertThat(TaskLookups.find(swarm.state())).isEqualTo(Map.of("ambiguousNames", List.of("web")));
+    assertThat(find()).isEqualTo(Map.of("ambiguousNames", List.of("web")));
   }
 
   @Test
   void isSilentWithoutTheRouter() {
     run("app", ROUTE, other);
 
-    assertThat(TaskLookups.find(swarm.state())).isEmpty();
+    assertThat(find()).isEmpty();
+  }
+
+  @Test
+  void warnsOfPublicDomainsForAUsersOwnRouterAndPrometheus() {
+    run("app", ROUTE, proxy, other);
+    run("dev", ROUTE, proxy);
+    run("shop", Map.of("apiarist.scrapePort", "80"), other);
+
+    ConfigurationPublisher.startRoutes(bench.clients.memory());
+    assertThat(find()).isEqualTo(Map.of("publicNames", List.of("app")));
+
+    assertThat(ConfigurationPublisher.rules(bench.clients.memory())).isEmpty();
+    assertThat(find()).isEqualTo(Map.of("publicNames", List.of("app", "shop")));
+  }
+
+  private Map<String, List<String>> find() {
+    return TaskLookups.find(swarm.state(), Optional.of(bench.clients.memory()));
   }
 
   private void run(String name, Map<String, String> labels, String... networks) {

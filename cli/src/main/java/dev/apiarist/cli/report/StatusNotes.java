@@ -17,8 +17,17 @@ final class StatusNotes {
 
   private StatusNotes() {}
 
+  /** Returns the notes that {@code status} shows too. The others are only for {@code doctor}. */
+  static String urgent(Map<String, @Nullable Object> status) {
+    return busyNodes(status)
+        + unreachableRoutes(status)
+        + ambiguousNames(status)
+        + failingRequests(status)
+        + requestedNodes(status);
+  }
+
   /** Names the nodes that use too much now, unless a problem does. */
-  static String busyNodes(Map<String, @Nullable Object> status) {
+  private static String busyNodes(Map<String, @Nullable Object> status) {
     NodeNames names = NodeNames.read(status, List.of());
     List<String> busy = new ArrayList<>();
     for (Object node : Json.listAt(status, "nodes")) {
@@ -111,9 +120,9 @@ final class StatusNotes {
   }
 
   /** Names the routed services outside the router's networks. Another proxy may serve them. */
-  static String unreachableRoutes(Map<String, @Nullable Object> status) {
+  private static String unreachableRoutes(Map<String, @Nullable Object> status) {
     return note(
-        "the router answers 503, because it shares no network with ",
+        "the router cannot serve the routes, because it shares no network with ",
         Json.textsAt(status, "unreachableRoutes"),
         "Add the network proxy in the stack file, or run: docker service update --network-add proxy NAME");
   }
@@ -131,13 +140,13 @@ final class StatusNotes {
     return note(
         "a stranger could get the requests for ",
         Json.textsAt(status, "publicNames"),
-        "While a service has no task, the router or Prometheus finds tasks.NAME in public DNS, if that domain exists. To prevent that, add the service to the network proxy for its route, or monitoring for its metrics. That restarts its tasks");
+        "While a service has no task, the router or Prometheus finds tasks.NAME in public DNS, if that domain exists. To prevent that, deploy the service in a stack, or put a hyphen in its name. For the bundled router, it is enough to add it to the network proxy, and for the bundled Prometheus, to monitoring");
   }
 
   /**
    * Names the services whose requests keep failing. Visitors can cause that, so it is no problem.
    */
-  static String failingRequests(Map<String, @Nullable Object> status) {
+  private static String failingRequests(Map<String, @Nullable Object> status) {
     return note(
         "for several minutes, at least 5% of the requests have got a status 5xx from ",
         Json.textsAt(status, "failingRequests"),

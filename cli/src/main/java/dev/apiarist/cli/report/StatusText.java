@@ -41,11 +41,7 @@ public final class StatusText {
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
     List<@Nullable Object> journal = Json.listAt(reports, "decisions", "decisions");
     return summary(status)
-        + StatusNotes.busyNodes(status)
-        + StatusNotes.unreachableRoutes(status)
-        + StatusNotes.ambiguousNames(status)
-        + StatusNotes.failingRequests(status)
-        + StatusNotes.requestedNodes(status)
+        + StatusNotes.urgent(status)
         + unreserved(reports)
         + problems(status)
         + changes(reports)

@@ -75,11 +75,7 @@ public final class StatusWatch {
             .map(it -> Stream.concat(it.header().stream(), it.groups().stream()))
             .orElse(Stream.of(cluster.reports.failure));
     return StatusText.summary(status)
-        + StatusNotes.busyNodes(status)
-        + StatusNotes.unreachableRoutes(status)
-        + StatusNotes.ambiguousNames(status)
-        + StatusNotes.failingRequests(status)
-        + StatusNotes.requestedNodes(status)
+        + StatusNotes.urgent(status)
         + StatusText.unreserved(reports)
         + StatusText.problems(status)
         + DetailsText.overview(cluster)

@@ -5,7 +5,7 @@ import sys
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-OWNED = (b"\x03app\x00", b"\x03dev\x00")
+OWNED = (b"\x03app\x00", b"\x03dev\x00", b"\x04shop\x00")
 TYPE_A = b"\x00\x01"
 
 

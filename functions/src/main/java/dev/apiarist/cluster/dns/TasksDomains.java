@@ -1,5 +1,7 @@
 package dev.apiarist.cluster.dns;
 
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import dev.apiarist.cluster.OverlayNetwork;
@@ -7,124 +9,144 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
-import java.util.Collections;
+import dev.apiarist.cluster.TaskSpecRevision;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The domains under which a client, such as the router, finds the tasks of services.
- *
- * <p>Docker's DNS server knows {@code tasks.SERVICE} only while the service has a task in one of
- * the client's networks. Otherwise it asks public DNS (moby/moby {@code
- * daemon/libnetwork/resolver.go}: {@code serveDNS}), where a stranger can own {@code tasks.app}. So
- * such a domain gets the client's network at its end, as in {@code tasks.app.proxy}. Docker then
- * looks only in that network ({@code daemon/libnetwork/sandbox.go}: {@code ResolveName}).
+ * Chooses the {@link TasksDomain} of each service for a client. A domain that could be public gets
+ * a network at its end, but only one through which the client still finds every task.
  */
 public final class TasksDomains {
-  private static final Pattern LIKE_TOP_LEVEL_DOMAIN = Pattern.compile("(?i)[a-z]+|xn--.*");
-
   private final SwarmState swarm;
-  private final String network;
-  private final Optional<Service> client;
-  private final Set<String> ownNetwork;
-  private final Set<String> otherNetworks;
-  private final Set<String> aliases;
+  private final BundledClient client;
+  private final Optional<Service> deployed;
 
-  /**
-   * Reads which networks the client has.
-   *
-   * @param clientName the name of its service. Without such a service, users may run their own
-   *     client in any network
-   * @param network the name of its usual network, which must not be a top-level domain
-   */
-  public TasksDomains(SwarmState swarm, String clientName, String network) {
+  /** By ID. The name of a network is known only while it has tasks. */
+  private final Map<String, String> networkNames;
+
+  /** The IDs of the networks in which a stack's service has an alias, by that alias. */
+  private final Map<String, Set<String>> aliases = new HashMap<>();
+
+  /** The IDs of the networks that a task shares with a task of the client. It is not empty. */
+  private record Way(Set<String> networks) {}
+
+  public TasksDomains(SwarmState swarm, BundledClient client) {
     this.swarm = swarm;
-    this.network = network;
-    this.client = swarm.services().stream().filter(it -> it.name().equals(clientName)).findFirst();
-    List<OverlayNetwork> all =
-        swarm.networks().stream().filter(it -> mayHaveClient(it.id())).toList();
-    this.ownNetwork = ids(all.stream().filter(it -> it.name().equals(network)));
-    this.otherNetworks = ids(all.stream().filter(it -> !it.name().equals(network)));
-    this.aliases =
-        swarm.services().stream()
-            .filter(this::sharesNetwork)
-            .flatMap(TasksDomains::aliasOf)
-            .collect(toSet());
+    this.client = client;
+    this.deployed =
+        swarm.services().stream().filter(it -> it.name().equals(client.service())).findFirst();
+    this.networkNames =
+        swarm.networks().stream().collect(toMap(OverlayNetwork::id, OverlayNetwork::name));
+    swarm.services().forEach(this::addAlias);
   }
 
-  private boolean mayHaveClient(String networkId) {
-    return client.map(it -> it.currentRevision().networks().contains(networkId)).orElse(true);
+  /** A stack's {@code shop_web} is {@code web} too: https://github.com/moby/moby/issues/41532. */
+  private void addAlias(Service service) {
+    String stack = service.labels().get(StackDeployment.NAMESPACE);
+    if (stack != null && service.name().startsWith(stack + "_")) {
+      aliases
+          .computeIfAbsent(
+              lowerCase(service.name().substring(stack.length() + 1)), _ -> new HashSet<>())
+          .addAll(service.currentRevision().networks());
+    }
   }
 
-  private static Set<String> ids(Stream<OverlayNetwork> networks) {
-    return networks.map(OverlayNetwork::id).collect(toSet());
-  }
-
+  /** Returns whether the bundled client is deployed. */
   public boolean hasClient() {
-    return client.isPresent();
+    return deployed.isPresent();
   }
 
-  /** Returns the name that the client looks up. */
-  public String of(Service service) {
-    String domain = "tasks." + service.name();
-    return isLikeTopLevelDomain(service) && !needsOtherNetwork(service)
-        ? domain + "." + network
-        : domain;
+  /** Returns the domain for a client whose networks are unknown, such as a user's own router. */
+  public TasksDomain forAnyClient(Service service) {
+    TasksDomain plain = TasksDomain.inAnyNetwork(service.name());
+    if (!plain.couldBePublic() || hasUnknownNetworks(service)) {
+      return plain;
+    }
+    return domain(service, throughEachNetworkOf(service));
   }
 
-  /** Returns whether a stranger could own its domain, which then lacks the network's name. */
-  public boolean couldBePublic(Service service) {
-    return isLikeTopLevelDomain(service) && needsOtherNetwork(service);
+  /** Returns the domain for the bundled client, or for any client if that is not deployed. */
+  public TasksDomain of(Service service) {
+    TasksDomain forAny = forAnyClient(service);
+    return forAny.couldBePublic()
+        ? deployed.map(it -> domain(service, ways(service, it))).orElse(forAny)
+        : forAny;
   }
 
-  /** Returns whether the client is known to share no network with the service. */
+  /** Returns whether the bundled client is deployed, and shares no network with the service. */
   public boolean isOutOfReach(Service service) {
-    return hasClient() && !hasUnknownNetworks(service) && !sharesNetwork(service);
+    return deployed.filter(it -> ways(service, it).isEmpty()).isPresent();
   }
 
-  /**
-   * Returns whether its domain also has the tasks of another service. A stack's {@code shop_web}
-   * has the alias {@code web} in all its networks (https://github.com/moby/moby/issues/41532).
-   */
+  /** Returns whether its domain also has the tasks of another service. */
   public boolean isAmbiguous(Service service) {
-    return aliases.contains(service.name().toLowerCase(Locale.ROOT));
+    return aliases.getOrDefault(lowerCase(service.name()), Set.of()).stream()
+        .anyMatch(network -> mayHaveClient(network) && isSearched(network, of(service)));
   }
 
-  private static Stream<String> aliasOf(Service service) {
-    return Stream.ofNullable(service.labels().get(StackDeployment.NAMESPACE))
-        .filter(stack -> service.name().startsWith(stack + "_"))
-        .map(stack -> service.name().substring(stack.length() + 1).toLowerCase(Locale.ROOT));
+  private boolean mayHaveClient(String network) {
+    return deployed.map(it -> it.currentRevision().networks().contains(network)).orElse(true);
   }
 
-  private boolean sharesNetwork(Service service) {
-    return service.currentRevision().networks().stream().anyMatch(this::mayHaveClient);
+  private boolean isSearched(String network, TasksDomain domain) {
+    return domain.network().map(it -> it.equals(networkNames.get(network))).orElse(true);
   }
 
-  private static boolean isLikeTopLevelDomain(Service service) {
-    return LIKE_TOP_LEVEL_DOMAIN.matcher(service.name()).matches();
+  /** Names a network that all ways have. Without a way, any name that is not public will do. */
+  private TasksDomain domain(Service service, List<Way> ways) {
+    if (ways.isEmpty()) {
+      return TasksDomain.in(client.network(), service.name());
+    }
+    return ways.getFirst().networks().stream()
+        .filter(network -> ways.stream().allMatch(it -> it.networks().contains(network)))
+        .flatMap(network -> Stream.ofNullable(networkNames.get(network)))
+        .filter(TasksDomain::canEndWith)
+        .min(comparing((String it) -> !it.equals(client.network())).thenComparing(it -> it))
+        .map(network -> TasksDomain.in(network, service.name()))
+        .orElse(TasksDomain.inAnyNetwork(service.name()));
+  }
+
+  private List<Way> ways(Service service, Service caller) {
+    if (hasUnknownNetworks(service)) {
+      return throughEachNetworkOf(caller);
+    }
+    return networkSets(service)
+        .flatMap(own -> networkSets(caller).map(other -> shared(own, other)))
+        .filter(it -> !it.isEmpty())
+        .map(Way::new)
+        .toList();
+  }
+
+  /** The other side is unknown, so it may have only one of these networks. */
+  private List<Way> throughEachNetworkOf(Service service) {
+    return networkSets(service).flatMap(Set::stream).map(it -> new Way(Set.of(it))).toList();
+  }
+
+  /** Running tasks count too, so that nothing is out of reach while a service moves. */
+  private Stream<Set<String>> networkSets(Service service) {
+    Stream<TaskSpecRevision> running =
+        swarm.tasksOf(service.id()).stream().filter(Task::isRunning).map(Task::revision);
+    return Stream.concat(Stream.of(service.currentRevision()), running)
+        .map(TaskSpecRevision::networks)
+        .distinct();
+  }
+
+  private static Set<String> shared(Set<String> one, Set<String> other) {
+    return one.stream().filter(other::contains).collect(toSet());
   }
 
   private static boolean hasUnknownNetworks(Service service) {
     return service.traits().contains(Service.Trait.OLD_NETWORKS_FIELD);
   }
 
-  /**
-   * Returns whether the client may reach the service only through another network. Running tasks
-   * count too, so that they stay in reach while the service moves.
-   */
-  private boolean needsOtherNetwork(Service service) {
-    if (hasUnknownNetworks(service)) {
-      return !otherNetworks.isEmpty();
-    }
-    Stream<Task> running = swarm.tasksOf(service.id()).stream().filter(Task::isRunning);
-    return Stream.concat(Stream.of(service.currentRevision()), running.map(Task::revision))
-        .anyMatch(
-            it ->
-                Collections.disjoint(it.networks(), ownNetwork)
-                    && !Collections.disjoint(it.networks(), otherNetworks));
+  private static String lowerCase(String name) {
+    return name.toLowerCase(Locale.ROOT);
   }
 }

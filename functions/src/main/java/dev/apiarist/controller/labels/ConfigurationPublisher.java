@@ -1,6 +1,7 @@
 package dev.apiarist.controller.labels;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.controller.load.MemoryEffect;
 import dev.apiarist.controller.load.ServiceLoads;
@@ -71,11 +72,19 @@ public final class ConfigurationPublisher {
     memory.put(ROUTER_TOKEN, SUBJECT, true);
   }
 
+  public static boolean publishesRoutes(ControllerMemory memory) {
+    return memory.has(ROUTER_TOKEN, SUBJECT);
+  }
+
+  public static boolean publishesRules(ControllerMemory memory) {
+    return memory.has(PROMETHEUS, SUBJECT);
+  }
+
   /** Does nothing before {@link #startRoutes}. Returns why routes are refused, by service. */
   public static Map<String, String> publishRoutes(ClusterState state) {
     Map<String, String> refused = new TreeMap<>();
     ControllerMemory memory = state.memory();
-    if (!memory.has(ROUTER_TOKEN, SUBJECT)) {
+    if (!publishesRoutes(memory)) {
       return refused;
     }
     List<String> filters = memory.subjects(TRAEFIK_FILTER);
@@ -105,7 +114,7 @@ public final class ConfigurationPublisher {
 
   /** Returns why the routes will change without an event of Docker, as when a task starts. */
   public static Optional<String> changingRoutes(ClusterState state) {
-    if (!state.memory().has(ROUTER_TOKEN, SUBJECT)) {
+    if (!publishesRoutes(state.memory())) {
       return Optional.empty();
     }
     return state.services().stream()
@@ -124,20 +133,21 @@ public final class ConfigurationPublisher {
   public static Map<String, String> publishRules(
       ClusterClients clients, ClusterState state, ScalingPolicy.ServiceDefaults defaults) {
     Map<String, String> refused = new TreeMap<>();
+    TasksDomains domains = ServiceRoutes.domains(state.swarmState());
     for (Service service : state.services()) {
       ScalingLabels labels = defaults.labelsOf(service);
       IneffectiveLabels.of(service, labels)
           .forEach(why -> into(refused).accept(service.name(), why));
       MemoryEffect.problem(service, labels, state.memory())
           .ifPresent(why -> into(refused).accept(service.name(), why));
-      ServiceSleeper.problem(service, state)
+      ServiceSleeper.problem(service, domains, state.memory())
           .ifPresent(why -> into(refused).accept(service.name(), why));
       ServiceLoads.problems(service, clients.loadSources())
           .forEach(why -> into(refused).accept(service.name(), why));
     }
     ControllerMemory memory = state.memory();
     UseDemand use = new UseDemand(clients.usage(), clients.clock(), state);
-    if (memory.has(PROMETHEUS, SUBJECT)) {
+    if (publishesRules(memory)) {
       Map<String, Map<String, @Nullable Object>> files =
           PrometheusFiles.of(
               defaults::labelsOf,

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.ServiceWrites.Write;
+import dev.apiarist.cluster.dns.TasksDomain;
 import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.Sleep;
@@ -53,22 +54,32 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       new Obstacle(
           "not every router can wake it", "deploy or update HAProxy with ./apiarist router");
 
+  private static final String RENAME =
+      "deploy it in a stack, or give it another name with a hyphen";
+
   /** Says why the routers keep a service awake, and what to do. */
-  public static Optional<String> problem(Service service, ClusterState state) {
+  public static Optional<String> problem(
+      Service service, TasksDomains domains, ControllerMemory memory) {
     return RouterConfiguration.sleepAfter(service)
-        .flatMap(_ -> routerObstacle(service, state))
+        .flatMap(_ -> routerObstacle(service, domains, memory))
         .map(it -> "it stays awake, because " + it.cause() + ": " + it.remedy());
   }
 
-  private static Optional<Obstacle> routerObstacle(Service service, ClusterState state) {
-    TasksDomains domains = ServiceRoutes.domains(state.swarmState());
-    if (domains.couldBePublic(service)) {
-      return Optional.of(
-          new Obstacle(
-              "the router would ask public DNS for " + domains.of(service),
-              "add it to the network " + ServiceRoutes.NETWORK));
+  private static Optional<Obstacle> routerObstacle(
+      Service service, TasksDomains domains, ControllerMemory memory) {
+    return lacksRouters(service, memory) ? Optional.of(NO_ROUTER) : nameObstacle(service, domains);
+  }
+
+  /** A request waits only while DNS has no address for the service, in whichever router. */
+  private static Optional<Obstacle> nameObstacle(Service service, TasksDomains domains) {
+    TasksDomain domain = domains.forAnyClient(service);
+    if (domain.couldBePublic()) {
+      return Optional.of(new Obstacle(domain.name() + " could be a public domain", RENAME));
     }
-    return lacksRouters(service, state.memory()) ? Optional.of(NO_ROUTER) : Optional.empty();
+    if (domains.isAmbiguous(service)) {
+      return Optional.of(new Obstacle("a stack's service has the same name in DNS", RENAME));
+    }
+    return Optional.empty();
   }
 
   private static boolean lacksRouters(Service service, ControllerMemory memory) {
@@ -86,8 +97,9 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       return;
     }
     SwarmActivity activity = SwarmActivity.read(state, clients.now());
+    TasksDomains domains = ServiceRoutes.domains(state.swarmState());
     for (Service service : marked) {
-      guard.run(Subject.of(service), () -> wakeIfCalled(state, service, activity));
+      guard.run(Subject.of(service), () -> wakeIfCalled(state, service, activity, domains));
     }
   }
 
@@ -104,8 +116,9 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     if (activity.hasGap()) {
       state.memory().restart(ACTIVITY_GAP, ControllerMemory.CLUSTER);
     }
+    TasksDomains domains = ServiceRoutes.domains(state.swarmState());
     for (Service service : sleepers) {
-      guard.run(Subject.of(service), () -> review(state, service, activity));
+      guard.run(Subject.of(service), () -> review(state, service, activity, domains));
     }
   }
 
@@ -129,12 +142,14 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     }
   }
 
-  private void wakeIfCalled(ClusterState state, Service service, SwarmActivity activity) {
+  private void wakeIfCalled(
+      ClusterState state, Service service, SwarmActivity activity, TasksDomains domains) {
     if (Sleep.of(service).isEmpty()) {
       removeOutdatedMark(state, service);
       return;
     }
-    Optional<String> cause = whyWake(service, activity);
+    Optional<String> cause =
+        whyWake(service, activity).or(() -> nameObstacle(service, domains).map(Obstacle::cause));
     if (cause.isPresent()) {
       wake(state, service, cause.get());
     } else {
@@ -164,13 +179,14 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     }
   }
 
-  private void review(ClusterState state, Service service, SwarmActivity activity) {
+  private void review(
+      ClusterState state, Service service, SwarmActivity activity, TasksDomains domains) {
     if (activity.canWake(service)) {
       state.memory().forget(NO_WAKE, service.id().value());
     } else {
       state.memory().since(NO_WAKE, service.id().value(), clients.now());
     }
-    Optional<Obstacle> obstacle = routerObstacle(service, state);
+    Optional<Obstacle> obstacle = routerObstacle(service, domains, state.memory());
     if (Sleep.of(service).isPresent()) {
       obstacle
           .map(Obstacle::cause)

@@ -4,20 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TasksDomainsTest {
+  private static final String ROUTER = BundledClient.ROUTER.service();
+
+  private final Map<String, String> networks = new HashMap<>();
   private final FakeSwarm swarm = TestWebhook.standard().nodes("front").swarm;
-  private final String proxy = swarm.createNetwork("proxy");
-  private final String other = swarm.createNetwork("other");
+  private final String proxy = network("proxy");
+  private final String other = network("other");
 
   @ParameterizedTest
   @CsvSource({
@@ -29,33 +36,44 @@ class TasksDomainsTest {
     "hello1, tasks.hello1"
   })
   void addsTheNetworkToWhatCouldBeATopLevelDomain(String name, String expected) {
-    run("router", proxy);
+    run(ROUTER, proxy);
 
     assertThat(domain(run(name, proxy))).isEqualTo(expected);
   }
 
-  @Test
-  void addsItForAServiceThatSharesNoNetworkWithTheClient() {
-    run("router", proxy);
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # router        | service         | for the router       | for any client
+          proxy           |                 | tasks.app.proxy      | tasks.app.proxy
+          proxy           | proxy           | tasks.app.proxy      | tasks.app.proxy
+          proxy           | proxy other     | tasks.app.proxy      | tasks.app
+          proxy           | other           | tasks.app.proxy      | tasks.app
+          proxy           | our_net         | tasks.app.our_net    | tasks.app.our_net
+          proxy           | monitoring      | tasks.app.monitoring | tasks.app.monitoring
+          proxy other     | other           | tasks.app            | tasks.app
+          proxy other     | other proxy     | tasks.app.proxy      | tasks.app
+          proxy our_net   | other our_net   | tasks.app.our_net    | tasks.app
+          proxy a_net     | a_net proxy     | tasks.app.proxy      | tasks.app
+          proxy Our_Net   | Our_Net         | tasks.app            | tasks.app
+          proxy our_x.com | our_x.com       | tasks.app            | tasks.app
+          proxy nameless  | nameless        | tasks.app            | tasks.app
+          """)
+  void namesANetworkOnlyIfTheClientStillFindsTheTasks(
+      String ofRouter, String ofService, String forRouter, String forAnyClient) {
+    run(ROUTER, ids(ofRouter));
+    Service app = swarm.service(run("app", ids(ofService)));
 
-    assertThat(domain(run("app"))).isEqualTo("tasks.app.proxy");
-    assertThat(domain(run("dev", other))).isEqualTo("tasks.dev.proxy");
-  }
-
-  @Test
-  void keepsAServiceInReachThatSharesOnlyAnotherNetwork() {
-    run("router", proxy, other);
-    ServiceId app = run("app", other);
-
-    assertThat(domain(app)).isEqualTo("tasks.app");
-    assertThat(couldBePublic(app)).isTrue();
-    assertThat(couldBePublic(run("dev", proxy, other))).isFalse();
-    assertThat(couldBePublic(run("shop_app", other))).isFalse();
+    assertThat(domains().of(app).name()).isEqualTo(forRouter);
+    assertThat(domains().forAnyClient(app).name()).isEqualTo(forAnyClient);
+    assertThat(domains().of(app).couldBePublic()).isEqualTo(forRouter.equals("tasks.app"));
   }
 
   @Test
   void addsItOnceTheOldTasksHaveMoved() {
-    run("router", proxy, other);
+    run(ROUTER, proxy, other);
     ServiceId app = run("app", other);
 
     swarm.change(app, it -> it.networks(proxy).newRevision());
@@ -66,9 +84,22 @@ class TasksDomainsTest {
   }
 
   @Test
-  void expectsAClientOfAnotherNameInAnyNetwork() {
+  void addsItOnceTheOldRoutersHaveMoved() {
+    ServiceId router = run(ROUTER, other);
+    ServiceId app = run("app", proxy, other);
+
+    swarm.change(router, it -> it.networks(proxy).newRevision());
+    assertThat(domain(app)).isEqualTo("tasks.app");
+
+    swarm.settle();
+    assertThat(domain(app)).isEqualTo("tasks.app.proxy");
+  }
+
+  @Test
+  void expectsAClientInAnyNetworkWithoutTheBundledOne() {
     assertThat(domain(run("app", other))).isEqualTo("tasks.app");
-    assertThat(domain(run("dev", proxy, other))).isEqualTo("tasks.dev.proxy");
+    assertThat(domain(run("dev", proxy, other))).isEqualTo("tasks.dev");
+    assertThat(domain(run("shop", proxy))).isEqualTo("tasks.shop.proxy");
   }
 
   @Test
@@ -79,13 +110,40 @@ class TasksDomainsTest {
                 """
                 {"ID": "app", "Spec": {"Name": "app", "Mode": {"Replicated": {}}, "Networks": [{"Target": "any"}]}}
                 """));
-    ServiceId router = run("router", proxy);
-    assertThat(domains().of(app)).isEqualTo("tasks.app.proxy");
+    ServiceId router = run(ROUTER, proxy);
+    assertThat(domains().of(app).name()).isEqualTo("tasks.app.proxy");
+    assertThat(domains().forAnyClient(app).name()).isEqualTo("tasks.app");
     assertThat(domains().isOutOfReach(app)).isFalse();
 
     swarm.change(router, it -> it.networks(proxy, other).newRevision());
     swarm.settle();
-    assertThat(domains().of(app)).isEqualTo("tasks.app");
+    assertThat(domains().of(app).name()).isEqualTo("tasks.app");
+  }
+
+  @Test
+  void anAliasCountsOnlyInTheNetworkOfTheDomain() {
+    run(ROUTER, proxy, other);
+    swarm.change(
+        swarm.createService("shop_web", 1, Map.of(StackDeployment.NAMESPACE, "shop"), List.of()),
+        it -> it.networks(other).newRevision());
+    ServiceId web = run("web", proxy);
+    assertThat(domains().isAmbiguous(swarm.service(web))).isFalse();
+
+    swarm.change(web, it -> it.networks(other).newRevision());
+    swarm.settle();
+    assertThat(domains().isAmbiguous(swarm.service(web))).isTrue();
+  }
+
+  /** The swarm's state lacks the network "nameless", as it lacks those with a plugin's driver. */
+  private String[] ids(String names) {
+    return Stream.ofNullable(names)
+        .flatMap(Pattern.compile(" ")::splitAsStream)
+        .map(it -> it.equals("nameless") ? it : network(it))
+        .toArray(String[]::new);
+  }
+
+  private String network(String name) {
+    return networks.computeIfAbsent(name, swarm::createNetwork);
   }
 
   private ServiceId run(String name, String... networks) {
@@ -96,14 +154,10 @@ class TasksDomainsTest {
   }
 
   private String domain(ServiceId service) {
-    return domains().of(swarm.service(service));
-  }
-
-  private boolean couldBePublic(ServiceId service) {
-    return domains().couldBePublic(swarm.service(service));
+    return domains().of(swarm.service(service)).name();
   }
 
   private TasksDomains domains() {
-    return new TasksDomains(swarm.state(), "router", "proxy");
+    return new TasksDomains(swarm.state(), BundledClient.ROUTER);
   }
 }

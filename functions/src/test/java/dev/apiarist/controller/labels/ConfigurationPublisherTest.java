@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -64,6 +65,31 @@ class ConfigurationPublisherTest {
 
     assertThat(haproxy()).contains("tasks.web.proxy:80");
     assertThat(traefik(true).orElseThrow()).contains("http://api:80");
+  }
+
+  @Test
+  void leavesOtherRoutersTheDomainOfAllNetworksAndWarnsThem() {
+    String proxy = cluster.swarm.createNetwork("proxy");
+    String other = cluster.swarm.createNetwork("other");
+    Map<String, String> route = Map.of("apiarist.port", "80", "apiarist.servicePath", "/");
+    cluster.swarm.change(
+        cluster.swarm.createService(ServiceRoutes.ROUTER, 1, Map.of(), List.of()),
+        it -> it.networks(proxy).newRevision());
+    cluster.swarm.change(
+        cluster.swarm.createService("app", 1, route, List.of()),
+        it -> it.networks(proxy, other).newRevision());
+    cluster.swarm.settle();
+    ConfigurationPublisher.startRoutes(memory());
+    cluster.nextMinute();
+
+    assertThat(haproxy())
+        .containsSubsequence(
+            ".if streq(\\\"\"$ROUTERS\"\\\",tasks.ingress_router.)",
+            "tasks.app.proxy:80",
+            ".else",
+            ".notice \"tasks.app could be a public domain",
+            "tasks.app:80",
+            ".endif");
   }
 
   @Test

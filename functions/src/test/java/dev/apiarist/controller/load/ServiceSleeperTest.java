@@ -10,6 +10,7 @@ import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.controller.labels.IneffectiveLabels;
 import dev.apiarist.fake.ServiceDraft;
@@ -19,6 +20,7 @@ import dev.apiarist.pass.ClusterState;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.routing.ActivityReport;
 import dev.apiarist.routing.RouterConfiguration;
+import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.store.PauseParameter;
 import java.time.DayOfWeek;
@@ -74,6 +76,11 @@ class ServiceSleeperTest {
 
   private Service service() {
     return bench.swarm.service(wiki);
+  }
+
+  private String problem() {
+    TasksDomains domains = ServiceRoutes.domains(bench.swarm.state());
+    return ServiceSleeper.problem(service(), domains, bench.clients.memory()).orElseThrow();
   }
 
   private String routes() {
@@ -349,8 +356,7 @@ class ServiceSleeperTest {
 
       assertThat(minutes(3)).isZero();
       assertThat(minutes(2)).isEqualTo(3);
-      assertThat(ServiceSleeper.problem(service(), state()).orElseThrow())
-          .contains("./apiarist router");
+      assertThat(problem()).contains("./apiarist router");
     }
 
     @Test
@@ -412,8 +418,7 @@ class ServiceSleeperTest {
       joinOtherNetwork();
 
       assertThat(minutes(20)).isEqualTo(3);
-      assertThat(ServiceSleeper.problem(service(), state()).orElseThrow())
-          .contains("public DNS for tasks.wiki:", "network proxy");
+      assertThat(problem()).contains("tasks.wiki could be a public domain:", "in a stack");
     }
 
     @Test
@@ -421,10 +426,23 @@ class ServiceSleeperTest {
       fallAsleep();
       joinOtherNetwork();
 
-      assertThat(minutes(1)).isEqualTo(3);
+      assertThat(pass()).isEqualTo(3);
       assertThat(bench.journal.recent(100, Instant.EPOCH, Instant.MAX))
-          .anyMatch(
-              it -> it.reason().equals("it wakes: the router would ask public DNS for tasks.wiki"));
+          .anyMatch(it -> it.reason().equals("it wakes: tasks.wiki could be a public domain"));
+    }
+
+    @Test
+    void aStacksServiceOfTheSameName() {
+      String proxy = bench.swarm.createNetwork("proxy");
+      Map<String, String> stack = Map.of("com.docker.stack.namespace", "shop");
+      for (ServiceId id :
+          List.of(wiki, bench.swarm.createService("shop_wiki", 1, stack, List.of()))) {
+        bench.swarm.change(id, it -> it.networks(proxy).newRevision());
+      }
+      bench.swarm.settle();
+
+      assertThat(minutes(20)).isEqualTo(3);
+      assertThat(problem()).contains("a stack's service has the same name");
     }
 
     private void joinOtherNetwork() {
