@@ -115,7 +115,7 @@ class ArchitectureTest {
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
     "autoscaling, advice . shrink relief stay grow forecast plan",
-    "cluster, port dns load use group change .",
+    "cluster, dns port load use group change .",
     "node, removal lifecycle surge .",
   })
   void theFoldersOfAPackageAreLayers(String name, String folders) {

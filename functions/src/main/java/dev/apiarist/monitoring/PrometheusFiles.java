@@ -3,8 +3,6 @@ package dev.apiarist.monitoring;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.SwarmState;
-import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.json.Json;
@@ -53,11 +51,6 @@ public final class PrometheusFiles {
     PrometheusFiles files = new PrometheusFiles(domains, refused);
     services.forEach(service -> files.add(service, scaling.apply(service)));
     return files.files;
-  }
-
-  /** Returns the domains under which Prometheus finds the tasks. */
-  public static TasksDomains domains(SwarmState swarm) {
-    return new TasksDomains(swarm, BundledClient.PROMETHEUS);
   }
 
   /** Returns the file with the job for the metrics of engines, by name; empty if none has any. */

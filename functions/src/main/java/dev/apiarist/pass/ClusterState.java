@@ -15,6 +15,9 @@ import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.cluster.change.ScalingRestrictions;
 import dev.apiarist.cluster.change.ServiceWrites;
 import dev.apiarist.cluster.change.UnfinishedWork;
+import dev.apiarist.cluster.dns.BundledClient;
+import dev.apiarist.cluster.dns.NetworkNames;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
 import dev.apiarist.cluster.group.NodeTemplate;
@@ -88,6 +91,7 @@ public final class ClusterState {
   private @Nullable DependencyException outage;
   private @Nullable InstanceDescriptions instances;
   private @Nullable SwarmState swarmState;
+  private @Nullable NetworkNames networkNames;
   private @Nullable NodeRecheck recheck;
   private @Nullable Map<NodeId, List<UnfinishedWork>> work;
   private @Nullable List<Service> services;
@@ -383,6 +387,14 @@ public final class ClusterState {
       }
     }
     return swarmState;
+  }
+
+  /** Returns the domains under which a client finds the tasks of services. */
+  public TasksDomains tasksDomains(BundledClient client) {
+    if (networkNames == null) {
+      networkNames = new NetworkNames(swarmState(), () -> swarm().networks());
+    }
+    return new TasksDomains(swarmState(), networkNames, client);
   }
 
   /** Adds what the controller remembers to a state that was just read: see {@link SwarmMemory}. */

@@ -23,7 +23,7 @@ public final class ServiceRoutes {
   public static final String BACKEND_HEADER = "Apiarist-Backend";
 
   /** For answers that do not depend on the networks. */
-  static final TasksDomains USUAL_DOMAINS = domains(SwarmState.EMPTY);
+  static final TasksDomains USUAL_DOMAINS = TasksDomains.in(SwarmState.EMPTY, BundledClient.ROUTER);
 
   /**
    * One route of a service.
@@ -36,11 +36,6 @@ public final class ServiceRoutes {
   public record Endpoint(String host, String path, int port, boolean speaksPlainHttp1) {}
 
   private ServiceRoutes() {}
-
-  /** Returns the domains under which the router finds the tasks. */
-  public static TasksDomains domains(SwarmState swarm) {
-    return new TasksDomains(swarm, BundledClient.ROUTER);
-  }
 
   /** Returns an endpoint for each route; none if the router refuses the service's labels. */
   public static List<Endpoint> endpoints(Service service) {

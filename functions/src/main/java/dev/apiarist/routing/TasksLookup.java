@@ -19,8 +19,7 @@ record TasksLookup(TasksDomain bundled, TasksDomain others) {
 
   /** HAProxy logs this whenever it loads the file. */
   private static final String WARNING =
-      "  .notice \"%s could be a public domain. While the service has no task, its owner would get the requests."
-          + " Deploy the service in a stack, or put a hyphen in its name\"\n";
+      "  .notice \"%s could be a public domain, whose owner gets the requests while there is no task: %s\"\n";
 
   static TasksLookup of(Service service, TasksDomains domains) {
     return new TasksLookup(domains.of(service), domains.forAnyClient(service));
@@ -39,7 +38,8 @@ record TasksLookup(TasksDomain bundled, TasksDomain others) {
   }
 
   private static String lines(TasksDomain domain, UnaryOperator<String> servers) {
-    String warning = domain.couldBePublic() ? WARNING.formatted(domain.name()) : "";
+    String warning =
+        domain.couldBePublic() ? WARNING.formatted(domain.name(), TasksDomain.REMEDY) : "";
     return warning + "  " + servers.apply(domain.name()) + "\n";
   }
 }

@@ -13,6 +13,7 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.cluster.dns.NetworkNames;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.cluster.use.Usage;
@@ -192,6 +193,7 @@ public record ClusterStatus(
     List<Problem> problems = new ArrayList<>();
     List<String> spotOnly = List.of();
     List<String> fallbackGroups = List.of();
+    Map<String, List<String>> lookups = Map.of();
     AlarmNotes alarmNotes = AlarmNotes.NONE;
     Map<ServiceId, String> scaling = Map.of();
     Map<ServiceId, JobRecord> jobs = new HashMap<>();
@@ -228,6 +230,7 @@ public record ClusterStatus(
         updates = RunningUpdates.read(swarm, state, Optional.of(facts.memory()), clients.now());
         spotOnly = SpotOnlyServices.find(state, observation.snapshot().groups());
         fallbackGroups = FallbackGroups.find(observation.snapshot());
+        lookups = TaskLookups.find(state, new NetworkNames(state, swarm::networks), memory);
         alarmNotes = AlarmNotes.read(facts.memory(), observation.snapshot().restrictions());
         Gate gate = observation.snapshot().gate();
         autoUpgrades =
@@ -292,7 +295,7 @@ public record ClusterStatus(
         problems,
         spotOnly,
         fallbackGroups,
-        TaskLookups.find(state, memory),
+        lookups,
         alarmNotes,
         scaling,
         jobs,
@@ -374,7 +377,7 @@ public record ClusterStatus(
         problems,
         List.of(),
         List.of(),
-        TaskLookups.find(snapshot.swarm(), Optional.empty()),
+        TaskLookups.find(snapshot.swarm(), NetworkNames.in(snapshot.swarm()), Optional.empty()),
         AlarmNotes.NONE,
         Map.of(),
         Map.of(),

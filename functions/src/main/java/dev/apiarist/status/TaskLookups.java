@@ -2,6 +2,8 @@ package dev.apiarist.status;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.dns.BundledClient;
+import dev.apiarist.cluster.dns.NetworkNames;
 import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.monitoring.PrometheusFiles;
@@ -34,23 +36,24 @@ final class TaskLookups {
     }
   }
 
-  private TaskLookups(SwarmState swarm, Optional<ControllerMemory> memory) {
+  private TaskLookups(SwarmState swarm, NetworkNames networks, Optional<ControllerMemory> memory) {
     this.services = swarm.services();
     this.router =
         new Client(
-            ServiceRoutes.domains(swarm),
+            new TasksDomains(swarm, networks, BundledClient.ROUTER),
             memory.filter(ConfigurationPublisher::publishesRoutes).isPresent(),
             ServiceRoutes::exist);
     this.prometheus =
         new Client(
-            PrometheusFiles.domains(swarm),
+            new TasksDomains(swarm, networks, BundledClient.PROMETHEUS),
             memory.filter(ConfigurationPublisher::publishesRules).isPresent(),
             PrometheusFiles::scrapes);
   }
 
   /** Returns their names under the keys of the status. A key without names is left out. */
-  static Map<String, List<String>> find(SwarmState swarm, Optional<ControllerMemory> memory) {
-    return new TaskLookups(swarm, memory).byKey();
+  static Map<String, List<String>> find(
+      SwarmState swarm, NetworkNames networks, Optional<ControllerMemory> memory) {
+    return new TaskLookups(swarm, networks, memory).byKey();
   }
 
   private Map<String, List<String>> byKey() {

@@ -8,6 +8,8 @@ import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.dns.BundledClient;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.fake.ServiceDraft;
@@ -38,7 +40,7 @@ class PrometheusFilesTest {
     PrometheusFiles.of(
             ScalingPolicy.ServiceDefaults.STANDARD::labelsOf,
             List.of(web.labels(map).service()),
-            PrometheusFiles.domains(SwarmState.EMPTY),
+            TasksDomains.in(SwarmState.EMPTY, BundledClient.PROMETHEUS),
             (service, why) -> refused.add(service + ": " + why))
         .forEach((name, content) -> files.put(name, Json.write(content)));
     return files;

@@ -2,6 +2,7 @@ package dev.apiarist.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.dns.NetworkNames;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.fake.TestWebhook;
@@ -87,7 +88,8 @@ class TaskLookupsTest {
   }
 
   private Map<String, List<String>> find() {
-    return TaskLookups.find(swarm.state(), Optional.of(bench.clients.memory()));
+    return TaskLookups.find(
+        swarm.state(), NetworkNames.in(swarm.state()), Optional.of(bench.clients.memory()));
   }
 
   private void run(String name, Map<String, String> labels, String... networks) {

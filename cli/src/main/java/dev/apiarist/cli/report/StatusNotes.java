@@ -2,6 +2,7 @@ package dev.apiarist.cli.report;
 
 import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.dns.TasksDomain;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.NodeNames;
@@ -122,9 +123,9 @@ final class StatusNotes {
   /** Names the routed services outside the router's networks. Another proxy may serve them. */
   private static String unreachableRoutes(Map<String, @Nullable Object> status) {
     return note(
-        "the router cannot serve the routes, because it shares no network with ",
+        "the bundled router shares no network with ",
         Json.textsAt(status, "unreachableRoutes"),
-        "Add the network proxy in the stack file, or run: docker service update --network-add proxy NAME");
+        "So it cannot pass on their requests. Add the network proxy in the stack file, or run: docker service update --network-add proxy NAME");
   }
 
   /** Names the services that share their name in DNS with a service of a stack. */
@@ -140,7 +141,9 @@ final class StatusNotes {
     return note(
         "a stranger could get the requests for ",
         Json.textsAt(status, "publicNames"),
-        "While a service has no task, the router or Prometheus finds tasks.NAME in public DNS, if that domain exists. To prevent that, deploy the service in a stack, or put a hyphen in its name. For the bundled router, it is enough to add it to the network proxy, and for the bundled Prometheus, to monitoring");
+        "While a service has no task, the router or Prometheus finds tasks.NAME in public DNS, if that domain exists. To prevent that, "
+            + TasksDomain.REMEDY
+            + ". For the bundled router, it is enough to add it to the network proxy, and for the bundled Prometheus, to monitoring");
   }
 
   /**

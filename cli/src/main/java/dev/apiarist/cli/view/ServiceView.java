@@ -143,6 +143,7 @@ record ServiceView(
         Note.of(
             "image", service.map(Service::image).orElse("").replaceFirst("@sha256:.*", ""),
             "requests", status.text("requests", "text"),
+            "routes", routeFault(reports.status, name),
             "schedule", service.flatMap(ServiceView::schedule).orElse(""),
             "last run", reports.plain(RunTexts.describe(status.at("lastRun"))),
             "run before", reports.plain(RunTexts.describe(status.at("previousRun"))),
@@ -154,6 +155,15 @@ record ServiceView(
             "ports", list(status.each("ports").map(ServiceView::port)),
             "volumes", list(volumes.map(ServiceView::volume)),
             "local volumes", list(local.stream().sorted())));
+  }
+
+  private static String routeFault(JsonValue status, String name) {
+    if (Json.textsAt(status.value(), "unreachableRoutes").contains(name)) {
+      return "the bundled router shares no network with it: add it to the network proxy";
+    }
+    return when(
+        Json.textsAt(status.value(), "ambiguousNames").contains(name),
+        "a stack's service of the same name also gets its requests");
   }
 
   private static String runs(long running, long desired, long nodes) {

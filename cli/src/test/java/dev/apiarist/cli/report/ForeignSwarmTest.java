@@ -114,6 +114,8 @@ class ForeignSwarmTest {
     addRouter();
     join("logs");
     assertThat(status()).contains("shares no network with portal.", "--network-add proxy");
+    assertThat(details("portal")).contains("shares no network with it");
+    assertThat(details("ingress_router")).doesNotContain("shares no network");
 
     join("portal");
     assertThat(status()).doesNotContain("shares no network");

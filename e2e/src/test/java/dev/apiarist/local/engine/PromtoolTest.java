@@ -8,6 +8,8 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.dns.BundledClient;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
 import dev.apiarist.monitoring.PrometheusFiles;
@@ -79,7 +81,7 @@ class PromtoolTest {
     PrometheusFiles.of(
             ScalingPolicy.ServiceDefaults.STANDARD::labelsOf,
             services,
-            PrometheusFiles.domains(SwarmState.EMPTY),
+            TasksDomains.in(SwarmState.EMPTY, BundledClient.PROMETHEUS),
             (service, why) -> {
               throw new AssertionError(service + ": " + why);
             })

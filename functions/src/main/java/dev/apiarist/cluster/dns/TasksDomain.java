@@ -14,6 +14,10 @@ import java.util.stream.Stream;
  * {@code ResolveName}).
  */
 public record TasksDomain(String service, Optional<String> network) {
+  /** How a user gets a domain that nobody else has. */
+  public static final String REMEDY =
+      "deploy the service in a stack, or give it a new name with a hyphen";
+
   private static final Pattern LIKE_TOP_LEVEL_DOMAIN = Pattern.compile("(?i)[a-z]+|xn--.*");
 
   /** HAProxy asks in lower case, but Docker minds the case of a network's name. */

@@ -1,10 +1,8 @@
 package dev.apiarist.cluster.dns;
 
 import static java.util.Comparator.comparing;
-import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
-import dev.apiarist.cluster.OverlayNetwork;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
@@ -22,14 +20,16 @@ import java.util.stream.Stream;
 /**
  * Chooses the {@link TasksDomain} of each service for a client. A domain that could be public gets
  * a network at its end, but only one through which the client still finds every task.
+ *
+ * <p>Take {@code app} in {@code proxy} and {@code db}. The bundled router has one {@link Way} to
+ * it, so it gets {@code tasks.app.proxy}. An unknown client may be in either network. These two
+ * ways have no network in common, so it keeps {@code tasks.app}.
  */
 public final class TasksDomains {
   private final SwarmState swarm;
   private final BundledClient client;
   private final Optional<Service> deployed;
-
-  /** By ID. The name of a network is known only while it has tasks. */
-  private final Map<String, String> networkNames;
+  private final NetworkNames names;
 
   /** The IDs of the networks in which a stack's service has an alias, by that alias. */
   private final Map<String, Set<String>> aliases = new HashMap<>();
@@ -37,14 +37,18 @@ public final class TasksDomains {
   /** The IDs of the networks that a task shares with a task of the client. It is not empty. */
   private record Way(Set<String> networks) {}
 
-  public TasksDomains(SwarmState swarm, BundledClient client) {
+  public TasksDomains(SwarmState swarm, NetworkNames names, BundledClient client) {
     this.swarm = swarm;
+    this.names = names;
     this.client = client;
     this.deployed =
         swarm.services().stream().filter(it -> it.name().equals(client.service())).findFirst();
-    this.networkNames =
-        swarm.networks().stream().collect(toMap(OverlayNetwork::id, OverlayNetwork::name));
     swarm.services().forEach(this::addAlias);
+  }
+
+  /** Returns the domains in a swarm whose managers cannot be asked, or need not be. */
+  public static TasksDomains in(SwarmState swarm, BundledClient client) {
+    return new TasksDomains(swarm, NetworkNames.in(swarm), client);
   }
 
   /** A stack's {@code shop_web} is {@code web} too: https://github.com/moby/moby/issues/41532. */
@@ -85,18 +89,23 @@ public final class TasksDomains {
     return deployed.filter(it -> ways(service, it).isEmpty()).isPresent();
   }
 
-  /** Returns whether its domain also has the tasks of another service. */
+  /** Returns whether the domain of {@link #of} also has the tasks of another service. */
   public boolean isAmbiguous(Service service) {
-    return aliases.getOrDefault(lowerCase(service.name()), Set.of()).stream()
-        .anyMatch(network -> mayHaveClient(network) && isSearched(network, of(service)));
+    return findsAlias(of(service), networksOf(deployed.orElse(service)));
   }
 
-  private boolean mayHaveClient(String network) {
-    return deployed.map(it -> it.currentRevision().networks().contains(network)).orElse(true);
+  /** Returns whether that could also be so for a client in any network of the service. */
+  public boolean isAmbiguousForAnyClient(Service service) {
+    return isAmbiguous(service) || findsAlias(forAnyClient(service), networksOf(service));
+  }
+
+  private boolean findsAlias(TasksDomain domain, Stream<String> networks) {
+    Set<String> withAlias = aliases.getOrDefault(lowerCase(domain.service()), Set.of());
+    return networks.anyMatch(it -> withAlias.contains(it) && isSearched(it, domain));
   }
 
   private boolean isSearched(String network, TasksDomain domain) {
-    return domain.network().map(it -> it.equals(networkNames.get(network))).orElse(true);
+    return domain.network().isEmpty() || domain.network().equals(names.of(network));
   }
 
   /** Names a network that all ways have. Without a way, any name that is not public will do. */
@@ -106,7 +115,7 @@ public final class TasksDomains {
     }
     return ways.getFirst().networks().stream()
         .filter(network -> ways.stream().allMatch(it -> it.networks().contains(network)))
-        .flatMap(network -> Stream.ofNullable(networkNames.get(network)))
+        .flatMap(network -> names.of(network).stream())
         .filter(TasksDomain::canEndWith)
         .min(comparing((String it) -> !it.equals(client.network())).thenComparing(it -> it))
         .map(network -> TasksDomain.in(network, service.name()))
@@ -126,7 +135,11 @@ public final class TasksDomains {
 
   /** The other side is unknown, so it may have only one of these networks. */
   private List<Way> throughEachNetworkOf(Service service) {
-    return networkSets(service).flatMap(Set::stream).map(it -> new Way(Set.of(it))).toList();
+    return networksOf(service).map(it -> new Way(Set.of(it))).toList();
+  }
+
+  private Stream<String> networksOf(Service service) {
+    return networkSets(service).flatMap(Set::stream);
   }
 
   /** Running tasks count too, so that nothing is out of reach while a service moves. */

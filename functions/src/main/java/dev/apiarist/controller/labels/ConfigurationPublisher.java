@@ -1,6 +1,7 @@
 package dev.apiarist.controller.labels;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.controller.load.MemoryEffect;
@@ -13,7 +14,6 @@ import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.routing.RouterConfiguration;
-import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.routing.TraefikFilter;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -100,7 +100,7 @@ public final class ConfigurationPublisher {
         Map.of(
             HAPROXY,
             RouterConfiguration.haproxy(
-                state.services(), ServiceRoutes.domains(state.swarmState()), into(refused)),
+                state.services(), state.tasksDomains(BundledClient.ROUTER), into(refused)),
             TRAEFIK,
             traefik(state, TraefikFilter.NONE, conflicts)));
     memory.retain(ROUTES, subject -> subject.equals(SUBJECT) || filters.contains(subject));
@@ -133,7 +133,7 @@ public final class ConfigurationPublisher {
   public static Map<String, String> publishRules(
       ClusterClients clients, ClusterState state, ScalingPolicy.ServiceDefaults defaults) {
     Map<String, String> refused = new TreeMap<>();
-    TasksDomains domains = ServiceRoutes.domains(state.swarmState());
+    TasksDomains domains = state.tasksDomains(BundledClient.ROUTER);
     for (Service service : state.services()) {
       ScalingLabels labels = defaults.labelsOf(service);
       IneffectiveLabels.of(service, labels)
@@ -152,7 +152,7 @@ public final class ConfigurationPublisher {
           PrometheusFiles.of(
               defaults::labelsOf,
               state.services(),
-              PrometheusFiles.domains(state.swarmState()),
+              state.tasksDomains(BundledClient.PROMETHEUS),
               into(refused));
       for (Service service : state.services()) {
         // Either Prometheus or the controller scales a service down by use.

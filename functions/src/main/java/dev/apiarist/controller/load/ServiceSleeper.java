@@ -4,6 +4,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.ServiceWrites.Write;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomain;
 import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.ScalingLabels;
@@ -54,9 +55,6 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       new Obstacle(
           "not every router can wake it", "deploy or update HAProxy with ./apiarist router");
 
-  private static final String RENAME =
-      "deploy it in a stack, or give it another name with a hyphen";
-
   /** Says why the routers keep a service awake, and what to do. */
   public static Optional<String> problem(
       Service service, TasksDomains domains, ControllerMemory memory) {
@@ -74,10 +72,14 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
   private static Optional<Obstacle> nameObstacle(Service service, TasksDomains domains) {
     TasksDomain domain = domains.forAnyClient(service);
     if (domain.couldBePublic()) {
-      return Optional.of(new Obstacle(domain.name() + " could be a public domain", RENAME));
+      return Optional.of(
+          new Obstacle(
+              domain.name() + " could be a public domain",
+              "keep it only in the network proxy, " + TasksDomain.REMEDY));
     }
-    if (domains.isAmbiguous(service)) {
-      return Optional.of(new Obstacle("a stack's service has the same name in DNS", RENAME));
+    if (domains.isAmbiguousForAnyClient(service)) {
+      return Optional.of(
+          new Obstacle("a stack's service has the same name in DNS", TasksDomain.REMEDY));
     }
     return Optional.empty();
   }
@@ -97,7 +99,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       return;
     }
     SwarmActivity activity = SwarmActivity.read(state, clients.now());
-    TasksDomains domains = ServiceRoutes.domains(state.swarmState());
+    TasksDomains domains = state.tasksDomains(BundledClient.ROUTER);
     for (Service service : marked) {
       guard.run(Subject.of(service), () -> wakeIfCalled(state, service, activity, domains));
     }
@@ -116,7 +118,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     if (activity.hasGap()) {
       state.memory().restart(ACTIVITY_GAP, ControllerMemory.CLUSTER);
     }
-    TasksDomains domains = ServiceRoutes.domains(state.swarmState());
+    TasksDomains domains = state.tasksDomains(BundledClient.ROUTER);
     for (Service service : sleepers) {
       guard.run(Subject.of(service), () -> review(state, service, activity, domains));
     }

@@ -1,6 +1,7 @@
 package dev.apiarist.cluster.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -72,6 +73,26 @@ class TasksDomainsTest {
   }
 
   @Test
+  void keepsTheDomainWhileItsNetworkHasNoTasks() {
+    ServiceId app = swarm.createService("app", 0, Map.of(), List.of());
+    String network = network("our_net");
+    swarm.change(app, it -> it.networks(network).newRevision());
+    swarm.settle();
+
+    assertThat(swarm.state().networks()).isEmpty();
+    assertThat(domain(app)).isEqualTo("tasks.app.our_net");
+  }
+
+  @Test
+  void asksNoManagerForANetworkWithTasks() {
+    Service app = swarm.service(run("app", proxy));
+    var names = new NetworkNames(swarm.state(), () -> fail("it asks a manager"));
+
+    assertThat(new TasksDomains(swarm.state(), names, BundledClient.ROUTER).of(app).name())
+        .isEqualTo("tasks.app.proxy");
+  }
+
+  @Test
   void addsItOnceTheOldTasksHaveMoved() {
     run(ROUTER, proxy, other);
     ServiceId app = run("app", other);
@@ -134,7 +155,19 @@ class TasksDomainsTest {
     assertThat(domains().isAmbiguous(swarm.service(web))).isTrue();
   }
 
-  /** The swarm's state lacks the network "nameless", as it lacks those with a plugin's driver. */
+  @Test
+  void anAliasOutsideTheRoutersNetworksCountsForOtherClients() {
+    run(ROUTER, proxy);
+    swarm.change(
+        swarm.createService("shop_web", 1, Map.of(StackDeployment.NAMESPACE, "shop"), List.of()),
+        it -> it.networks(other).newRevision());
+    Service web = swarm.service(run("web", other));
+
+    assertThat(domains().isAmbiguous(web)).isFalse();
+    assertThat(domains().isAmbiguousForAnyClient(web)).isTrue();
+  }
+
+  /** The managers do not list the network "nameless", as they do not list {@code host}. */
   private String[] ids(String names) {
     return Stream.ofNullable(names)
         .flatMap(Pattern.compile(" ")::splitAsStream)
@@ -158,6 +191,7 @@ class TasksDomainsTest {
   }
 
   private TasksDomains domains() {
-    return new TasksDomains(swarm.state(), BundledClient.ROUTER);
+    return new TasksDomains(
+        swarm.state(), new NetworkNames(swarm.state(), swarm::networks), BundledClient.ROUTER);
   }
 }

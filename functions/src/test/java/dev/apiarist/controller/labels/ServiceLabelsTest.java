@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.dns.BundledClient;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
 import dev.apiarist.monitoring.PrometheusFiles;
@@ -103,7 +105,7 @@ class ServiceLabelsTest {
     PrometheusFiles.of(
             ScalingPolicy.ServiceDefaults.STANDARD::labelsOf,
             services,
-            PrometheusFiles.domains(SwarmState.EMPTY),
+            TasksDomains.in(SwarmState.EMPTY, BundledClient.PROMETHEUS),
             (name, why) -> effects.add(why))
         .keySet()
         .forEach(file -> effects.add("has " + file));

@@ -10,6 +10,7 @@ import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.change.Pause;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.controller.labels.IneffectiveLabels;
@@ -20,7 +21,6 @@ import dev.apiarist.pass.ClusterState;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.routing.ActivityReport;
 import dev.apiarist.routing.RouterConfiguration;
-import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.store.PauseParameter;
 import java.time.DayOfWeek;
@@ -78,8 +78,14 @@ class ServiceSleeperTest {
     return bench.swarm.service(wiki);
   }
 
+  private void join(String network) {
+    String id = bench.swarm.createNetwork(network);
+    bench.swarm.change(wiki, it -> it.networks(id).newRevision());
+    bench.swarm.settle();
+  }
+
   private String problem() {
-    TasksDomains domains = ServiceRoutes.domains(bench.swarm.state());
+    TasksDomains domains = state().tasksDomains(BundledClient.ROUTER);
     return ServiceSleeper.problem(service(), domains, bench.clients.memory()).orElseThrow();
   }
 
@@ -294,6 +300,15 @@ class ServiceSleeperTest {
     }
 
     @Test
+    void staysAsleepAlthoughItsNetworkHasNoTasks() {
+      join("our_net");
+
+      assertThat(minutes(20)).isZero();
+      assertThat(bench.journal.recent(100, Instant.EPOCH, Instant.MAX))
+          .noneMatch(it -> it.reason().startsWith("it wakes"));
+    }
+
+    @Test
     void aReloadWakesNothing() {
       fallAsleep();
       secondReport = " 0 wiki.waiting=0/-1,";
@@ -415,7 +430,7 @@ class ServiceSleeperTest {
 
     @Test
     void aDomainThatPublicDnsCouldKnow() {
-      joinOtherNetwork();
+      join("other");
 
       assertThat(minutes(20)).isEqualTo(3);
       assertThat(problem()).contains("tasks.wiki could be a public domain:", "in a stack");
@@ -424,7 +439,7 @@ class ServiceSleeperTest {
     @Test
     void aDomainThatBecomesPublicDuringTheSleep() {
       fallAsleep();
-      joinOtherNetwork();
+      join("other");
 
       assertThat(pass()).isEqualTo(3);
       assertThat(bench.journal.recent(100, Instant.EPOCH, Instant.MAX))
@@ -443,15 +458,6 @@ class ServiceSleeperTest {
 
       assertThat(minutes(20)).isEqualTo(3);
       assertThat(problem()).contains("a stack's service has the same name");
-    }
-
-    private void joinOtherNetwork() {
-      String other = bench.swarm.createNetwork("other");
-      bench.swarm.change(wiki, it -> it.networks(other).newRevision());
-      bench.swarm.change(
-          bench.swarm.createService("neighbour", 1, Map.of(), List.of()),
-          it -> it.networks(other).newRevision());
-      bench.swarm.settle();
     }
 
     @Test

@@ -6,6 +6,8 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.dns.BundledClient;
+import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
@@ -137,7 +139,7 @@ class SleepHealthTest {
     return PrometheusFiles.of(
         ServiceDefaults.STANDARD::labelsOf,
         List.of(service()),
-        PrometheusFiles.domains(SwarmState.EMPTY),
+        TasksDomains.in(SwarmState.EMPTY, BundledClient.PROMETHEUS),
         (_, _) -> {});
   }
 

@@ -1,0 +1,38 @@
+package dev.apiarist.cluster.dns;
+
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.port.SwarmClient;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The names of a swarm's networks. Tasks describe their overlay networks, so only the name of
+ * another network, or of one without tasks, costs a call. That call is made once.
+ */
+public final class NetworkNames {
+  private final Map<String, String> byId = new HashMap<>();
+  private final Supplier<List<SwarmClient.Network>> managers;
+  private boolean hasAsked;
+
+  public NetworkNames(SwarmState swarm, Supplier<List<SwarmClient.Network>> managers) {
+    this.managers = managers;
+    swarm.networks().forEach(it -> byId.put(it.id(), it.name()));
+  }
+
+  /** Knows only the networks with tasks, and calls no manager. */
+  public static NetworkNames in(SwarmState swarm) {
+    return new NetworkNames(swarm, List::of);
+  }
+
+  /** It is empty for a network without DNS, such as {@code host}. */
+  Optional<String> of(String id) {
+    if (!byId.containsKey(id) && !hasAsked) {
+      managers.get().forEach(it -> byId.put(it.id(), it.name()));
+      hasAsked = true;
+    }
+    return Optional.ofNullable(byId.get(id));
+  }
+}
