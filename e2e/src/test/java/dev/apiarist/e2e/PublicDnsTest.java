@@ -55,10 +55,16 @@ class PublicDnsTest {
     startStranger();
 
     cloud.run("for name in other our_net; do docker network create --driver overlay $name; done");
+    deploy("dev", 0, "--network our_net");
+    String routes = "docker exec $(docker ps -qf name=router) cat routes.cfg";
+    cloud.await(
+        "the route of dev", () -> cloud.engine().tryExec(front, routes).contains("tasks.dev"));
+    assertThat(cloud.engine().exec(front, routes))
+        .as("while its network has no tasks")
+        .contains("tasks.dev.our_net:");
     startOwnRouter("--network other --network our_net");
 
     deploy("app", 0, "--network proxy --network other");
-    deploy("dev", 0, "--network our_net");
     deploy("shop", 1, "--network other");
     staysUnavailable(BUNDLED, "app");
     staysUnavailable(BUNDLED, "dev");
