@@ -17,10 +17,6 @@ record TasksLookup(TasksDomain bundled, TasksDomain others) {
   private static final String IF_BUNDLED =
       "  .if streq(\\\"\"$ROUTERS\"\\\",tasks.%s.)\n".formatted(ServiceRoutes.ROUTER);
 
-  /** HAProxy logs this whenever it loads the file. */
-  private static final String WARNING =
-      "  .notice \"%s could be a public domain, whose owner gets the requests while there is no task: %s\"\n";
-
   static TasksLookup of(Service service, TasksDomains domains) {
     return new TasksLookup(domains.of(service), domains.forAnyClient(service));
   }
@@ -38,8 +34,13 @@ record TasksLookup(TasksDomain bundled, TasksDomain others) {
   }
 
   private static String lines(TasksDomain domain, UnaryOperator<String> servers) {
-    String warning =
-        domain.couldBePublic() ? WARNING.formatted(domain.name(), TasksDomain.REMEDY) : "";
+    String warning = domain.couldBePublic() ? notice(domain) : "";
     return warning + "  " + servers.apply(domain.name()) + "\n";
+  }
+
+  /** HAProxy logs this whenever it loads the file. */
+  private static String notice(TasksDomain domain) {
+    return "  .notice \"%s could be a public domain, whose owner gets the requests while there is no task: %s\"\n"
+        .formatted(domain.name(), TasksDomain.REMEDY);
   }
 }
