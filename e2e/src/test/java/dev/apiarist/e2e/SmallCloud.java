@@ -51,6 +51,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -464,7 +465,7 @@ final class SmallCloud implements AutoCloseable {
   }
 
   String webhookUrl() {
-    return cloud.outputs().get("WebhookUrl");
+    return Objects.requireNonNull(cloud.outputs().get("WebhookUrl"));
   }
 
   /** Waits until every manager exchanges the names of tasks with these workers. */
