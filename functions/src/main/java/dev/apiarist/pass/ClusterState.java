@@ -40,6 +40,7 @@ import dev.apiarist.store.Upgrade;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -86,6 +87,7 @@ public final class ClusterState {
   private final boolean readsTasks;
   private final Set<InstanceId> members;
   private final Map<InstanceId, Set<NodeId>> nodesByInstance = new HashMap<>();
+  private final Map<BundledClient, TasksDomains> tasksDomains = new EnumMap<>(BundledClient.class);
   private @Nullable List<Node> nodeList;
   private @Nullable SwarmView view;
   private @Nullable DependencyException outage;
@@ -391,10 +393,15 @@ public final class ClusterState {
 
   /** Returns the domains under which a client finds the tasks of services. */
   public TasksDomains tasksDomains(BundledClient client) {
+    return tasksDomains.computeIfAbsent(
+        client, _ -> new TasksDomains(swarmState(), networkNames(), client));
+  }
+
+  private NetworkNames networkNames() {
     if (networkNames == null) {
       networkNames = new NetworkNames(swarmState(), () -> swarm().networks());
     }
-    return new TasksDomains(swarmState(), networkNames, client);
+    return networkNames;
   }
 
   /** Adds what the controller remembers to a state that was just read: see {@link SwarmMemory}. */

@@ -72,10 +72,11 @@ record HaproxyBackend(
     String text =
         users.map(UserList::text).orElse("")
             + section(name, lines)
-            + servers(labels, lookup, slots(mostTasks(labels.service())), holdsRequests);
+            + servers(labels, lookup, port, slots(mostTasks(labels.service())), holdsRequests);
     if (holdsRequests) {
       text +=
-          WaitingBackend.text(name, lines, servers(labels, lookup, WaitingBackend.SERVERS, true));
+          WaitingBackend.text(
+              name, lines, servers(labels, lookup, port, WaitingBackend.SERVERS, true));
     }
     // The request of a two-way stream never ends.
     Optional<String> clientTimeout =
@@ -101,10 +102,10 @@ record HaproxyBackend(
    * block on that name while it starts. After a wake, DNS has its tasks before they may listen.
    */
   private static String servers(
-      RouteLabels labels, TasksLookup lookup, long slots, boolean holdsRequests) {
+      RouteLabels labels, TasksLookup lookup, String port, long slots, boolean holdsRequests) {
     String resolvers = holdsRequests ? "sleepers init-addr none" : "docker init-addr libc,none";
     return (holdsRequests ? DOWN_UNTIL_CHECKED : "")
-        + lookup.lines(domain -> serverTemplate(labels, domain, slots, resolvers));
+        + lookup.lines(domain -> serverTemplate(labels, domain + ":" + port, slots, resolvers));
   }
 
   private static List<String> options(RouteLabels labels, String name) {
@@ -154,10 +155,10 @@ record HaproxyBackend(
 
   /** {@code resolvers} says how HAProxy finds the tasks, also while it starts. */
   private static String serverTemplate(
-      RouteLabels labels, String domain, long servers, String resolvers) {
+      RouteLabels labels, String address, long servers, String resolvers) {
     String line =
-        "server-template t %d %s:%s resolvers %s check inter 1s fall 1 rise 1"
-                .formatted(servers, domain, labels.value("port", Format.PORT), resolvers)
+        "server-template t %d %s resolvers %s check inter 1s fall 1 rise 1"
+                .formatted(servers, address, resolvers)
             + labels
                 .option("maxConnections", Format.CONNECTIONS)
                 .map(" maxconn "::concat)

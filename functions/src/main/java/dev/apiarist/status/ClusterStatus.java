@@ -230,7 +230,6 @@ public record ClusterStatus(
         updates = RunningUpdates.read(swarm, state, Optional.of(facts.memory()), clients.now());
         spotOnly = SpotOnlyServices.find(state, observation.snapshot().groups());
         fallbackGroups = FallbackGroups.find(observation.snapshot());
-        lookups = TaskLookups.find(state, new NetworkNames(state, swarm::networks), memory);
         alarmNotes = AlarmNotes.read(facts.memory(), observation.snapshot().restrictions());
         Gate gate = observation.snapshot().gate();
         autoUpgrades =
@@ -271,6 +270,7 @@ public record ClusterStatus(
                   });
         }
       }
+      lookups = TaskLookups.find(state, new NetworkNames(state, swarm::networks), memory);
     } catch (DependencyException failed) {
       boolean isKnown = !state.nodes().isEmpty() && !failed.code().managersUnreachable();
       errors.put(isKnown ? "cloudError" : "swarmError", failed.reason());

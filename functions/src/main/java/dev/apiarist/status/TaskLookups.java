@@ -14,40 +14,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the services for which DNS can give the router or Prometheus no tasks, or wrong ones. */
 final class TaskLookups {
-  private final List<Service> services;
   private final Client router;
   private final Client prometheus;
 
-  /**
-   * A router or Prometheus. Without one, a service's labels may be meant for another program.
-   *
-   * @param isServed whether its configuration is published, perhaps for a user's own
-   */
-  private record Client(TasksDomains domains, boolean isServed, Predicate<Service> calls) {
-    boolean has(BiPredicate<TasksDomains, Service> fault, Service service) {
-      return (domains.hasClient() || isServed)
-          && fault.test(domains, service)
-          && calls.test(service);
+  /** A router or Prometheus, and the services that it looks up. */
+  private record Client(TasksDomains domains, List<Service> targets) {
+    /**
+     * Without the client, a service's labels may be meant for another program.
+     *
+     * @param isServed whether its configuration is published, perhaps for a user's own
+     */
+    static Client of(TasksDomains domains, boolean isServed, Stream<Service> targets) {
+      return new Client(domains, domains.hasClient() || isServed ? targets.toList() : List.of());
+    }
+
+    Stream<Service> targetsWith(BiPredicate<TasksDomains, Service> fault) {
+      return targets.stream().filter(it -> fault.test(domains, it));
     }
   }
 
   private TaskLookups(SwarmState swarm, NetworkNames networks, Optional<ControllerMemory> memory) {
-    this.services = swarm.services();
     this.router =
-        new Client(
+        Client.of(
             new TasksDomains(swarm, networks, BundledClient.ROUTER),
             memory.filter(ConfigurationPublisher::publishesRoutes).isPresent(),
-            ServiceRoutes::exist);
+            swarm.services().stream().filter(ServiceRoutes::exist));
     this.prometheus =
-        new Client(
+        Client.of(
             new TasksDomains(swarm, networks, BundledClient.PROMETHEUS),
             memory.filter(ConfigurationPublisher::publishesRules).isPresent(),
-            PrometheusFiles::scrapes);
+            swarm.services().stream().filter(PrometheusFiles::scrapes));
   }
 
   /** Returns their names under the keys of the status. A key without names is left out. */
@@ -66,10 +66,11 @@ final class TaskLookups {
     return found;
   }
 
-  private List<String> names(BiPredicate<TasksDomains, Service> fault, Client... clients) {
-    return services.stream()
-        .filter(service -> Stream.of(clients).anyMatch(it -> it.has(fault, service)))
+  private static List<String> names(BiPredicate<TasksDomains, Service> fault, Client... clients) {
+    return Stream.of(clients)
+        .flatMap(it -> it.targetsWith(fault))
         .map(Service::name)
+        .distinct()
         .sorted()
         .toList();
   }

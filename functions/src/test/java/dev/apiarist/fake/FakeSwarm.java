@@ -97,6 +97,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   private int joined;
   private String engineVersion = "28.5.2";
   private int failNextNodeChanges;
+  private boolean refusesNetworks;
   private Runnable betweenReadAndWrite = () -> {};
   private boolean setUnresponsive;
   private boolean autolocked;
@@ -378,6 +379,9 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   @Override
   public List<SwarmClient.Network> networks() {
     failIfRequested();
+    if (refusesNetworks) {
+      throw new DependencyException(ErrorCode.SWARM_UNREACHABLE, "no manager listed the networks");
+    }
     return List.copyOf(networks);
   }
 
@@ -713,6 +717,11 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
   /** Makes the next changes of nodes fail with a version conflict. */
   public void failNextNodeChanges(int changes) {
     failNextNodeChanges = changes;
+  }
+
+  /** Makes only {@link #networks} fail. */
+  public void refuseNetworks(boolean refuses) {
+    refusesNetworks = refuses;
   }
 
   /** Runs an action each time between reading a service and changing its replicas. */

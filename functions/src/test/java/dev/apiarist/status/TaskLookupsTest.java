@@ -1,6 +1,7 @@
 package dev.apiarist.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.apiarist.cluster.dns.NetworkNames;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
@@ -85,6 +86,15 @@ class TaskLookupsTest {
 
     assertThat(ConfigurationPublisher.rules(bench.clients.memory())).isEmpty();
     assertThat(find()).isEqualTo(Map.of("publicNames", List.of("app", "shop")));
+  }
+
+  @Test
+  void asksForNoNetworkOfAServiceThatNobodyLooksUp() {
+    run(ServiceRoutes.ROUTER, Map.of(), proxy);
+    run("agent", Map.of(), "id-of-host");
+    NetworkNames names = new NetworkNames(swarm.state(), () -> fail("The managers were asked."));
+
+    assertThat(TaskLookups.find(swarm.state(), names, Optional.empty())).isEmpty();
   }
 
   private Map<String, List<String>> find() {

@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.local.engine.DemoImages;
 import dev.apiarist.scheduler.Constraint;
 import java.util.List;
@@ -35,7 +36,7 @@ public record MonitoringStack() implements BundledStack {
   @Override
   public void choose(
       Settings settings, StackState state, Swarm swarm, Optional<ClusterTemplate> template) {
-    DeployedService prometheus = DeployedService.in(state, "monitoring_prometheus");
+    DeployedService prometheus = DeployedService.in(state, BundledClient.PROMETHEUS.service());
     DeployedService grafana = DeployedService.in(state, "monitoring_grafana");
     DeployedService alertmanager = DeployedService.in(state, "monitoring_alertmanager");
     settings.deriveWebhook(prometheus);

@@ -2,6 +2,7 @@ package dev.apiarist.cli.demo;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.engine.Http;
 import java.net.URI;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls the APIs of Prometheus, Alertmanager and the demo queue on the nodes where they run. */
 record Monitoring(ClusterProbe cluster) {
-  static final String PROMETHEUS = "monitoring_prometheus";
+  static final String PROMETHEUS = BundledClient.PROMETHEUS.service();
   static final String ALERTMANAGER = "monitoring_alertmanager";
   private static final int PROMETHEUS_PORT = 9090;
   static final int ALERTMANAGER_PORT = 9093;

@@ -3,6 +3,7 @@ package dev.apiarist.cli.deploy;
 import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cluster.Version;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.json.Json;
 import dev.apiarist.routing.ServiceRoutes;
@@ -28,7 +29,7 @@ record UpgradeSteps(
               "router",
               ServiceRoutes.ROUTER,
               "monitoring",
-              "monitoring_prometheus",
+              BundledClient.PROMETHEUS.service(),
               "logging",
               "logging_victorialogs"));
 

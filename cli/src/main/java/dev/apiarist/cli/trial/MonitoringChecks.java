@@ -6,13 +6,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.dns.BundledClient;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The stacks {@code monitoring} and {@code logging}. Their ports are open only on the nodes. */
 final class MonitoringChecks {
-  private static final String PROMETHEUS = "monitoring_prometheus";
+  private static final String PROMETHEUS = BundledClient.PROMETHEUS.service();
   private static final String GRAFANA = "monitoring_grafana";
 
   private MonitoringChecks() {}

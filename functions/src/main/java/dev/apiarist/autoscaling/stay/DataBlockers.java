@@ -12,6 +12,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.change.LocalData;
+import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.Quantities;
 import java.time.temporal.ChronoUnit;
@@ -34,7 +35,7 @@ final class DataBlockers {
 
   /** The bundled stacks have no setting for another kind of volume. */
   private static final Set<String> BUNDLED =
-      Set.of("monitoring_prometheus", "monitoring_grafana", "logging_victorialogs");
+      Set.of(BundledClient.PROMETHEUS.service(), "monitoring_grafana", "logging_victorialogs");
 
   private final PlanningContext context;
 

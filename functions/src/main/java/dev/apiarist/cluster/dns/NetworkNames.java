@@ -27,7 +27,11 @@ public final class NetworkNames {
     return new NetworkNames(swarm, List::of);
   }
 
-  /** It is empty for a network without DNS, such as {@code host}. */
+  /**
+   * Returns a network's name. It is empty for {@code host}, which has no DNS, and which managers do
+   * not list among the swarm's networks (moby/moby {@code daemon/cluster/networks.go}: {@code
+   * GetNetworks}).
+   */
   Optional<String> of(String id) {
     if (!byId.containsKey(id) && !hasAsked) {
       managers.get().forEach(it -> byId.put(it.id(), it.name()));

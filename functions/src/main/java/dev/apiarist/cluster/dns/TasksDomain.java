@@ -14,13 +14,16 @@ import java.util.stream.Stream;
  * {@code ResolveName}).
  */
 public record TasksDomain(String service, Optional<String> network) {
-  /** How a user gets a domain that nobody else has. */
+  /** The advice for a domain that could be public, or also belongs to another service. */
   public static final String REMEDY =
       "deploy the service in a stack, or give it a new name with a hyphen";
 
   private static final Pattern LIKE_TOP_LEVEL_DOMAIN = Pattern.compile("(?i)[a-z]+|xn--.*");
 
-  /** HAProxy asks in lower case, but Docker minds the case of a network's name. */
+  /**
+   * Docker minds the case of a network's name, but HAProxy asks in lower case (haproxy/haproxy
+   * {@code src/resolvers.c}: {@code resolv_str_to_dn_label}).
+   */
   private static final Pattern USABLE_NETWORK = Pattern.compile("[a-z0-9_-]{1,63}");
 
   static TasksDomain inAnyNetwork(String service) {

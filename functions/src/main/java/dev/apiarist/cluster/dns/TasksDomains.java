@@ -51,7 +51,10 @@ public final class TasksDomains {
     return new TasksDomains(swarm, NetworkNames.in(swarm), client);
   }
 
-  /** A stack's {@code shop_web} is {@code web} too: https://github.com/moby/moby/issues/41532. */
+  /**
+   * Records the short name of a stack's service. Docker's DNS has {@code shop_web} as {@code web}
+   * too: https://github.com/moby/moby/issues/41532.
+   */
   private void addAlias(Service service) {
     String stack = service.labels().get(StackDeployment.NAMESPACE);
     if (stack != null && service.name().startsWith(stack + "_")) {
@@ -133,7 +136,7 @@ public final class TasksDomains {
         .toList();
   }
 
-  /** The other side is unknown, so it may have only one of these networks. */
+  /** Returns a way for each network, because the unknown other side may have only one of them. */
   private List<Way> throughEachNetworkOf(Service service) {
     return networksOf(service).map(it -> new Way(Set.of(it))).toList();
   }
@@ -142,7 +145,7 @@ public final class TasksDomains {
     return networkSets(service).flatMap(Set::stream);
   }
 
-  /** Running tasks count too, so that nothing is out of reach while a service moves. */
+  /** Returns the networks of the spec and of each running task. They differ during an update. */
   private Stream<Set<String>> networkSets(Service service) {
     Stream<TaskSpecRevision> running =
         swarm.tasksOf(service.id()).stream().filter(Task::isRunning).map(Task::revision);

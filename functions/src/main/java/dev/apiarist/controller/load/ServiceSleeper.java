@@ -68,7 +68,10 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     return lacksRouters(service, memory) ? Optional.of(NO_ROUTER) : nameObstacle(service, domains);
   }
 
-  /** A request waits only while DNS has no address for the service, in whichever router. */
+  /**
+   * Returns why DNS could have addresses for the service while it sleeps, in any router. A request
+   * would go there instead of waiting.
+   */
   private static Optional<Obstacle> nameObstacle(Service service, TasksDomains domains) {
     TasksDomain domain = domains.forAnyClient(service);
     if (domain.couldBePublic()) {

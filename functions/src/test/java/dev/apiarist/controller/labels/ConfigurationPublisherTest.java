@@ -3,6 +3,7 @@ package dev.apiarist.controller.labels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.store.ControllerMemory;
@@ -90,6 +91,25 @@ class ConfigurationPublisherTest {
             ".notice \"tasks.app could be a public domain",
             "tasks.app:80",
             ".endif");
+  }
+
+  @Test
+  void keepsTheRoutesWhileTheNameOfANetworkIsUnknown() {
+    String proxy = cluster.swarm.createNetwork("proxy");
+    Map<String, String> route = Map.of("apiarist.port", "80", "apiarist.servicePath", "/");
+    ServiceId app = cluster.swarm.createService("app", 0, route, List.of());
+    cluster.swarm.change(app, it -> it.networks(proxy).newRevision());
+    ConfigurationPublisher.startRoutes(memory());
+    cluster.nextMinute();
+    String before = haproxy();
+
+    cluster.swarm.refuseNetworks(true);
+    service("new-web", Map.of("apiarist.port", "80", "apiarist.servicePath", "/new"));
+    assertThat(haproxy()).isEqualTo(before).contains("tasks.app.proxy:80");
+
+    cluster.swarm.refuseNetworks(false);
+    cluster.nextMinute();
+    assertThat(haproxy()).contains("tasks.app.proxy:80", "tasks.new-web:80");
   }
 
   @Test

@@ -433,7 +433,8 @@ class ServiceSleeperTest {
       join("other");
 
       assertThat(minutes(20)).isEqualTo(3);
-      assertThat(problem()).contains("tasks.wiki could be a public domain:", "in a stack");
+      assertThat(problem())
+          .contains("tasks.wiki could be a public domain:", "network proxy", "in a stack");
     }
 
     @Test
