@@ -28,9 +28,10 @@ public final class NetworkNames {
   }
 
   /**
-   * Returns a network's name. It is empty for {@code host}, which has no DNS, and which managers do
-   * not list among the swarm's networks (moby/moby {@code daemon/cluster/networks.go}: {@code
-   * GetNetworks}).
+   * Returns a network's name, unless the managers leave the network out of their list. They always
+   * leave out {@code host}, which has no DNS (moby/moby {@code daemon/cluster/networks.go}).
+   * Without a leader, they leave out others too, and report no error ({@code
+   * daemon/server/router/network/network_routes.go}: {@code getNetworksList}).
    */
   Optional<String> of(String id) {
     if (!byId.containsKey(id) && !hasAsked) {

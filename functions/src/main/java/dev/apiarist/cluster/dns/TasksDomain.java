@@ -30,10 +30,6 @@ public record TasksDomain(String service, Optional<String> network) {
     return new TasksDomain(service, Optional.empty());
   }
 
-  static TasksDomain in(String network, String service) {
-    return new TasksDomain(service, Optional.of(network));
-  }
-
   /** Returns whether a domain that ends with this network's name works, and is not public. */
   static boolean canEndWith(String network) {
     return Stream.of(BundledClient.values()).anyMatch(it -> it.network().equals(network))

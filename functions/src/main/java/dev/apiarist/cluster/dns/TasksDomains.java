@@ -113,16 +113,29 @@ public final class TasksDomains {
 
   /** Names a network that all ways have. Without a way, any name that is not public will do. */
   private TasksDomain domain(Service service, List<Way> ways) {
-    if (ways.isEmpty()) {
-      return TasksDomain.in(client.network(), service.name());
+    Optional<String> ending =
+        ways.isEmpty() ? Optional.of(client.network()) : endingFrom(networksOfAll(ways));
+    return new TasksDomain(service.name(), ending);
+  }
+
+  /**
+   * Returns the best name among these networks. If all their names are unknown, they have no tasks
+   * to find, so the client's usual network stands in, and keeps the domain private.
+   */
+  private Optional<String> endingFrom(List<String> networks) {
+    List<String> known = networks.stream().flatMap(it -> names.of(it).stream()).toList();
+    if (known.isEmpty() && !networks.isEmpty()) {
+      return Optional.of(client.network());
     }
+    return known.stream()
+        .filter(TasksDomain::canEndWith)
+        .min(comparing((String it) -> !it.equals(client.network())).thenComparing(it -> it));
+  }
+
+  private static List<String> networksOfAll(List<Way> ways) {
     return ways.getFirst().networks().stream()
         .filter(network -> ways.stream().allMatch(it -> it.networks().contains(network)))
-        .flatMap(network -> names.of(network).stream())
-        .filter(TasksDomain::canEndWith)
-        .min(comparing((String it) -> !it.equals(client.network())).thenComparing(it -> it))
-        .map(network -> TasksDomain.in(network, service.name()))
-        .orElse(TasksDomain.inAnyNetwork(service.name()));
+        .toList();
   }
 
   private List<Way> ways(Service service, Service caller) {

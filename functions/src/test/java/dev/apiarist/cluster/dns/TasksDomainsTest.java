@@ -60,7 +60,8 @@ class TasksDomainsTest {
           proxy a_net     | a_net proxy     | tasks.app.proxy      | tasks.app
           proxy Our_Net   | Our_Net         | tasks.app            | tasks.app
           proxy our_x.com | our_x.com       | tasks.app            | tasks.app
-          proxy nameless  | nameless        | tasks.app            | tasks.app
+          proxy nameless  | nameless        | tasks.app.proxy      | tasks.app.proxy
+          nameless other  | nameless other  | tasks.app            | tasks.app
           """)
   void namesANetworkOnlyIfTheClientStillFindsTheTasks(
       String ofRouter, String ofService, String forRouter, String forAnyClient) {
@@ -81,6 +82,17 @@ class TasksDomainsTest {
 
     assertThat(swarm.state().networks()).isEmpty();
     assertThat(domain(app)).isEqualTo("tasks.app.our_net");
+  }
+
+  @Test
+  void staysPrivateWhileAManagerWithoutALeaderListsNoNetworks() {
+    ServiceId app = swarm.createService("app", 0, Map.of(), List.of());
+    swarm.change(app, it -> it.networks(network("our_net")).newRevision());
+    var names = new NetworkNames(swarm.state(), List::of);
+
+    var domains = new TasksDomains(swarm.state(), names, BundledClient.ROUTER);
+
+    assertThat(domains.forAnyClient(swarm.service(app)).name()).isEqualTo("tasks.app.proxy");
   }
 
   @Test
