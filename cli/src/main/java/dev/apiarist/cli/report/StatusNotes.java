@@ -133,7 +133,7 @@ final class StatusNotes {
     return note(
         "a stack's service of the same name also gets the requests for ",
         Json.textsAt(status, "ambiguousNames"),
-        "Docker's DNS knows STACK_NAME as NAME too. Rename one of the two, or deploy both in stacks");
+        "Docker's DNS knows STACK_NAME as NAME too. To prevent that, " + TasksDomain.REMEDY);
   }
 
   /** Names the services whose {@code tasks.NAME} could be a public domain. */

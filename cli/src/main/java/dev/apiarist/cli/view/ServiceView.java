@@ -14,6 +14,7 @@ import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.dns.TasksDomain;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.UseTarget;
 import dev.apiarist.json.Json;
@@ -50,6 +51,10 @@ record ServiceView(
     List<Curve> curves,
     List<Note> says,
     List<Note> facts) {
+  private static final String UNREACHABLE =
+      "the bundled router shares no network with it: add it to the network proxy";
+  private static final String AMBIGUOUS =
+      "a stack's service has the same name: " + TasksDomain.REMEDY;
 
   /** The desired replicas of a global service or a job. */
   private static final int UNCOUNTED = -1;
@@ -143,7 +148,8 @@ record ServiceView(
         Note.of(
             "image", service.map(Service::image).orElse("").replaceFirst("@sha256:.*", ""),
             "requests", status.text("requests", "text"),
-            "routes", routeFault(reports.status, name),
+            "routes", when(isListed(name, reports.status, "unreachableRoutes"), UNREACHABLE),
+            "DNS", when(isListed(name, reports.status, "ambiguousNames"), AMBIGUOUS),
             "schedule", service.flatMap(ServiceView::schedule).orElse(""),
             "last run", reports.plain(RunTexts.describe(status.at("lastRun"))),
             "run before", reports.plain(RunTexts.describe(status.at("previousRun"))),
@@ -157,13 +163,8 @@ record ServiceView(
             "local volumes", list(local.stream().sorted())));
   }
 
-  private static String routeFault(JsonValue status, String name) {
-    if (Json.textsAt(status.value(), "unreachableRoutes").contains(name)) {
-      return "the bundled router shares no network with it: add it to the network proxy";
-    }
-    return when(
-        Json.textsAt(status.value(), "ambiguousNames").contains(name),
-        "a stack's service of the same name also gets its requests");
+  private static boolean isListed(String service, JsonValue status, String key) {
+    return Json.textsAt(status.value(), key).contains(service);
   }
 
   private static String runs(long running, long desired, long nodes) {

@@ -122,9 +122,25 @@ class ForeignSwarmTest {
   }
 
   @Test
-  void notesARoutedServiceWhoseNameIsAnAlias() {
-    assertThat(StatusNotes.ambiguousNames(Json.object("ambiguousNames", List.of("web"))))
-        .contains("also gets the requests for web.", "Rename");
+  void notesARoutedServiceWhoseNameIsAnAlias() throws IOException {
+    addRouter();
+    routePortal();
+    join("logs");
+    join("portal");
+    nameTheNetwork("proxy");
+    assertThat(details("portal")).doesNotContain("same name");
+
+    swarm =
+        swarm.replace(
+            "\"services\":[",
+            """
+            "services":[{"ID":"alias","Version":{"Index":5},"Spec":{"Name":"shop_portal",\
+            "Labels":{"com.docker.stack.namespace":"shop"},"Mode":{"Replicated":{"Replicas":0}},\
+            "TaskTemplate":{"ContainerSpec":{"Image":"portal:1"},"Networks":[{"Target":"n1"}]}}},\
+            """);
+
+    assertThat(status()).contains("also gets the requests for portal.", "a new name");
+    assertThat(details("portal")).containsPattern("DNS +a stack's service has the same name");
   }
 
   @Test
@@ -135,13 +151,7 @@ class ForeignSwarmTest {
 
     join("logs");
     join("portal");
-    edit(
-        "t005",
-        "\"Slot\"",
-        """
-        "NetworksAttachments":[{"Addresses":["10.0.1.3/24"],"Network":{"ID":"n1","Spec":{"Name":"other"},\
-        "DriverState":{"Name":"overlay"},"IPAMOptions":{"Configs":[{"Subnet":"10.0.1.0/24"}]}}}],"Slot"\
-        """);
+    nameTheNetwork("other");
 
     assertThat(StatusNotes.publicNames(Json.objectAt(reports(), "status")))
         .contains("a stranger could get the requests for portal.", "network proxy");
@@ -375,6 +385,17 @@ class ForeignSwarmTest {
     edit(service, "\"ForceUpdate\"", "\"Networks\":[{\"Target\":\"n1\"}],\"ForceUpdate\"");
   }
 
+  private void nameTheNetwork(String name) {
+    edit(
+        "t005",
+        "\"Slot\"",
+        """
+        "NetworksAttachments":[{"Addresses":["10.0.1.3/24"],"Network":{"ID":"n1","Spec":{"Name":"%s"},\
+        "DriverState":{"Name":"overlay"},"IPAMOptions":{"Configs":[{"Subnet":"10.0.1.0/24"}]}}}],"Slot"\
+        """
+            .formatted(name));
+  }
+
   private void edit(String id, String old, String replacement) {
     String line =
         swarm
@@ -423,7 +444,7 @@ class ForeignSwarmTest {
     answers.putAll(
         Json.parseObject(
             """
-            {"_ping": "OK", "swarm": {"ID": "swarm"}, "networks": [], "volumes": {"Volumes": []}}
+            {"_ping": "OK", "swarm": {"ID": "swarm"}, "networks": [], "configs": [], "volumes": {"Volumes": []}}
             """));
     for (var answer : answers.entrySet()) {
       Files.writeString(
