@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.apiarist</groupId>
   <artifactId>apiarist</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Apiarist</name>
   <description>Keeps a Docker Swarm on AWS at the right size and in good health, serverlessly.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.apiarist</groupId>
     <artifactId>apiarist</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.8.0-SNAPSHOT</version>
   </parent>
   <artifactId>apiarist-benchmarks</artifactId>
   <name>Apiarist benchmarks</name>

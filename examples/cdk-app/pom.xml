@@ -9,7 +9,7 @@
     <!-- Apiarist's classes need Java 25. -->
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <apiarist.version>0.7.0-SNAPSHOT</apiarist.version>
+    <apiarist.version>0.8.0-SNAPSHOT</apiarist.version>
   </properties>
 
   <dependencyManagement>
