@@ -73,22 +73,23 @@ class ArchitectureTest {
     "settings, json",
     "cluster, settings",
     "scheduler, cluster",
+    "data, cluster json scheduler",
     "convert, cluster json",
     "snapshot, cluster json settings",
     "monitoring, cluster json",
     "routing, cluster json settings",
     "store, cluster json",
     "replicas, settings",
-    "autoscaling, cluster json settings scheduler snapshot",
+    "autoscaling, data cluster json settings scheduler snapshot",
     "docker, cluster json snapshot",
     "notification, cluster json store settings",
     "pass, cluster json scheduler settings snapshot store",
-    "node, cluster json scheduler settings snapshot store autoscaling pass",
+    "node, data cluster json scheduler settings snapshot store autoscaling pass",
     "service, cluster json store pass",
     "request, cluster json store replicas pass node service settings",
-    "controller, cluster json settings monitoring routing scheduler snapshot store autoscaling pass"
+    "controller, data cluster json settings monitoring routing scheduler snapshot store autoscaling pass"
         + " node replicas service request",
-    "status, cluster json scheduler settings snapshot store autoscaling pass node service"
+    "status, data cluster json scheduler settings snapshot store autoscaling pass node service"
         + " controller routing monitoring",
     "bootstrap, cluster json settings store pass node controller",
     "aws, cluster json store notification pass request",

@@ -116,7 +116,7 @@ final class StuckTaskDetector {
       // A forced update may move replicas away from their data. A new constraint replaces only the
       // tasks without a node that meets it (moby/swarmkit manager/orchestrator/task.go).
       String change =
-          context.service(service).filter(Service::hasLocalVolumes).isPresent()
+          context.service(service).filter(Service::keepsFiles).isPresent()
               ? "--constraint-add node.id!=0"
               : "--force";
       refuse(service, harm.get(), "docker service update " + change + " " + context.name(service));

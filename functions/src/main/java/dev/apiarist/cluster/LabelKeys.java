@@ -1,6 +1,5 @@
 package dev.apiarist.cluster;
 
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.change.Rollback;
 
@@ -68,7 +67,7 @@ public final class LabelKeys {
    */
   public static final String FAILED = "apiarist.failed";
 
-  /** Node label: the services that have {@link LocalData} on the node. */
+  /** Node label: the volumes and folders on the node that have data of services. */
   public static final String DATA = "apiarist.data";
 
   /**

@@ -27,10 +27,7 @@ import java.util.Set;
  * @param startsFirst whether an update starts a new task before it stops the old one
  * @param hasMemoryLimit whether its tasks may use only so much memory
  * @param hasHealthCheck whether it defines a health check itself; its image may have another
- * @param hasLocalVolumes whether its tasks use named volumes that are stored on their nodes
- * @param previousLocalVolumes the names of such volumes before the last update
- * @param writableBinds the paths on their nodes that its tasks may write to, without sockets and
- *     system paths
+ * @param previousLocalVolumes the names of its volumes on nodes before the last update
  * @param publishedPorts the fixed ports that it publishes, in ingress or host mode
  * @param currentRevision the revision of its next task
  * @param templateHash differs between task templates. Unlike a revision, it is the same in each
@@ -62,9 +59,8 @@ public record Service(
     boolean restartsOnlyOnFailure,
     boolean hasMemoryLimit,
     boolean hasHealthCheck,
-    boolean hasLocalVolumes,
+    List<Mount> mounts,
     Set<String> previousLocalVolumes,
-    List<String> writableBinds,
     SlotUse slotUse,
     Set<TaskTemplate.HostPort> publishedPorts,
     TaskSpecRevision currentRevision,
@@ -78,7 +74,7 @@ public record Service(
     labels = Map.copyOf(labels);
     containerLabels = Set.copyOf(containerLabels);
     previousLocalVolumes = Set.copyOf(previousLocalVolumes);
-    writableBinds = List.copyOf(writableBinds);
+    mounts = List.copyOf(mounts);
     publishedPorts = Set.copyOf(publishedPorts);
     traits = Set.copyOf(traits);
     if (!currentRevision.service().equals(id)) {
@@ -116,9 +112,8 @@ public record Service(
         restartsOnlyOnFailure,
         hasMemoryLimit,
         hasHealthCheck,
-        hasLocalVolumes,
+        mounts,
         previousLocalVolumes,
-        writableBinds,
         slotUse,
         publishedPorts,
         next,
@@ -144,14 +139,42 @@ public record Service(
     return !currentRevision.template().preferences().isEmpty();
   }
 
-  /** Whether its tasks keep files on their nodes, in local volumes or writable bind mounts. */
-  public boolean keepsFiles() {
-    return hasLocalVolumes || !writableBinds.isEmpty();
+  /** Returns the mounts through which its tasks write to their nodes, without caches. */
+  public List<Mount> localData() {
+    return mounts.stream()
+        .filter(it -> it.writesToNode() && !Disposable.covers(this, it.target()))
+        .toList();
   }
 
-  /** A node that Apiarist launched began without files, so its bind mounts are not relied on. */
-  public boolean keepsFilesOn(Node node) {
-    return node.instance().isPresent() ? hasLocalVolumes : keepsFiles();
+  /** Whether it has {@link #localData}. */
+  public boolean keepsFiles() {
+    return !mounts.isEmpty() && !localData().isEmpty();
+  }
+
+  /** Whether a part of its {@link #localData} is in a named volume. */
+  public boolean hasLocalVolumes() {
+    return localData().stream().anyMatch(it -> it.kind() == Mount.Kind.LOCAL_VOLUME);
+  }
+
+  /** Returns the paths on their nodes at which its tasks keep {@link #localData}. */
+  public List<String> writableBinds() {
+    return localData().stream()
+        .filter(it -> it.kind() == Mount.Kind.FOLDER)
+        .map(Mount::source)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Whether a task is known to have started with the registry login that the service has now,
+   * because no write came after the one that created the task. Otherwise a change of constraints
+   * may restart the task (moby/swarmkit {@code manager/orchestrator/task.go}). Engines do not show
+   * the login, and an update that replaces no task resets the time of the last update.
+   */
+  public boolean hasPresentLogin(Task task) {
+    boolean isAsCreated = specs.previous().isEmpty() && !specs.isRollback();
+    return isAsCreated
+        || updateStartedAt.or(() -> deployedAt).filter(task.created()::isAfter).isPresent();
   }
 
   public Duration stopGracePeriod() {
@@ -208,12 +231,17 @@ public record Service(
 
   /**
    * Returns whether additional tasks may run for a moment, so that others can stop. A single
-   * replica must opt in with a label. Other services can opt out.
+   * replica must opt in: with a label, or with start-first and no volume. Other services can opt
+   * out.
    */
   public boolean allowsAdditionalTasks() {
+    boolean overlapsAnyway =
+        startsFirst
+            && mounts.stream()
+                .allMatch(it -> it.isReadOnly() || Disposable.covers(this, it.target()));
     return mode == Mode.REPLICATED
         && surgeRefusal().isEmpty()
-        && isOn("evacuate", replicas.orElse(0) > 1);
+        && isOn("evacuate", replicas.orElse(0) > 1 || overlapsAnyway);
   }
 
   /**
@@ -234,7 +262,7 @@ public record Service(
     if (isOn("evacuate", false)) {
       return Optional.empty();
     }
-    if (hasLocalVolumes) {
+    if (hasLocalVolumes()) {
       return Optional.of("additional tasks could share or replace its local volumes");
     }
     return slotUse == SlotUse.NAME

@@ -8,7 +8,6 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.time.Instant;
@@ -114,7 +113,8 @@ final class SwarmStateReader {
         lists.read("/services", "services").services().stream()
             .filter(
                 service ->
-                    service.currentRevision().stopsSlowly() || LocalData.isWrittenByRun(service))
+                    service.currentRevision().stopsSlowly()
+                        || (service.keepsFiles() && service.hasScheduledRun()))
             .map(service -> service.id().value())
             .toList();
     lists.each(tasks(CURRENT), "tasks");

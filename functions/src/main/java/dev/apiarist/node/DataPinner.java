@@ -5,49 +5,80 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.ServiceWrites.Write;
+import dev.apiarist.data.NodeData;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.JournalWriter;
 import dev.apiarist.store.Subject;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Points each {@link DataPin} at the node of its task, and lifts it when that node is gone. */
-public record DataPinner(JournalWriter journal) {
+/** Gives services their {@link DataPin}, and lifts it, where that restarts no task. */
+public record DataPinner(JournalWriter journal, InstantSource clock) {
   public void run(ClusterState state, Guard guard) {
     for (Service service : state.services()) {
-      DataPin.of(service)
-          .ifPresent(pin -> guard.run(Subject.of(service), () -> update(state, service, pin)));
+      if (DataPin.isNeededBy(service) || DataPin.of(service).isPresent()) {
+        guard.run(Subject.of(service), () -> update(state, service));
+      }
     }
   }
 
-  private void update(ClusterState state, Service service, DataPin pin) {
+  private void update(ClusterState state, Service service) {
+    DataPin pin = DataPin.of(service).orElse(DataPin.NONE);
     if (pin.equals(DataPin.NONE)) {
-      settledNode(state, service)
-          .ifPresent(
-              it ->
-                  write(state, service, DataPin.to(it), "it stays with its data on " + it.name()));
-    } else if (pin.nodeAmong(state.nodes()).isEmpty()) {
-      write(
-          state,
-          service,
-          DataPin.NONE,
-          "the node with its data is gone, so it may start on another one");
+      if (DataPin.isNeededBy(service)) {
+        pin(state, service);
+      }
+    } else if (!DataPin.isNeededBy(service)) {
+      if (mayWrite(state, service)) {
+        write(state, service, DataPin.NONE, "it no longer has to wait for the node of its data");
+      }
+    } else if (DataPin.startsEmptyWithoutNode(service) && pin.nodeAmong(state.nodes()).isEmpty()) {
+      String reason = "the node with its data is gone, so it may start on another one";
+      write(state, service, DataPin.NONE, reason);
     }
   }
 
-  /** Swarm keeps a task whose node meets the new constraints. */
-  private Optional<Node> settledNode(ClusterState state, Service service) {
-    if (!DataPin.isNeededBy(service) || !state.writes().allow(service, Write.DATA_PIN)) {
-      return Optional.empty();
+  private void pin(ClusterState state, Service service) {
+    Optional<Node> home = home(state, service);
+    if (home.isPresent()
+        && Constraint.areMet(home.get(), service.constraints())
+        && mayWrite(state, service)) {
+      String reason = "it stays with its data on " + home.get().name();
+      write(state, service, DataPin.to(home.get()), reason);
     }
-    return state.tasksOf(service).stream()
+  }
+
+  /**
+   * Returns the node of the running task, or the only node with the data of a service that has no
+   * task on any node. Services on nodes that Apiarist did not launch stay as they are.
+   */
+  private Optional<Node> home(ClusterState state, Service service) {
+    List<Task> placed = placedTasks(state, service);
+    if (placed.isEmpty()) {
+      List<Node> noted = new NodeData(state.swarmState(), clock.instant()).nodesOf(service);
+      return noted.size() == 1 ? Optional.of(noted.getFirst()) : Optional.empty();
+    }
+    return placed.stream()
         .filter(Task::isRunning)
         .flatMap(it -> it.node().flatMap(state::node).stream())
-        .filter(it -> it.isSchedulable() && Constraint.areMet(it, service.constraints()))
+        .filter(it -> it.isReady() && it.instance().isPresent())
         .findFirst();
+  }
+
+  private static boolean mayWrite(ClusterState state, Service service) {
+    return placedTasks(state, service).stream().allMatch(service::hasPresentLogin)
+        && state.writes().allow(service, Write.DATA_PIN);
+  }
+
+  private static List<Task> placedTasks(ClusterState state, Service service) {
+    return state.tasksOf(service).stream()
+        .filter(it -> it.isDesired() && it.holdsResources())
+        .toList();
   }
 
   private void write(ClusterState state, Service service, DataPin pin, String reason) {

@@ -33,7 +33,8 @@ public final class SwarmMemory {
         swarm.networks());
   }
 
-  private static Node labelled(Node node, ControllerMemory memory) {
+  /** Returns a node with the label about its data that it has yet to get. */
+  public static Node labelled(Node node, ControllerMemory memory) {
     return memory
         .get(DELAYED_DATA, node.id().value())
         .map(value -> node.withLabel(LabelKeys.DATA, value))

@@ -3,6 +3,7 @@ package dev.apiarist.request;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.change.ServiceWrites;
 import dev.apiarist.cluster.change.ServiceWrites.Cause;
@@ -51,6 +52,8 @@ public record ReplicaChanges(
     PREVIOUS_RUN,
     /** Its replicas would share a block volume, so only one of them could start. */
     BLOCK_VOLUME,
+    /** Its replicas would all run on the node of its {@link DataPin}, and share their files. */
+    DATA_PIN,
     /** Any unfinished update. */
     UPDATE,
     /** An unfinished update, unless it is paused and has left nothing that a step up resumes. */
@@ -68,7 +71,7 @@ public record ReplicaChanges(
 
     /** Whether it acts as a maximum of one replica. */
     boolean isMaximum() {
-      return this == ONE_RUN || this == BLOCK_VOLUME;
+      return this == ONE_RUN || this == BLOCK_VOLUME || this == DATA_PIN;
     }
   }
 
@@ -130,6 +133,8 @@ public record ReplicaChanges(
                     : "Ask again when it has ended";
             case ONE_RUN, PREVIOUS_RUN -> "Ask again when docker service ps lists no task";
             case BLOCK_VOLUME -> "For more, " + ScalingLabels.VOLUME_PER_REPLICA;
+            case DATA_PIN ->
+                "If each replica may have files of its own, add the label apiarist.scaleMax";
             case LABELS -> "For fewer replicas, change these labels";
             case OLDER_MANAGERS -> "Upgrade the managers";
             case MORE_REQUESTED, PAUSE, FINISHING_TASK, STACK_LOCK, COOL_DOWN -> "";
@@ -222,6 +227,7 @@ public record ReplicaChanges(
       case ONE_RUN -> atMostOne(limit, service, to, whyOneRun(service));
       case PREVIOUS_RUN -> adds ? stays(limit, service, previousRun(service)) : Optional.empty();
       case BLOCK_VOLUME -> atMostOne(limit, service, to, ScalingLabels.whyOneTask(service));
+      case DATA_PIN -> atMostOne(limit, service, to, whyOnOneNode(service));
       case UPDATE -> stays(limit, service, service.updateStatus().unfinishedReason());
       case RESUMED_UPDATE ->
           adds && hasRecovered(service)
@@ -270,6 +276,12 @@ public record ReplicaChanges(
       stops.search(service);
     }
     return stops.isSwitchedOff(service) ? Optional.of(ServiceStops.RISK) : Optional.empty();
+  }
+
+  private static Optional<String> whyOnOneNode(Service service) {
+    return DataPin.of(service)
+        .flatMap(DataPin::node)
+        .map(_ -> "it is pinned to the node of its data, where all replicas would share that data");
   }
 
   private static Optional<String> whyOneRun(Service service) {

@@ -59,19 +59,11 @@ public final class ConstraintCleanup {
             .allMatch(task -> task.isRunning() || task.hasNoSuitableNode());
   }
 
-  /**
-   * Whether a task keeps running without the constraint: it started without it, or it started with
-   * the present login, because no update came after the one that created it. An update that
-   * replaces no task resets the time of the last update.
-   */
+  /** Whether a task keeps running without the constraint. */
   private static boolean isKept(Service service, Task task) {
     List<String> rest = new ArrayList<>(service.constraints());
     rest.remove(EvacuationConstraints.EVERYWHERE);
     boolean startedWithout = task.revision().template().requirements().constraints().equals(rest);
-    return startedWithout
-        || service
-            .updateStartedAt()
-            .flatMap(update -> task.createdAt().filter(update::isBefore))
-            .isPresent();
+    return startedWithout || service.hasPresentLogin(task);
   }
 }

@@ -1,5 +1,6 @@
 package dev.apiarist.snapshot;
 
+import dev.apiarist.cluster.Mount;
 import dev.apiarist.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -45,13 +46,29 @@ public final class MountReader {
         && !OTHER_FILE_SYSTEMS.contains(Json.textAt(driver(mount), "", "Options", "type"));
   }
 
-  static List<String> writableBinds(@Nullable Object template) {
-    return mounts(template)
-        .filter(mount -> !Boolean.TRUE.equals(Json.at(mount, "ReadOnly")))
-        .flatMap(mount -> boundPath(mount).stream())
-        .filter(IS_SYSTEM_PATH.negate())
-        .distinct()
-        .toList();
+  /** Whether a path is a socket, or a folder that every machine or container has for itself. */
+  public static boolean isSystemPath(String path) {
+    return IS_SYSTEM_PATH.test(path);
+  }
+
+  static List<Mount> read(@Nullable Object template) {
+    return mounts(template).flatMap(mount -> readMount(mount).stream()).toList();
+  }
+
+  private static Optional<Mount> readMount(@Nullable Object mount) {
+    String target = Json.textAt(mount, "", "Target");
+    boolean isReadOnly = Boolean.TRUE.equals(Json.at(mount, "ReadOnly"));
+    Optional<String> path = boundPath(mount);
+    if (path.isPresent()) {
+      return path.filter(IS_SYSTEM_PATH.negate())
+          .map(it -> new Mount(Mount.Kind.FOLDER, it, target, isReadOnly));
+    }
+    String name = Json.textAt(mount, "", "Source");
+    if (name.isEmpty() || !Json.textAt(mount, "", "Type").matches("volume|cluster")) {
+      return Optional.empty();
+    }
+    Mount.Kind kind = isLocalVolume(mount) ? Mount.Kind.LOCAL_VOLUME : Mount.Kind.OTHER_VOLUME;
+    return Optional.of(new Mount(kind, name, target, isReadOnly));
   }
 
   /** Returns the options that make a local volume a bind mount; empty for other mounts. */

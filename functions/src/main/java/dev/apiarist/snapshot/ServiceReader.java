@@ -1,6 +1,7 @@
 package dev.apiarist.snapshot;
 
 import dev.apiarist.cluster.Hash;
+import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.Mode;
 import dev.apiarist.cluster.Service.RestartPolicy;
@@ -74,10 +75,9 @@ record ServiceReader(
     RestartPolicy restarts = readRestartPolicy(Json.objectAt(template, "RestartPolicy"));
     List<String> healthCheck = Json.textsAt(template, "ContainerSpec", "Healthcheck", "Test");
     boolean startsFirst = Json.textAt(spec, "", "UpdateConfig", "Order").equals("start-first");
-    boolean hasLocalVolumes = !MountReader.localVolumes(template).isEmpty();
+    List<Mount> mounts = MountReader.read(template);
     Set<String> previousLocalVolumes =
         MountReader.localVolumes(Json.at(tree, "PreviousSpec", "TaskTemplate"));
-    List<String> writableBinds = MountReader.writableBinds(template);
     Service.SlotUse slotUse = SlotUseReader.read(template.get("ContainerSpec"));
     Set<TaskTemplate.HostPort> publishedPorts =
         HostPortReader.readFixedPorts(Json.listAt(spec, "EndpointSpec", "Ports"));
@@ -122,9 +122,8 @@ record ServiceReader(
                 Json.textAt(template, "", "RestartPolicy", "Condition").equals("on-failure"),
                 Json.longAt(template, 0, "Resources", "Limits", "MemoryBytes") > 0,
                 !healthCheck.isEmpty() && !healthCheck.getFirst().equals("NONE"),
-                hasLocalVolumes,
+                mounts,
                 previousLocalVolumes,
-                writableBinds,
                 slotUse,
                 publishedPorts,
                 current,

@@ -17,10 +17,10 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Workload;
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.Rollback;
 import dev.apiarist.controller.health.HealthAlarms;
 import dev.apiarist.controller.health.IncompleteServices;
+import dev.apiarist.data.NodeData;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.service.RolloutMonitor;
 import dev.apiarist.settings.UsePolicy.Relieve;
@@ -121,11 +121,8 @@ record ServiceProblemDetector(
   /** Such a job can end up keeping every node of its group. */
   private void checkDataOfJob(Service job) {
     List<String> nodes =
-        swarm.state().nodes().stream()
-            .filter(node -> LocalData.of(node).stream().anyMatch(it -> it.isNeededBy(job)))
-            .map(Node::name)
-            .sorted()
-            .toList();
+        new NodeData(swarm.state(), swarm.now())
+            .nodesOf(job).stream().map(Node::name).sorted().toList();
     if (nodes.size() > 1) {
       swarm.see(
           job.name(),

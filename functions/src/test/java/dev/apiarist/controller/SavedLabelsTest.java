@@ -11,16 +11,17 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.FailingNode;
 import dev.apiarist.cluster.change.LastRouter;
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.change.Rollback;
+import dev.apiarist.data.DataNote;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
@@ -147,12 +148,16 @@ class SavedLabelsTest {
 
     @Test
     void ofLocalData() {
-      assertThat(
-              read(
-                  LabelKeys.DATA,
-                  node -> Optional.of(LocalData.of(node)),
-                  it -> LocalData.labelValue(it).orElseThrow()))
-          .startsWith(List.of(new LocalData(new ServiceId("db"), 1)));
+      List<Service> services =
+          List.of(new ServiceDraft(new ServiceId("db"), "shop_db").localVolumes().service());
+      for (SavedFormats version :
+          List.of(SavedFormats.V3, SavedFormats.V4, SavedFormats.V5, SavedFormats.V6)) {
+        String value = Json.textsAt(version.json("labels.json"), LabelKeys.DATA).getFirst();
+        cluster.labelled("n1", LabelKeys.DATA, value);
+
+        assertThat(DataNote.read(cluster.swarm.node(new NodeId("n1")), services))
+            .containsExactly(new DataNote("shop_db_data", "shop_db", 1, Optional.empty()));
+      }
     }
 
     @Test

@@ -16,7 +16,6 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.cluster.change.DataPin;
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.load.Sleep;
@@ -215,7 +214,8 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
         all.services().stream()
             .filter(
                 service ->
-                    service.currentRevision().stopsSlowly() || LocalData.isWrittenByRun(service))
+                    service.currentRevision().stopsSlowly()
+                        || (service.keepsFiles() && service.hasScheduledRun()))
             .map(Service::id)
             .collect(Collectors.toSet());
     List<Task> tasks =

@@ -1,5 +1,6 @@
 package dev.apiarist.fake;
 
+import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.SpecHistory;
 import dev.apiarist.cluster.ServiceId;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Builds a service from scratch or from another one. */
 public final class ServiceDraft {
@@ -41,8 +43,8 @@ public final class ServiceDraft {
   private Set<String> previousLocalVolumes = Set.of();
   private boolean memoryLimit;
   private boolean healthCheck;
-  private boolean localVolumes;
-  private List<String> writableBinds = List.of();
+  private List<Mount> mounts = List.of();
+  private Optional<SpecHistory.Spec> previousSpec = Optional.empty();
   private Service.SlotUse slotUse = Service.SlotUse.NONE;
   private Set<TaskTemplate.HostPort> published = Set.of();
   private TaskTemplate template = TaskTemplate.PLAIN;
@@ -83,8 +85,8 @@ public final class ServiceDraft {
     previousLocalVolumes = old.previousLocalVolumes();
     memoryLimit = old.hasMemoryLimit();
     healthCheck = old.hasHealthCheck();
-    localVolumes = old.hasLocalVolumes();
-    writableBinds = old.writableBinds();
+    mounts = old.mounts();
+    previousSpec = old.specs().previous();
     slotUse = old.slotUse();
     published = old.publishedPorts();
     template = old.currentRevision().template();
@@ -199,12 +201,21 @@ public final class ServiceDraft {
 
   /** Adds a local named volume. */
   public ServiceDraft localVolumes() {
-    localVolumes = true;
-    return this;
+    return mount(new Mount(Mount.Kind.LOCAL_VOLUME, name + "_data", "/data", false));
   }
 
   public ServiceDraft writableBind(String path) {
-    writableBinds = List.of(path);
+    return mount(new Mount(Mount.Kind.FOLDER, path, "/files", false));
+  }
+
+  /** Adds a mount, in place of any other at its target. */
+  public ServiceDraft mount(Mount mount) {
+    Stream<Mount> others = mounts.stream().filter(it -> !it.target().equals(mount.target()));
+    return mounts(Stream.concat(others, Stream.of(mount)).toList());
+  }
+
+  public ServiceDraft mounts(List<Mount> value) {
+    mounts = value;
     return this;
   }
 
@@ -266,6 +277,7 @@ public final class ServiceDraft {
    * the label, unless the number is the user's: see {@code ServiceReader}.
    */
   Service writtenOver(Service old) {
+    previousSpec = Optional.of(old.specs().current());
     boolean isScaled = surge.isEmpty() || replicas.orElse(0) != surge.get().replicas();
     OptionalInt tasks = isScaled ? replicas : OptionalInt.of(surge.orElseThrow().tasks());
     Service plain = replicas(tasks).surge(Optional.empty()).service();
@@ -280,7 +292,9 @@ public final class ServiceDraft {
   }
 
   private static Service specification(Service service) {
-    return new ServiceDraft(service)
+    ServiceDraft draft = new ServiceDraft(service);
+    draft.previousSpec = Optional.empty();
+    return draft
         .version(0)
         .image(service.image())
         .deployedAt(Instant.EPOCH)
@@ -315,15 +329,14 @@ public final class ServiceDraft {
         previousImage,
         update,
         updateStartedAt,
-        new SpecHistory(new SpecHistory.Spec(image, image), Optional.empty(), false),
+        new SpecHistory(new SpecHistory.Spec(image, image), previousSpec, false),
         startsFirst,
         restarts,
         /* restartsOnlyOnFailure= */ false,
         memoryLimit,
         healthCheck,
-        localVolumes,
+        mounts,
         previousLocalVolumes,
-        writableBinds,
         slotUse,
         published,
         new TaskSpecRevision(

@@ -7,10 +7,11 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.controller.CapacityTestCluster;
+import dev.apiarist.data.DataNote;
 import dev.apiarist.fake.TestCluster;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,9 +29,9 @@ class LocalDataRecorderTest {
 
     cluster.swarm.scale(db, 1);
 
-    assertThat(LocalData.of(cluster.nodesOf("web").getFirst()))
+    assertThat(notes())
         .singleElement()
-        .matches(it -> it.isNeededBy(cluster.swarm.service("db")));
+        .matches(it -> it.replicas() == 1 && it.unusedSince().isEmpty());
   }
 
   @Test
@@ -67,13 +68,17 @@ class LocalDataRecorderTest {
 
     cluster.pass();
 
-    assertThat(LocalData.of(cluster.nodesOf("web").getFirst())).hasSize(notes);
+    assertThat(notes()).hasSize(notes);
 
     cluster.swarm.scale(cluster.revision("db").service(), 0);
     cluster.swarm.settle();
     cluster.pass();
 
-    assertThat(LocalData.of(cluster.nodesOf("web").getFirst())).hasSize(1);
+    assertThat(notes()).hasSize(1);
+  }
+
+  private List<DataNote> notes() {
+    return DataNote.read(cluster.nodesOf("web").getFirst(), cluster.swarm.services());
   }
 
   private void note(String value) {

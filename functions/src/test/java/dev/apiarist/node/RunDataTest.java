@@ -6,8 +6,8 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.data.DataNote;
 import dev.apiarist.fake.Interruptions;
 import dev.apiarist.fake.ServiceDraft;
 import java.time.Duration;
@@ -90,6 +90,8 @@ class RunDataTest {
     cluster.run(Duration.ofSeconds(20));
 
     assertThat(cluster.swarm.tasksOf(JOB)).isEmpty();
-    assertThat(LocalData.of(cluster.node(host))).containsExactly(new LocalData(JOB, 1));
+    assertThat(DataNote.read(cluster.node(host), cluster.swarm.services()))
+        .extracting(DataNote::service)
+        .containsExactly(JOB.value());
   }
 }

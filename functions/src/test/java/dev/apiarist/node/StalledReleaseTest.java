@@ -10,10 +10,10 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
+import dev.apiarist.data.DataNote;
 import dev.apiarist.fake.Agent;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.pass.SwarmMemory;
@@ -85,7 +85,7 @@ class StalledReleaseTest {
     cluster.swarm.settle();
     cluster.pass();
 
-    assertThat(LocalData.of(node())).hasSize(1);
+    assertThat(DataNote.read(node(), cluster.swarm.services())).hasSize(1);
   }
 
   @ParameterizedTest

@@ -239,7 +239,7 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             "cluster managers=1; group name=web min=1; service name=db local scaleBy=queue min=0"
                 + " load=1; load at=0 service=db to=0",
             both(
-                misread(Service.class, it -> with(it, "hasLocalVolumes", false)),
+                misread(Service.class, it -> with(it, "mounts", List.of())),
                 on("changeReplicas", PlantedBug::chooseWithoutVolumes))),
         plant(
             Invariant.RELIEF_REPEATS,
@@ -310,17 +310,17 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             Invariant.PINNED,
             "local volumes are ignored",
             "group name=web min=1; service name=db local; upgrade at=0",
-            misread(Service.class, it -> with(it, "hasLocalVolumes", false))),
+            misread(Service.class, it -> with(it, "mounts", List.of()))),
         plant(
             Invariant.PINNED,
             "the volume of a stopped service is ignored",
             "group name=web; service name=db local; scale at=0 service=db to=0",
-            misread(Service.class, it -> with(it, "hasLocalVolumes", false))),
+            misread(Service.class, it -> with(it, "mounts", List.of()))),
         plant(
             Invariant.PINNED,
             "bind mounts are ignored",
             "foreign workers=1; group name=web; service name=files bind; takeover at=0",
-            misread(Service.class, it -> with(it, "writableBinds", List.of()))),
+            misread(Service.class, it -> with(it, "mounts", List.of()))),
         plant(
             Invariant.VOLUME_TAKEN,
             "a drained node is taken for dead",
@@ -611,7 +611,7 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
 
   private static @Nullable Object chooseWithoutVolumes(Call call) {
     SwarmClient.ReplicaChoice choice = call.argument(SwarmClient.ReplicaChoice.class);
-    SwarmClient.ReplicaChoice blind = now -> choice.replicas(with(now, "hasLocalVolumes", false));
+    SwarmClient.ReplicaChoice blind = now -> choice.replicas(with(now, "mounts", List.of()));
     return call.instead("changeReplicas", call.argument(String.class), blind);
   }
 

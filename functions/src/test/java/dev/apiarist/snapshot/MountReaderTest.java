@@ -2,6 +2,7 @@ package dev.apiarist.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.Mount;
 import dev.apiarist.json.Json;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,9 @@ class MountReaderTest {
     Object mount = Json.object("Type", "bind", "Source", path, "ReadOnly", isReadOnly);
     Object template = Json.object("ContainerSpec", Json.object("Mounts", List.of(mount)));
 
-    assertThat(MountReader.writableBinds(template))
+    assertThat(MountReader.read(template))
+        .filteredOn(Mount::writesToNode)
+        .extracting(Mount::source)
         .isEqualTo(keepsFiles ? List.of(path) : List.of());
   }
 }

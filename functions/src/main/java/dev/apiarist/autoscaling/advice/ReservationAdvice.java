@@ -189,7 +189,7 @@ public final class ReservationAdvice {
             advised,
             freed,
             Double.isNaN(dollars) ? Optional.empty() : Optional.of(Math.round(dollars)),
-            !service.isGlobal() && own.stream().map(this::node).anyMatch(service::keepsFilesOn)));
+            !service.isGlobal() && service.keepsFiles()));
   }
 
   private static Optional<Resources> typical(List<Usage.Hour> hours) {

@@ -8,6 +8,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
@@ -42,15 +43,8 @@ public record NodeObstacles(PlanningContext context, TaskSpecRevision revision) 
     return keepsData(context, revision.service());
   }
 
-  /** Bind mounts count if the swarm has nodes that Apiarist did not launch. */
   public static boolean keepsData(PlanningContext context, ServiceId id) {
-    return context
-        .service(id)
-        .filter(
-            service ->
-                service.hasLocalVolumes()
-                    || context.swarm.nodes().stream().anyMatch(service::keepsFilesOn))
-        .isPresent();
+    return context.service(id).filter(Service::keepsFiles).isPresent();
   }
 
   /** Whether a pending task replaces one that has left its data on a node. */

@@ -63,7 +63,6 @@ public record UnreservedTasks(
     List<String> withData =
         swarm.services().stream()
             .filter(it -> counts.containsKey(it.id()) && it.keepsFiles())
-            .filter(it -> swarm.nodes().stream().anyMatch(it::keepsFilesOn))
             .map(Service::name)
             .sorted()
             .toList();

@@ -4,15 +4,17 @@ import dev.apiarist.autoscaling.forecast.NodeObstacles;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker.Kind;
+import dev.apiarist.cluster.Disposable;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.FailingNode;
-import dev.apiarist.cluster.change.LocalData;
-import dev.apiarist.cluster.dns.BundledClient;
+import dev.apiarist.data.DataNote;
+import dev.apiarist.data.NodeData;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.Quantities;
 import java.time.temporal.ChronoUnit;
@@ -24,20 +26,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Finds the data that would be lost with a node: local volumes, and on nodes that Apiarist did not
- * launch also writable bind mounts. The service need not run there now.
+ * Turns the answer of {@link NodeData} into reasons to stay. It adds the data that no note shows:
+ * that of nodes which Apiarist did not launch, and that of stopped services with a constraint.
  */
 final class DataBlockers {
   private static final String MOVE = "move the data to a block volume or a network volume";
 
-  /** The bundled stacks have no setting for another kind of volume. */
-  private static final Set<String> BUNDLED =
-      Set.of(BundledClient.PROMETHEUS.service(), "monitoring_grafana", "logging_victorialogs");
-
   private final PlanningContext context;
+  private final NodeData data;
 
   /** The services that keep files on nodes, or are protected. */
   private final List<Service> services;
@@ -46,10 +44,10 @@ final class DataBlockers {
   private final Map<ServiceId, Map<NodeId, List<Task>>> placed = new HashMap<>();
 
   private final Set<ServiceId> running = new HashSet<>();
-  private final Set<ServiceId> noted;
 
   DataBlockers(PlanningContext context, Map<ServiceId, List<Task>> tasks) {
     this.context = context;
+    this.data = new NodeData(context.observed, context.now);
     this.services =
         context.swarm.services().stream().filter(it -> it.keepsFiles() || isProtected(it)).toList();
     for (Service service : services) {
@@ -63,11 +61,6 @@ final class DataBlockers {
         running.add(service.id());
       }
     }
-    this.noted =
-        context.swarm.nodes().stream()
-            .flatMap(node -> LocalData.of(node).stream())
-            .map(LocalData::service)
-            .collect(Collectors.toSet());
   }
 
   List<Blocker> find(Node node) {
@@ -81,11 +74,14 @@ final class DataBlockers {
                     .formatted(since.truncatedTo(ChronoUnit.SECONDS)))
         .map(why -> new Blocker(Kind.DATA, Optional.empty(), why, "check its disk for data"))
         .ifPresent(found::add);
+    List<DataNote> notes = notes(node);
     for (Service service : services) {
-      files(service, node)
-          .flatMap(files -> data(service, node, files))
-          .or(() -> stoppedAndProtected(service, node))
-          .ifPresent(found::add);
+      data(service, node, notes).or(() -> stoppedAndProtected(service, node)).ifPresent(found::add);
+    }
+    for (DataNote note : notes) {
+      if (found.stream().flatMap(it -> it.service().stream()).noneMatch(it -> owns(it, note))) {
+        found.add(leftData(note, node, notes));
+      }
     }
     if (FailingNode.isPaused(node) || node.nodeLabels().containsKey(LabelKeys.FAILED)) {
       diskFillers(node).forEach(it -> found.add(possibleData(it, node)));
@@ -118,20 +114,14 @@ final class DataBlockers {
 
   List<String> possibleOwners(Node node) {
     return services.stream()
-        .filter(it -> files(it, node).isPresent() && Constraint.areMet(node, it.constraints()))
+        .filter(it -> it.keepsFiles() && Constraint.areMet(node, it.constraints()))
         .map(it -> context.name(it.id()))
         .sorted()
         .toList();
   }
 
-  private static Optional<String> files(Service service, Node node) {
-    if (service.hasLocalVolumes()) {
-      return Optional.of("a local volume");
-    }
-    if (!service.keepsFilesOn(node)) {
-      return Optional.empty();
-    }
-    return Optional.of("files in " + paths(service));
+  private static String files(Service service) {
+    return service.hasLocalVolumes() ? "a local volume" : "files in " + paths(service);
   }
 
   /** The snapshot of an earlier version may lack the path. */
@@ -141,22 +131,22 @@ final class DataBlockers {
   }
 
   private static String remedy(Service service, Node node) {
-    if (service.hasLocalVolumes()
-        && BUNDLED.contains(service.name())
-        && node.instance().isPresent()) {
+    // The bundled stacks have no setting for another kind of volume.
+    if (DataPin.startsEmptyWithoutNode(service) && node.instance().isPresent()) {
       return "give up this data: if nothing else keeps the node, run aws autoscaling"
           + " terminate-instance-in-auto-scaling-group --no-should-decrement-desired-capacity --instance-id "
           + node.instance().get().value();
     }
-    return service.hasLocalVolumes()
-        ? MOVE
-        : "add :ro if the service only reads the mount, or " + MOVE;
+    String readOnly =
+        service.hasLocalVolumes() ? "" : "add :ro if the service only reads the mount, or ";
+    return readOnly + MOVE + ". If it is a cache, add the label " + Disposable.LABEL + "=true";
   }
 
-  private Optional<Blocker> data(Service service, Node node, String files) {
-    if (service.isGlobal() && isAgent(service, node)) {
+  private Optional<Blocker> data(Service service, Node node, List<DataNote> notes) {
+    if (!service.keepsFiles() || isAgent(service, node)) {
       return Optional.empty();
     }
+    String files = files(service);
     String name = context.name(service.id());
     boolean isDown = EvictionBlockers.isDown(node);
     boolean isOwn = node.instance().isPresent();
@@ -169,7 +159,9 @@ final class DataBlockers {
               name + " mounts " + paths(service) + " writable, and may keep files there",
               remedy(service, node));
     }
-    if (isOwn ? hasLeftData(service, node) : here.stream().anyMatch(DataBlockers::hasRun)) {
+    boolean isInUse =
+        notes.stream().anyMatch(it -> owns(service.id(), it) && it.unusedSince().isEmpty());
+    if (isOwn ? isInUse : here.stream().anyMatch(DataBlockers::hasRun)) {
       return blocker(
           service,
           name
@@ -177,7 +169,9 @@ final class DataBlockers {
               + (service.hasLocalVolumes() ? "has" : "may have")
               + " left "
               + files,
-          isOwn ? release(service, node) : "copy the data if it is needed" + nextStep(node));
+          isOwn
+              ? firstStep(service) + release(node, notes)
+              : "copy the data if it is needed" + nextStep(node));
     }
     if (running.contains(service.id()) && !service.isScheduled()) {
       return Optional.empty();
@@ -199,29 +193,42 @@ final class DataBlockers {
         : Optional.empty();
   }
 
+  /** Returns the data that keeps a node. Only the swarm's copy of it has a postponed label. */
+  private List<DataNote> notes(Node node) {
+    if (node.instance().isEmpty()) {
+      return List.of();
+    }
+    return data.keeping(context.node(node.id()).orElse(node));
+  }
+
+  private boolean owns(ServiceId service, DataNote note) {
+    return context.name(service).equals(note.service());
+  }
+
+  /** Describes data that no service writes to now. */
+  private Blocker leftData(DataNote note, Node node, List<DataNote> all) {
+    String why = "%s has left %s on it".formatted(note.service(), note.describe());
+    String until = note.keepsNodeUntil().map(it -> ", which keeps it until " + it).orElse("");
+    return new Blocker(Kind.DATA, Optional.empty(), why + until, release(node, all));
+  }
+
   /** The next run of a job would bring the label back. */
-  private String release(Service service, Node node) {
-    String first =
-        service.isScheduled()
-            ? "pin the job to one node, or give it a block or anonymous volume. Then, "
-            : "";
-    return first
-        + "if the data of %s is not needed, run docker node update --label-rm %s %s"
-            .formatted(owners(node), LabelKeys.DATA, node.id());
+  private static String firstStep(Service service) {
+    return service.isScheduled()
+        ? "pin the job to one node, or give it a block or anonymous volume. Then, "
+        : "";
   }
 
-  /** A request can come before any pass has seen a run. */
-  private boolean hasLeftData(Service service, Node node) {
-    return isNoted(service, node)
-        || placed(service).getOrDefault(node.id(), List.of()).stream()
-            .anyMatch(it -> LocalData.mayBeLeftBy(it, service));
-  }
-
-  /** Only the swarm's copy of the node has a label that is postponed. */
-  private boolean isNoted(Service service, Node node) {
-    return Stream.concat(Stream.of(node), context.node(node.id()).stream())
-        .flatMap(it -> LocalData.of(it).stream())
-        .anyMatch(it -> it.isNeededBy(service));
+  /** Names all services of the notes, because one label has them all. */
+  private static String release(Node node, List<DataNote> notes) {
+    String owners =
+        notes.stream()
+            .map(DataNote::service)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(" and "));
+    return "if the data of %s is not needed, run docker node update --label-rm %s %s"
+        .formatted(owners, LabelKeys.DATA, node.id());
   }
 
   /** Only a cluster can take over a node. */
@@ -231,23 +238,15 @@ final class DataBlockers {
         : ", then run ./apiarist takeover CLUSTER " + node.hostname() + " --force";
   }
 
-  /** One label has the notes of all services. */
-  private String owners(Node node) {
-    return services.stream()
-        .filter(service -> hasLeftData(service, node))
-        .map(it -> context.name(it.id()))
-        .sorted()
-        .collect(Collectors.joining(" and "));
-  }
-
   /**
-   * An agent runs on every node of a group, or of the swarm. Its files only serve that node. On
-   * nodes that Apiarist did not launch, a global service with a volume may be a database.
+   * Whether a service's files only serve their node. On nodes that Apiarist did not launch, any
+   * global service with a volume may be a database.
    */
   private static boolean isAgent(Service service, Node node) {
     return node.instance().isPresent()
-        ? PinnedServices.selectingConstraint(service, node).isEmpty()
-        : !service.hasLocalVolumes()
+        ? NodeData.isAgent(service)
+        : service.isGlobal()
+            && !service.hasLocalVolumes()
             && Constraint.parseAll(service.constraints()).orElse(List.of()).stream()
                 .map(Constraint::key)
                 .allMatch(key -> key == Constraint.Key.OS || key == Constraint.Key.ARCHITECTURE);
@@ -259,7 +258,7 @@ final class DataBlockers {
       return true;
     }
     return service.replicas().orElse(1) == 0
-        && !noted.contains(service.id())
+        && data.nodesOf(service).isEmpty()
         && placed(service).values().stream().flatMap(List::stream).noneMatch(DataBlockers::hasRun);
   }
 

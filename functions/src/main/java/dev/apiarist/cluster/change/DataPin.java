@@ -2,14 +2,17 @@ package dev.apiarist.cluster.change;
 
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
- * The constraint that keeps Prometheus or Grafana on the node with its local volume. Swarm cannot
- * prefer a node, so Apiarist changes the constraint when that node is gone.
+ * The constraint that makes a single replica wait for the node with its data. Without it, Swarm
+ * starts the task on any node, and the engine creates an empty volume there.
  *
  * <p>A label repeats the constraint, which tells it from those of the user.
  */
@@ -19,30 +22,67 @@ public record DataPin(String constraint) {
   /** A stack file cannot leave a constraint out, so this one admits every node. */
   public static final DataPin NONE = new DataPin("node.id!=unpinned");
 
+  private static final String TO_NODE = "node.id==";
+  private static final Pattern ONE_NODE = Pattern.compile("(?i)\\s*node\\.id\\s*==.+");
+
+  private static final Set<String> MONITORING_AND_LOGGING =
+      Set.of("monitoring_prometheus", "monitoring_grafana", "logging_victorialogs");
+
   public static DataPin to(Node node) {
-    return new DataPin("node.id==" + node.id());
+    return new DataPin(TO_NODE + node.id());
   }
 
-  /** Empty for all other services, and if someone has removed the constraint. */
+  /** Empty for a service without a pin, and if someone has removed the constraint. */
   public static Optional<DataPin> of(Service service) {
     return Optional.ofNullable(service.labels().get(LABEL))
         .filter(service.constraints()::contains)
         .map(DataPin::new);
   }
 
-  /** Several replicas have a volume on each of their nodes. */
+  /**
+   * Whether a service has local data and one replica, and its user has not chosen the node. With a
+   * pin, further replicas would all write to the same files.
+   */
   public static boolean isNeededBy(Service service) {
-    return service.hasLocalVolumes() && service.replicas().orElse(0) <= 1;
+    return service.keepsFiles()
+        && service.mode() == Service.Mode.REPLICATED
+        && !service.runsToCompletion()
+        && service.replicas().orElse(0) <= 1
+        && service.label("scaleMax").orElse("").strip().matches("[01]?")
+        && usersConstraints(service).stream().noneMatch(ONE_NODE.asMatchPredicate());
+  }
+
+  /** Whether a service starts empty when its node is gone, because its absence would be worse. */
+  public static boolean startsEmptyWithoutNode(Service service) {
+    return MONITORING_AND_LOGGING.contains(service.name());
+  }
+
+  /** Returns the constraints of a service without its pin. */
+  public static List<String> usersConstraints(Service service) {
+    List<String> constraints = new ArrayList<>(service.constraints());
+    of(service).ifPresent(pin -> constraints.remove(constraints.lastIndexOf(pin.constraint)));
+    return constraints;
+  }
+
+  /** Returns the node for which the service waits; empty for {@link #NONE}. */
+  public Optional<NodeId> node() {
+    return constraint.startsWith(TO_NODE) && constraint.length() > TO_NODE.length()
+        ? Optional.of(new NodeId(constraint.substring(TO_NODE.length())))
+        : Optional.empty();
   }
 
   public Optional<Node> nodeAmong(List<Node> nodes) {
     return nodes.stream().filter(it -> equals(to(it))).findFirst();
   }
 
-  /** Returns the constraints of a service that has a pin, with this pin in its place. */
+  /** Returns the constraints of a service with this pin, in the place of its present one. */
   public List<String> replaceIn(Service service) {
-    List<String> constraints = new ArrayList<>(service.constraints());
-    constraints.set(constraints.lastIndexOf(of(service).orElseThrow().constraint), constraint);
+    List<String> constraints = usersConstraints(service);
+    int place =
+        of(service)
+            .map(pin -> service.constraints().lastIndexOf(pin.constraint))
+            .orElse(constraints.size());
+    constraints.add(place, constraint);
     return constraints;
   }
 }

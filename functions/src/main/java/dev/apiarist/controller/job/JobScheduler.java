@@ -68,7 +68,7 @@ public record JobScheduler(
       return;
     }
     JobTasks tasks = JobTasks.read(state, service, record.run(), clock.instant());
-    LocalDataRecorder.recordRun(state, service, tasks.present());
+    new LocalDataRecorder(state, clock.instant()).recordRun(service, tasks.present());
     Optional<String> obstacle = EngineCompatibility.whyNoEdits(state.nodes());
     Function<Service, JobStep.Result> decide =
         it -> JobStep.decide(it, cron, record, tasks, obstacle, clock.instant());

@@ -6,8 +6,8 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
-import dev.apiarist.cluster.change.LocalData;
 import dev.apiarist.cluster.load.Sleep;
+import dev.apiarist.data.DataNote;
 import dev.apiarist.json.Json;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.snapshot.SwarmReader;
@@ -269,6 +269,7 @@ public final class LiveService {
    * too.
    */
   public boolean hasNoteOn(Node node) {
-    return LocalData.of(node).stream().anyMatch(it -> it.isNeededBy(service));
+    return DataNote.read(node, List.of(service)).stream()
+        .anyMatch(it -> it.service().equals(service.name()) && it.unusedSince().isEmpty());
   }
 }
