@@ -317,7 +317,13 @@ final class SmallCloud implements AutoCloseable {
           group,
           old ->
               new LaunchTemplate(
-                  old.name(), image, old.instanceType(), old.userData(), old.role(), old.tags()));
+                  old.name(),
+                  image,
+                  old.instanceType(),
+                  old.userData(),
+                  old.role(),
+                  old.tags(),
+                  old.root()));
     }
   }
 

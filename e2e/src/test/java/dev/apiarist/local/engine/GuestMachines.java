@@ -113,6 +113,13 @@ public final class GuestMachines implements Machines, AutoCloseable {
     find(instanceId).ifPresentOrElse(Guest::kill, () -> containers.stop(instanceId));
   }
 
+  /** A guest's disk stays in its folder. No other machine can get a kept disk here. */
+  @Override
+  public void stopAndKeepDisk(String instanceId, String volumeId) {
+    find(instanceId)
+        .ifPresentOrElse(Guest::kill, () -> containers.stopAndKeepDisk(instanceId, volumeId));
+  }
+
   @Override
   public void powerOff(String instanceId) {
     find(instanceId).ifPresentOrElse(Guest::powerOff, () -> containers.powerOff(instanceId));

@@ -9,6 +9,7 @@ import dev.apiarist.local.autoscaling.GroupHook.Result;
 import dev.apiarist.local.autoscaling.GroupHook.Transition;
 import dev.apiarist.local.autoscaling.WarmPool;
 import dev.apiarist.local.ec2.LaunchTemplate;
+import dev.apiarist.local.ec2.LaunchTemplate.RootVolume;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ record ComputeTypes(
   private CreatedResource launchTemplate(Resource resource, Properties properties) {
     String name = properties.requiredText("LaunchTemplateName");
     Properties data = properties.required("LaunchTemplateData");
-    data.accept("BlockDeviceMappings", "SecurityGroupIds");
+    data.accept("SecurityGroupIds");
     data.required("MetadataOptions")
         .acceptOnly("HttpTokens", "required")
         .acceptOnly("HttpEndpoint", "enabled")
@@ -54,18 +55,34 @@ record ComputeTypes(
                     data.requiredText("InstanceType"),
                     userData,
                     iam.roleOfProfile(data.required("IamInstanceProfile").requiredText("Arn")),
-                    instanceTags(data)));
+                    tags(data, "instance"),
+                    rootVolume(data)));
     return CreatedResource.of(name, "LatestVersionNumber", added.version());
   }
 
-  private static Map<String, String> instanceTags(Properties data) {
+  private static RootVolume rootVolume(Properties data) {
+    Map<String, String> tags = tags(data, "volume");
+    List<Properties> mappings = data.objects("BlockDeviceMappings");
+    if (mappings.isEmpty()) {
+      return RootVolume.ofImage(tags);
+    }
+    Properties ebs = mappings.getFirst().required("Ebs").accept("Encrypted");
+    return new RootVolume(
+        mappings.getFirst().requiredText("DeviceName"),
+        ebs.requiredNumber("VolumeSize"),
+        ebs.text("VolumeType").orElse("gp3"),
+        ebs.text("DeleteOnTermination").map(Boolean::parseBoolean).orElse(true),
+        tags);
+  }
+
+  private static Map<String, String> tags(Properties data, String resourceType) {
     Map<String, String> tags = new HashMap<>();
     for (Properties specification : data.objects("TagSpecifications")) {
-      boolean ofInstances = specification.requiredText("ResourceType").equals("instance");
+      boolean isWanted = specification.requiredText("ResourceType").equals(resourceType);
       for (Properties tag : specification.objects("Tags")) {
         String key = tag.requiredText("Key");
         String value = tag.requiredText("Value");
-        if (ofInstances) {
+        if (isWanted) {
           tags.put(key, value);
         }
       }

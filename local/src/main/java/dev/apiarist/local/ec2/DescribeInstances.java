@@ -29,7 +29,10 @@ final class DescribeInstances {
    * disrupted (https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeInstances.html).
    */
   static AwsResponse instances(
-      AwsRequest request, Map<String, Ec2Instance> all, Set<String> disruptedZones) {
+      AwsRequest request,
+      Map<String, Ec2Instance> all,
+      Set<String> disruptedZones,
+      Volumes volumes) {
     boolean filtered = request.form().containsKey("Filter.1.Name");
     List<String> ids = filtered ? matching(request, all.values()) : named(request, Set.of());
     if (filtered) {
@@ -37,7 +40,7 @@ final class DescribeInstances {
     }
     List<Ec2Instance> described = select(ids, all, disruptedZones);
     XmlWriter xml = new XmlWriter("DescribeInstancesResponse", NAMESPACE).open("reservationSet");
-    described.forEach(instance -> write(xml, instance));
+    described.forEach(instance -> write(xml, instance, volumes));
     return AwsResponse.xml(xml.end());
   }
 
@@ -112,7 +115,7 @@ final class DescribeInstances {
         "parameter %s=%s of %s".formatted(field, value, request.name()));
   }
 
-  private static void write(XmlWriter xml, Ec2Instance instance) {
+  private static void write(XmlWriter xml, Ec2Instance instance, Volumes volumes) {
     xml.open("item")
         .open("instancesSet")
         .open("item")
@@ -124,7 +127,15 @@ final class DescribeInstances {
         .text("launchTime", instance.launched().truncatedTo(ChronoUnit.SECONDS))
         .open("placement")
         .text("availabilityZone", instance.placement().zone())
-        .close();
+        .close()
+        .text("rootDeviceName", instance.template().root().device())
+        .text("rootDeviceType", "ebs");
+    if (!instance.address().isDone() || instance.state() == Ec2Instance.State.TERMINATED) {
+      // EC2 lists no volumes in the first moments of an instance.
+      xml.open("blockDeviceMapping").close();
+    } else {
+      volumes.writeMappings(xml, instance.id());
+    }
     String address = instance.address().getNow("");
     if (!address.isEmpty() && instance.state().compareTo(Ec2Instance.State.STOPPED) <= 0) {
       xml.text("privateIpAddress", address)

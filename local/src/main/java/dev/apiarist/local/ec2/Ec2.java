@@ -156,7 +156,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
     return switch (request.operation()) {
       case "DescribeInstances" -> {
         instances.values().forEach(this::updateState);
-        yield DescribeInstances.instances(request, instances, disruptedZones);
+        yield DescribeInstances.instances(request, instances, disruptedZones, volumes);
       }
       case "DescribeInstanceStatus" -> {
         instances.values().forEach(this::updateState);
@@ -165,6 +165,10 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
       case "GetConsoleOutput" -> consoleOutput(request);
       case "DescribeInstanceTypes" -> DescribeInstances.types(request, machines.size());
       case "AssignPrivateIpAddresses" -> assignAddress(request);
+      case "ModifyInstanceAttribute" -> {
+        String id = requireInstance(Volumes.required(request.form(), "InstanceId"));
+        yield volumes.modifyMapping(request, Objects.requireNonNull(instances.get(id)));
+      }
       case "RebootInstances" -> reboot(request);
       case "TerminateInstances" -> changeEach(request, this::terminate);
       case "StopInstances" -> changeEach(request, this::stop);
@@ -305,6 +309,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
             new CompletableFuture<>(),
             new CopyOnWriteArrayList<>(),
             new AtomicReference<>(State.PENDING));
+    volumes.addRoot(instance);
     instances.put(id, instance);
     start("boot-" + id, () -> boot(instance));
     return id;
@@ -439,11 +444,16 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
   private void shutDown(Ec2Instance instance) {
     instance.advanceTo(State.SHUTTING_DOWN);
     removeMachine(instance);
+    volumes.releaseRoot(instance.id());
     instance.advanceTo(State.TERMINATED);
   }
 
   private void removeMachine(Ec2Instance instance) {
-    machines.stop(instance.id());
+    volumes
+        .rootToKeep(instance.id())
+        .ifPresentOrElse(
+            volume -> machines.stopAndKeepDisk(instance.id(), volume),
+            () -> machines.stop(instance.id()));
     Optional.ofNullable(metadata.remove(instance.id())).ifPresent(Imds::close);
   }
 

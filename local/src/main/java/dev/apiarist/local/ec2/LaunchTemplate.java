@@ -15,9 +15,34 @@ public record LaunchTemplate(
     String instanceType,
     String userData,
     String role,
-    Map<String, String> tags) {
+    Map<String, String> tags,
+    RootVolume root) {
+
+  /** The root volume of each instance. */
+  public record RootVolume(
+      String device,
+      int gibibytes,
+      String type,
+      boolean deleteOnTermination,
+      Map<String, String> tags) {
+    /** That of Amazon Linux, for a template without a block device mapping. */
+    public static RootVolume ofImage(Map<String, String> tags) {
+      return new RootVolume("/dev/xvda", 8, "gp3", true, tags);
+    }
+  }
+
+  /** A template without a block device mapping. */
+  public LaunchTemplate(
+      String name,
+      String imageId,
+      String instanceType,
+      String userData,
+      String role,
+      Map<String, String> tags) {
+    this(name, imageId, instanceType, userData, role, tags, RootVolume.ofImage(Map.of()));
+  }
 
   LaunchTemplate with(String type) {
-    return new LaunchTemplate(name, imageId, type, userData, role, tags);
+    return new LaunchTemplate(name, imageId, type, userData, role, tags, root);
   }
 }

@@ -13,6 +13,12 @@ public interface Machines {
   /** Kills a machine and removes it with its disks. Idempotent. */
   void stop(String instanceId);
 
+  /**
+   * Kills a machine and removes it, but keeps its root disk. The disk becomes one of {@link
+   * #disks}. Does nothing if the machine is gone.
+   */
+  void stopAndKeepDisk(String instanceId, String volumeId);
+
   /** Shuts a machine down. It keeps its disks and its address. */
   void powerOff(String instanceId);
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** An EBS volume and its attachment. */
@@ -17,7 +18,13 @@ final class Volume {
   String type;
   String iops;
   Attachment attachment = Attachment.NONE;
+  Instant attached;
   boolean isForced;
+  boolean deleteOnTermination;
+
+  /** Whether its instance has booted from it. A root volume that outlives its instance is none. */
+  boolean isRoot;
+
   String instance = "";
   String device = "";
   String snapshot = "";
@@ -37,6 +44,19 @@ final class Volume {
     this.iops = iops;
     this.tags = new HashMap<>(tags);
     this.created = created;
+    this.attached = created;
+  }
+
+  String status() {
+    return attachment == Attachment.NONE ? "available" : "in-use";
+  }
+
+  String attachmentStatus() {
+    return attachment.name().toLowerCase(Locale.ROOT);
+  }
+
+  boolean isAttachedTo(String instanceId) {
+    return attachment != Attachment.NONE && instance.equals(instanceId);
   }
 
   /**

@@ -4,17 +4,17 @@ import dev.apiarist.local.aws.AwsException;
 import dev.apiarist.local.aws.AwsRequest;
 import dev.apiarist.local.aws.AwsResponse;
 import dev.apiarist.local.aws.XmlWriter;
+import dev.apiarist.local.ec2.LaunchTemplate.RootVolume;
 import dev.apiarist.local.ec2.Volume.Attachment;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -24,10 +24,13 @@ import java.util.function.Predicate;
  */
 final class Volumes {
   /**
-   * Most instances have 28 attachments. The root disk and the network interface take two
+   * Most instances have 28 attachments. The network interface takes one
    * (https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/volume_limits.html).
    */
-  private static final int LIMIT = 26;
+  private static final int LIMIT = 27;
+
+  /** https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/Using_Tags.html#tag-restrictions */
+  private static final int TAG_VALUE_LENGTH = 256;
 
   /** https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_ModifyVolume.html */
   private static final int MODIFICATIONS_A_DAY = 4;
@@ -59,13 +62,119 @@ final class Volumes {
           case "DetachVolume" -> detach(request);
           case "ModifyVolume" -> modify(request);
           case "DeleteVolume" -> delete(request);
-          case "CreateSnapshot" ->
-              snapshots.create(request, find(required(request.form(), "VolumeId")));
+          case "CreateSnapshot" -> snapshots.create(request, findDisk(request));
           case "DescribeSnapshots" -> snapshots.describe(request);
           case "DeleteSnapshot" -> snapshots.delete(request);
-          case "DeleteTags" -> deleteTag(request);
+          case "CreateTags" -> createTags(request);
+          case "DeleteTags" -> deleteTags(request);
           default -> throw request.unsupported();
         });
+  }
+
+  /** Creates the root volume of a new instance. */
+  synchronized void addRoot(Ec2Instance instance) {
+    RootVolume root = instance.template().root();
+    Volume volume =
+        new Volume(
+            newId(),
+            instance.placement().zone(),
+            root.gibibytes(),
+            root.type(),
+            "",
+            root.tags(),
+            instance.created());
+    volume.isRoot = true;
+    volume.instance = instance.id();
+    volume.device = root.device();
+    volume.attachment = Attachment.ATTACHED;
+    volume.deleteOnTermination = root.deleteOnTermination();
+    volumes.put(volume.id, volume);
+  }
+
+  /** Returns the ID of an instance's root volume, if that volume is to outlive the instance. */
+  synchronized Optional<String> rootToKeep(String instanceId) {
+    return root(instanceId).filter(it -> !it.deleteOnTermination).map(it -> it.id);
+  }
+
+  /**
+   * Deletes the root volume of a terminated instance, or makes it available
+   * (https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/preserving-volumes-on-termination.html).
+   */
+  synchronized void releaseRoot(String instanceId) {
+    root(instanceId)
+        .ifPresent(
+            volume -> {
+              volume.isRoot = false;
+              volume.attachment = Attachment.NONE;
+              if (volume.deleteOnTermination) {
+                volumes.remove(volume.id);
+              }
+            });
+  }
+
+  /** https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_ModifyInstanceAttribute.html */
+  synchronized AwsResponse modifyMapping(AwsRequest request, Ec2Instance instance) {
+    String mapping = "BlockDeviceMapping.1.";
+    Map<String, String> form =
+        request.form(
+            Set.of(
+                "InstanceId",
+                mapping + "DeviceName",
+                mapping + "Ebs.VolumeId",
+                mapping + "Ebs.DeleteOnTermination"));
+    if (instance.isTerminating()) {
+      throw error(
+          "IncorrectInstanceState",
+          "The instance '%s' is not in a valid state for this operation.",
+          instance.id());
+    }
+    String device = required(form, mapping + "DeviceName");
+    Volume volume =
+        attachedTo(instance.id()).stream()
+            .filter(it -> it.device.equals(device))
+            .filter(it -> it.id.equals(form.getOrDefault(mapping + "Ebs.VolumeId", it.id)))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    error(
+                        "InvalidInstanceAttributeValue",
+                        "No device is currently mapped at %s",
+                        device));
+    if (!volume.isRoot) {
+      throw AwsException.unsupported(request.name() + " for other volumes than the root volume");
+    }
+    volume.deleteOnTermination =
+        Boolean.parseBoolean(required(form, mapping + "Ebs.DeleteOnTermination"));
+    return AwsResponse.xml(response(request).text("return", true).end());
+  }
+
+  /** Writes the block device mappings of an instance. */
+  synchronized void writeMappings(XmlWriter xml, String instanceId) {
+    xml.open("blockDeviceMapping");
+    for (Volume volume : attachedTo(instanceId)) {
+      xml.open("item")
+          .text("deviceName", volume.device)
+          .open("ebs")
+          .text("volumeId", volume.id)
+          .text("status", volume.attachmentStatus())
+          .text("attachTime", volume.attached)
+          .text("deleteOnTermination", volume.deleteOnTermination)
+          .close()
+          .close();
+    }
+    xml.close();
+  }
+
+  private List<Volume> attachedTo(String instanceId) {
+    return volumes.values().stream().filter(it -> it.isAttachedTo(instanceId)).toList();
+  }
+
+  private Optional<Volume> root(String instanceId) {
+    return attachedTo(instanceId).stream().filter(it -> it.isRoot).findFirst();
+  }
+
+  private String newId() {
+    return "vol-0%016x".formatted(random.nextLong());
   }
 
   static XmlWriter response(AwsRequest request) {
@@ -74,27 +183,11 @@ final class Volumes {
 
   private String describe(AwsRequest request) {
     volumes.values().forEach(this::advance);
-    List<Predicate<Volume>> filters = new ArrayList<>();
-    Map<String, String> form = request.form();
-    for (Map.Entry<String, String> field : form.entrySet()) {
-      String name = field.getKey();
-      String value = field.getValue();
-      if (name.startsWith("VolumeId.")) {
-        Volume named = find(value);
-        filters.add(volume -> named.equals(volume));
-      } else if (name.matches("Filter\\.\\d+\\.Name") && value.startsWith("tag:")) {
-        List<String> wanted = values(form, name.replace("Name", "Value"));
-        filters.add(volume -> wanted.contains(volume.tags.getOrDefault(value.substring(4), "\0")));
-      } else if (!name.matches("Filter\\.\\d+\\.Value\\.\\d+|NextToken")
-          || (name.equals("NextToken") && !value.isEmpty())) {
-        throw AwsException.unsupported(
-            "parameter %s=%s of %s".formatted(name, value, request.name()));
-      }
-    }
+    List<Volume> named = values(request.form(), "VolumeId").stream().map(this::find).toList();
+    Predicate<Volume> filters = VolumeFilters.of(request);
     XmlWriter xml = response(request).open("volumeSet");
-    volumes.values().stream()
-        .filter(volume -> filters.stream().allMatch(filter -> filter.test(volume)))
-        .forEach(volume -> write(xml.open("item"), volume).close());
+    (named.isEmpty() ? volumes.values() : named)
+        .stream().filter(filters).forEach(volume -> write(xml.open("item"), volume).close());
     return xml.end();
   }
 
@@ -103,7 +196,7 @@ final class Volumes {
         .text("size", volume.gibibytes)
         .text("snapshotId", volume.snapshot)
         .text("availabilityZone", volume.zone)
-        .text("status", volume.attachment == Attachment.NONE ? "available" : "in-use")
+        .text("status", volume.status())
         .text("createTime", volume.created)
         .text("volumeType", volume.type);
     if (!volume.iops.isEmpty()) {
@@ -120,13 +213,15 @@ final class Volumes {
     return xml.text("volumeId", volume.id)
         .text("instanceId", volume.instance)
         .text("device", volume.device)
-        .text("status", volume.attachment.name().toLowerCase(Locale.ROOT));
+        .text("status", volume.attachmentStatus())
+        .text("attachTime", volume.attached)
+        .text("deleteOnTermination", volume.deleteOnTermination);
   }
 
   /** Makes the next step of an attachment. A terminated instance loses its volumes. */
   private void advance(Volume volume) {
     Ec2Instance instance = instances.get(volume.instance);
-    if (instance == null || volume.attachment == Attachment.NONE) {
+    if (instance == null || volume.isRoot || volume.attachment == Attachment.NONE) {
       return;
     }
     if (instance.state() == Ec2Instance.State.TERMINATED) {
@@ -176,7 +271,7 @@ final class Volumes {
     if (earlier == null) {
       volume =
           new Volume(
-              "vol-0%016x".formatted(random.nextLong()),
+              newId(),
               zone,
               size,
               form.getOrDefault("VolumeType", "gp2"),
@@ -245,8 +340,7 @@ final class Volumes {
         && instance.state() != Ec2Instance.State.STOPPED) {
       throw error("IncorrectState", "Instance '%s' is not 'running'.", id);
     }
-    List<Volume> others =
-        volumes.values().stream().filter(each -> each.instance.equals(id)).toList();
+    List<Volume> others = attachedTo(id);
     if (others.stream().anyMatch(each -> each.device.equals(device))) {
       throw error(
           "InvalidParameterValue",
@@ -259,13 +353,14 @@ final class Volumes {
     }
     volume.instance = id;
     volume.device = device;
+    volume.attached = clock.instant();
     volume.attachment = Attachment.ATTACHING;
     return writeAttachment(response(request), volume).end();
   }
 
   private String detach(AwsRequest request) {
     Map<String, String> form = request.form(Set.of("VolumeId", "InstanceId", "Device", "Force"));
-    Volume volume = find(required(form, "VolumeId"));
+    Volume volume = findDisk(request);
     if (volume.attachment == Attachment.NONE) {
       throw error("IncorrectState", "Volume '%s' is in the 'available' state.", volume.id);
     }
@@ -284,7 +379,7 @@ final class Volumes {
 
   private String modify(AwsRequest request) {
     Map<String, String> form = request.form(Set.of("VolumeId", "Size", "VolumeType", "Iops"));
-    Volume volume = find(required(form, "VolumeId"));
+    Volume volume = findDisk(request);
     int size = size(form.getOrDefault("Size", Integer.toString(volume.gibibytes)));
     if (size < volume.gibibytes) {
       throw error(
@@ -317,11 +412,53 @@ final class Volumes {
         .end();
   }
 
-  /** A tag that does not exist is no error. */
-  private String deleteTag(AwsRequest request) {
-    Map<String, String> form = request.form(Set.of("ResourceId.1", "Tag.1.Key"));
-    find(required(form, "ResourceId.1")).tags.remove(required(form, "Tag.1.Key"));
+  /** https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_CreateTags.html */
+  private String createTags(AwsRequest request) {
+    Map<String, String> tags = new HashMap<>();
+    Map<String, String> form = request.form();
+    form.forEach(
+        (name, key) -> {
+          if (name.matches("Tag\\.\\d+\\.Key")) {
+            tags.put(key, form.getOrDefault(name.replace("Key", "Value"), ""));
+          }
+        });
+    if (tags.values().stream().anyMatch(value -> value.length() > TAG_VALUE_LENGTH)) {
+      throw error(
+          "InvalidParameterValue", "Tag value exceeds the maximum length of 256 characters");
+    }
+    resources(request, "Key|Value").forEach(volume -> volume.tags.putAll(tags));
     return response(request).end();
+  }
+
+  /** A tag that does not exist is no error. */
+  private String deleteTags(AwsRequest request) {
+    required(request.form(), "Tag.1.Key");
+    List<String> keys = values(request.form(), "Tag");
+    resources(request, "Key").forEach(volume -> keys.forEach(volume.tags::remove));
+    return response(request).end();
+  }
+
+  /** Returns the volumes of a request whose tags may have only these parts. */
+  private List<Volume> resources(AwsRequest request, String parts) {
+    Map<String, String> form = request.form();
+    required(form, "ResourceId.1");
+    for (String name : form.keySet()) {
+      if (!name.matches("ResourceId\\.\\d+|Tag\\.\\d+\\.(" + parts + ")")) {
+        throw AwsException.unsupported("parameter %s of %s".formatted(name, request.name()));
+      }
+    }
+    return values(form, "ResourceId").stream().map(this::find).toList();
+  }
+
+  /**
+   * A machine runs on its root disk, so {@link Disks} has that disk only after the machine's end.
+   */
+  private Volume findDisk(AwsRequest request) {
+    Volume volume = find(required(request.form(), "VolumeId"));
+    if (volume.isRoot) {
+      throw AwsException.unsupported(request.name() + " for the root volume of an instance");
+    }
+    return volume;
   }
 
   private Volume find(String id) {

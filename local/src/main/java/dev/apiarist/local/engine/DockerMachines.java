@@ -104,6 +104,11 @@ public final class DockerMachines implements Machines {
   }
 
   @Override
+  public void stopAndKeepDisk(String instanceId, String volumeId) {
+    new KeptDisks(docker, network.installation()).keep(containerOf(instanceId), volumeId);
+  }
+
+  @Override
   public void powerOff(String instanceId) {
     docker.run("stop", containerOf(instanceId));
   }

@@ -33,6 +33,40 @@ record LoopDisks(Docker docker, Installation installation) implements Disks {
 
   @Override
   public void create(String volumeId, int gibibytes) {
+    start();
+    run("create", volumeId, Integer.toString(gibibytes));
+  }
+
+  private KeptDisks kept() {
+    return new KeptDisks(docker, installation);
+  }
+
+  /** Turns a kept root disk into a file system, if it is none yet. */
+  private void convert(String volumeId) {
+    if (!kept().has(volumeId)) {
+      return;
+    }
+    start();
+    for (String path : kept().dataPaths(volumeId)) {
+      docker.pipe(
+          kept().archive(volumeId, path),
+          List.of(
+              "exec",
+              "--interactive",
+              containerOf(installation),
+              "bash",
+              "-c",
+              SCRIPT,
+              "disks.sh",
+              "unpack",
+              volumeId,
+              path));
+    }
+    run("format", volumeId);
+    kept().remove(volumeId);
+  }
+
+  private void start() {
     String name = containerOf(installation);
     if (docker.inspect("container", name, "{{.Id}}").isEmpty()) {
       List<String> options = new ArrayList<>(List.of("--label", installation.label()));
@@ -42,11 +76,11 @@ record LoopDisks(Docker docker, Installation installation) implements Disks {
       options.addAll(List.of("--entrypoint", "sleep", NodeImage.TRIXIE.tag(), "infinity"));
       docker.start(name, options);
     }
-    run("create", volumeId, Integer.toString(gibibytes));
   }
 
   @Override
   public void attach(String volumeId, String instanceId) {
+    convert(volumeId);
     String device = run("attach", volumeId);
     attempt(docker, installation.nameOf(instanceId), "connect", volumeId, device)
         .required("cannot attach " + volumeId);
@@ -54,6 +88,7 @@ record LoopDisks(Docker docker, Installation installation) implements Disks {
 
   @Override
   public boolean detach(String volumeId, String instanceId, boolean force) {
+    convert(volumeId);
     String machine = installation.nameOf(instanceId);
     if (force) {
       // The machine may be gone.
@@ -73,21 +108,28 @@ record LoopDisks(Docker docker, Installation installation) implements Disks {
 
   @Override
   public void enlarge(String volumeId, int gibibytes) {
+    convert(volumeId);
     run("enlarge", volumeId, Integer.toString(gibibytes));
   }
 
   @Override
   public void copy(String sourceId, String targetId) {
+    convert(sourceId);
     run("clone", sourceId, targetId);
   }
 
   @Override
   public void delete(String id) {
-    run("delete", id);
+    if (kept().has(id)) {
+      kept().remove(id);
+    } else {
+      run("delete", id);
+    }
   }
 
   @Override
   public void close() {
+    kept().removeAll();
     remove(docker, installation);
   }
 

@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # The disks of EBS volumes: files with loop devices. DockerMachines' disk container runs the first commands, a node the others.
 # Usage: disks.sh create | enlarge <volume> <GiB>
+#        disks.sh unpack <volume> <path>     reads a path of a kept root disk as a tar archive
+#        disks.sh format <volume>            creates the disk with these paths
 #        disks.sh attach <volume>            prints the device
 #        disks.sh detach <volume>            fails while the disk is mounted
 #        disks.sh copy <volume>              detaches a disk whose machine may still write to it
@@ -39,6 +41,17 @@ case "$command" in
     loop="$(device "$disk")"
     [[ -z "$loop" ]] || losetup --set-capacity "$loop"
     ;;
+  unpack)
+    mkdir -p "/files/$volume${3%/*}"
+    tar --extract --numeric-owner --directory "/files/$volume${3%/*}"
+    ;;
+  format)
+    mkdir -p /disks
+    truncate --size "$((2 * $(du --summarize --block-size=1M "/files/$volume" | cut -f 1) + 1024))M" "$disk"
+    # The root file system of Amazon Linux has this label.
+    mkfs.ext4 -q -L / -d "/files/$volume" "$disk"
+    rm -r "/files/$volume"
+    ;;
   attach) losetup --find --show "$disk" ;;
   detach)
     detach "$disk"
@@ -67,8 +80,10 @@ case "$command" in
     rm -f "$3"
     mknod "$3" b 7 "${3#/dev/loop}"
     ln -sfn "$3" "$link"
+    # On EC2, a root file system is in the first partition. Here it fills the disk.
+    [[ "$(e2label "$3" 2>/dev/null)" != / ]] || ln -sfn "$3" "$link-part1"
     ;;
-  disconnect) rm -f "$(readlink "$link")" "$link" ;;
+  disconnect) rm -f "$(readlink "$link")" "$link" "$link-part1" ;;
   cut)
     # EXT4_IOC_SHUTDOWN without a flush of the journal: https://github.com/torvalds/linux/blob/master/include/uapi/linux/ext4.h
     perl -e '

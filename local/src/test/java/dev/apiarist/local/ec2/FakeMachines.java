@@ -33,6 +33,13 @@ public final class FakeMachines implements Machines {
   }
 
   @Override
+  public void stopAndKeepDisk(String instanceId, String volumeId) {
+    if (running.remove(instanceId) != null) {
+      disks.copy(instanceId, volumeId);
+    }
+  }
+
+  @Override
   public void powerOff(String instanceId) {
     off.add(instanceId);
   }

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Ec2Exception;
 import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceBlockDeviceMapping;
 import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
 import software.amazon.awssdk.services.ec2.model.Volume;
@@ -234,6 +236,115 @@ class VolumesTest {
     assertError(
         "InvalidParameterValue", () -> ec2.modifyVolume(of -> of.volumeId(volume).size(23)));
     ec2.modifyVolume(of -> of.volumeId(volume).size(25));
+  }
+
+  /** https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/preserving-volumes-on-termination.html */
+  @Nested
+  class ARootVolume {
+    private String root = "";
+
+    @BeforeEach
+    void find() {
+      root = mapping().ebs().volumeId();
+    }
+
+    @Test
+    void isDeletedWithItsInstance() {
+      assertThat(mapping().deviceName()).isEqualTo(instance().rootDeviceName());
+      assertThat(mapping().ebs().deleteOnTermination()).isTrue();
+      assertError("VolumeInUse", () -> ec2.deleteVolume(of -> of.volumeId(root)));
+
+      terminate();
+
+      assertError("InvalidVolume.NotFound", () -> describe(root));
+      assertThat(machines.disks().copies).isEmpty();
+    }
+
+    @Test
+    void outlivesItsInstanceOnRequestAndCanBeAttachedToAnother() {
+      deleteOnTermination(instance().rootDeviceName(), false);
+      ec2.createTags(of -> of.resources(root).tags(Tag.builder().key("kept").value("a").build()));
+      assertThat(mapping().ebs().deleteOnTermination()).isFalse();
+      assertThat(matching("attachment.delete-on-termination", "false")).containsExactly(root);
+      assertThat(matching("status", "available")).isEmpty();
+
+      terminate();
+
+      assertThat(instance().blockDeviceMappings()).isEmpty();
+      assertThat(matching("status", "available")).containsExactly(root);
+      assertThat(matching("tag-key", "kept")).containsExactly(root);
+      assertThat(matching("attachment.instance-id", first)).isEmpty();
+      assertThat(machines.disks().copies).isEqualTo(Map.of(root, first));
+      attach(root, second);
+      assertThat(attachment(root)).isEqualTo(VolumeAttachmentState.ATTACHED);
+      assertThat(machines.disks().attached).isEqualTo(Map.of(root, second));
+      detach(root, false);
+      ec2.deleteVolume(of -> of.volumeId(root));
+      assertThat(machines.disks().copies).isEmpty();
+    }
+
+    @Test
+    void isDeletedAfterTheRequestIsWithdrawn() {
+      deleteOnTermination("/dev/xvda", false);
+      deleteOnTermination("/dev/xvda", true);
+
+      terminate();
+
+      assertThat(matching("volume-id", root)).isEmpty();
+    }
+
+    @Test
+    void cannotBeKeptUnderAnotherDeviceNameOrTooLate() {
+      assertError("InvalidInstanceAttributeValue", () -> deleteOnTermination("/dev/sda1", false));
+      terminate();
+      assertError("IncorrectInstanceState", () -> deleteOnTermination("/dev/xvda", false));
+    }
+
+    @Test
+    void takesNoTagValueOfMoreThan256Characters() {
+      Tag tag = Tag.builder().key("services").value("x".repeat(257)).build();
+
+      assertError(
+          "InvalidParameterValue", () -> ec2.createTags(of -> of.resources(root).tags(tag)));
+    }
+
+    private Instance instance() {
+      return ec2.describeInstances(of -> of.instanceIds(first))
+          .reservations()
+          .getFirst()
+          .instances()
+          .getFirst();
+    }
+
+    private InstanceBlockDeviceMapping mapping() {
+      return instance().blockDeviceMappings().getFirst();
+    }
+
+    private void deleteOnTermination(String device, boolean delete) {
+      ec2.modifyInstanceAttribute(
+          of ->
+              of.instanceId(first)
+                  .blockDeviceMappings(
+                      it -> it.deviceName(device).ebs(ebs -> ebs.deleteOnTermination(delete))));
+    }
+
+    private void terminate() {
+      service.terminate(first);
+      assertThat(
+              Polling.until(
+                  Duration.ofSeconds(20),
+                  () -> instance().state().nameAsString().equals("terminated")))
+          .isTrue();
+    }
+
+    private List<String> matching(String filter, String value) {
+      return ec2
+          .describeVolumes(of -> of.filters(it -> it.name(filter).values(value)))
+          .volumes()
+          .stream()
+          .map(Volume::volumeId)
+          .toList();
+    }
   }
 
   /** https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_CreateSnapshot.html */
