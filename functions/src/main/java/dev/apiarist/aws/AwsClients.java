@@ -9,6 +9,7 @@ import dev.apiarist.cluster.port.IdentityProof;
 import dev.apiarist.cluster.port.Instances;
 import dev.apiarist.cluster.port.LoadBalancer;
 import dev.apiarist.cluster.port.LoadSources;
+import dev.apiarist.cluster.port.NodeDisks;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.cluster.port.RegistryLogin;
 import dev.apiarist.cluster.port.StackResources;
@@ -92,6 +93,10 @@ public record AwsClients(
 
   public BlockVolumes blockVolumes(String cluster) {
     return new AwsBlockVolumes(aws, cluster);
+  }
+
+  public NodeDisks nodeDisks(String cluster) {
+    return new AwsNodeDisks(aws, cluster);
   }
 
   public BackupStore backups() {

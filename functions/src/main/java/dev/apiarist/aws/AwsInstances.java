@@ -132,6 +132,11 @@ final class AwsInstances implements Instances {
     }
   }
 
+  /** Returns all that EC2 says about an instance; empty if EC2 does not know it. */
+  Optional<XmlElement> item(InstanceId instance) {
+    return readKnown(List.of(instance), this::items).findFirst();
+  }
+
   private Stream<XmlElement> items(Map<String, String> parameters) {
     return list("DescribeInstances", parameters, "reservationSet").stream()
         .flatMap(reservation -> reservation.child("instancesSet").children().stream());

@@ -59,6 +59,7 @@ record Wiring(EnvironmentVariables environment, InstantSource clock, AwsClients 
     return new ClusterClients(
         aws.autoScalingGroups(environment.cluster()),
         aws.instances(),
+        aws.nodeDisks(environment.cluster()),
         environment.settings().section("storage", storage -> storage.isTrue("volumes", false))
             ? Optional.of(aws.blockVolumes(environment.cluster()))
             : Optional.empty(),

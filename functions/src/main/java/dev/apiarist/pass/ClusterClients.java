@@ -6,6 +6,7 @@ import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.cluster.port.BackupStore;
 import dev.apiarist.cluster.port.Instances;
 import dev.apiarist.cluster.port.LoadSources;
+import dev.apiarist.cluster.port.NodeDisks;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.cluster.use.UsageReports;
@@ -32,6 +33,7 @@ import java.util.Optional;
 public record ClusterClients(
     AutoScalingGroups groups,
     Instances instances,
+    NodeDisks disks,
     Optional<BlockVolumes> volumes,
     Optional<UsageReports> usage,
     LoadSources loadSources,

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +32,8 @@ public final class FakeInstances implements Instances {
   private final Map<InstanceId, ScheduledEvent> events = new HashMap<>();
   private Optional<ErrorCode> eventFailure = Optional.empty();
   private Runnable beforePrice = () -> {};
+  private Consumer<Instance> onLaunch = _ -> {};
+  private Consumer<InstanceId> onTermination = _ -> {};
   private int launched;
   private int metadataHops = 1;
   private String console = "";
@@ -169,7 +172,13 @@ public final class FakeInstances implements Instances {
     Instance instance = new Instance(id, "running", network, type, zone, spot, now, metadataHops);
     instances.put(id, instance);
     subnets.put(instance.privateAddress(), network.subnet());
+    onLaunch.accept(instance);
     return instance;
+  }
+
+  void observe(Consumer<Instance> launch, Consumer<InstanceId> termination) {
+    onLaunch = launch;
+    onTermination = termination;
   }
 
   /** Terminates an instance. EC2 still lists it. */
@@ -181,6 +190,9 @@ public final class FakeInstances implements Instances {
   public void state(InstanceId id, String state) {
     Instance old = get(id);
     replace(old, state, state.equals("terminated") ? List.of() : old.network().addresses());
+    if (state.equals("terminated")) {
+      onTermination.accept(id);
+    }
   }
 
   @Override
@@ -230,6 +242,7 @@ public final class FakeInstances implements Instances {
   /** Removes an instance from EC2's list, as happens about an hour after its termination. */
   public void forget(InstanceId id) {
     instances.remove(id);
+    onTermination.accept(id);
   }
 
   /** Returns an instance. */

@@ -23,6 +23,7 @@ import dev.apiarist.cluster.port.AutoScalingGroups;
 import dev.apiarist.cluster.port.Instances;
 import dev.apiarist.cluster.port.LoadSources;
 import dev.apiarist.cluster.port.ManagerEngine;
+import dev.apiarist.cluster.port.NodeDisks;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.cluster.use.UsageReports;
@@ -57,6 +58,7 @@ public class TestCluster {
 
   public final MutableClock clock;
   public final FakeInstances instances = new FakeInstances();
+  public final FakeNodeDisks disks;
   public final FakeBlockVolumes volumes;
   public final FakeAutoScalingGroups asg;
   public final FakeSwarm swarm;
@@ -92,6 +94,7 @@ public class TestCluster {
     this.name = name;
     this.clock = clock;
     this.asg = new FakeAutoScalingGroups(name, instances, clock);
+    this.disks = new FakeNodeDisks(name, instances);
     this.volumes = new FakeBlockVolumes(clock);
     this.swarm = new FakeSwarm(clock);
   }
@@ -367,6 +370,7 @@ public class TestCluster {
     return new ClusterClients(
         wrapper.wrap(AutoScalingGroups.class, new DelayedGroups(asg, id -> hidden.test(id))),
         wrapper.wrap(Instances.class, instances),
+        wrapper.wrap(NodeDisks.class, disks),
         hasVolumes ? Optional.of(wrapper.wrap(BlockVolumes.class, volumes)) : Optional.empty(),
         measuresUsage
             ? Optional.of(wrapper.wrap(UsageReports.class, usageReports))

@@ -91,6 +91,7 @@ class FunctionCheckTest {
               new ClusterClients(
                   others.groups(),
                   aws.instances(),
+                  others.disks(),
                   others.volumes(),
                   others.usage(),
                   others.loadSources(),
