@@ -48,18 +48,31 @@ remove_layer() {
   rm -r "$folder"
 }
 
-# Copies Node.js with its licence, which is beside the folder bin or among the system's documents.
+# Prints the file with the licence of a Node.js. It is beside the folder bin or among the system's documents. A bare binary has
+# none, and gets the copy in cli/licenses for its major version, if that copy covers all its parts.
+node_license() {
+  local node="$1" license saved unknown
+  saved="$CHECKOUT/cli/licenses/node-$("$node" -p 'parseInt(process.versions.node)')"
+  for license in "${node%/bin/node}"/{,share/doc/node/,share/doc/nodejs/}LICENSE "$saved.txt" ''; do
+    if grep -qs '^Node.js is licensed for use as follows' "$license"; then break; fi
+  done
+  [[ -n "$license" ]] || fail "$node has no LICENSE file. Use a Node.js from https://nodejs.org/."
+  if [[ "$license" == "$saved.txt" ]]; then
+    unknown="$(comm -23 <("$node" -p 'Object.keys(process.versions).join("\n")' | sort) <(sort "$saved-parts.txt"))"
+    [[ -z "$unknown" ]] || fail "$node has no LICENSE file, and $license may not cover: ${unknown//$'\n'/ }. Use a Node.js from https://nodejs.org/."
+  fi
+  echo "$license"
+}
+
+# Copies Node.js with its licence. The builds of distributions keep most of Node.js in a library, which the archive would lack.
 copy_node() {
   local node license
   node="$(node -p process.execPath)"
+  [[ "$("$node" -p process.config.variables.node_shared)" != true ]] ||
+    fail "$node needs the library libnode. Use a Node.js from https://nodejs.org/."
+  license="$(node_license "$node")"
   cp "$node" "$FOLDER/node/bin/node"
-  for license in "${node%/bin/node}"/{,share/doc/node/,share/doc/nodejs/}LICENSE; do
-    if grep -qs '^Node.js is licensed for use as follows' "$license"; then
-      cp "$license" "$FOLDER/node"
-      return
-    fi
-  done
-  fail "$node has no LICENSE file. Use a Node.js from https://nodejs.org/."
+  cp "$license" "$FOLDER/node/LICENSE"
 }
 
 # The GPL asks for the place of the sources. Builds under other licences may not be distributed.

@@ -80,8 +80,7 @@ final class DevelopmentCommands {
             "Build a release for this machine's architecture.",
             "Writes the release into DIRECTORY (default: `dist`). The release includes this"
                 + " machine's Java and Node.js. A second, portable archive has neither."
-                + " The JDK must be Temurin, and Node.js must have its"
-                + " `LICENSE` file."));
+                + " The JDK must be Temurin, and Node.js a build from nodejs.org."));
   }
 
   private static CommandSpec command(String synopsis, String header, String... description) {

@@ -34,14 +34,14 @@ class LauncherBuildTest extends LauncherCheckout {
 
   @Test
   void removesColoursFromTheOutputOfTheBuild() throws IOException {
-    fakeProgram("bin/mvn", "echo 'Apache Maven 3.9.9'; printf '\\033[1;31mprogress\\033[0m\\n'");
+    fakeProgram("bin/mvn", "echo 'Apache Maven 3.10.3'; printf '\\033[1;31mprogress\\033[0m\\n'");
 
     assertThat(launch("up").error()).contains("progress\n").doesNotContain("\033");
   }
 
   @Test
   void stopsWhenTheBuildFails() throws IOException {
-    fakeProgram("bin/mvn", "echo 'Apache Maven 3.9.9'; [ \"$1\" = --version ]");
+    fakeProgram("bin/mvn", "echo 'Apache Maven 3.10.3'; [ \"$1\" = --version ]");
 
     Command.Result up = launch("up");
 
@@ -68,7 +68,7 @@ class LauncherBuildTest extends LauncherCheckout {
     write("local/src/main/Saved.java", "");
     fakeProgram(
         "bin/mvn",
-        "echo 'Apache Maven 3.9.9'; [ \"$1\" = --version ] ||"
+        "echo 'Apache Maven 3.10.3'; [ \"$1\" = --version ] ||"
             + " { sleep 0.1; touch local/src/main/Saved.java; }");
     launch("up");
 
@@ -76,10 +76,17 @@ class LauncherBuildTest extends LauncherCheckout {
   }
 
   @Test
+  void namesTheLibraryThatNodeJsLacksOnAMinimalSystem() throws IOException {
+    fakeProgram("bin/node", "echo 'libatomic.so.1: cannot open shared object file' >&2; exit 127");
+
+    assertThat(launch("synth").error()).contains("cannot open", "apt-get install libatomic1");
+  }
+
+  @Test
   void reportsAnOldNodeJsWithTheRequiredVersion() throws IOException {
     fakeProgram("bin/node", "echo v16.20.0");
 
-    assertThat(launch("up").error()).contains("Node.js v16.20.0 is too old: 18 or newer");
+    assertThat(launch("up").error()).contains("Node.js v16.20.0 is too old: 26 or newer");
   }
 
   @Test
@@ -148,7 +155,7 @@ class LauncherBuildTest extends LauncherCheckout {
     assertThat(checkout.resolve("mvn.log")).content().contains("-Dquick", "--projects cli");
     assertThat(checkout.resolve(compiled)).doesNotExist();
 
-    fakeProgram("bin/mvn", "echo 'Apache Maven 3.9.9'; cat " + compiled);
+    fakeProgram("bin/mvn", "echo 'Apache Maven 3.10.3'; cat " + compiled);
 
     assertThat(launch("test", "-pl", "cli").output()).endsWith("Main.java");
   }
@@ -164,7 +171,7 @@ class LauncherBuildTest extends LauncherCheckout {
   void testUsesTheEmulatorOfTheUserButNeverTheLocalCloud() throws IOException {
     fakeProgram(
         "bin/mvn",
-        "echo 'Apache Maven 3.9.9'; echo \"mvn $4 at ${AWS_ENDPOINT_URL:-}.\""
+        "echo 'Apache Maven 3.10.3'; echo \"mvn $4 at ${AWS_ENDPOINT_URL:-}.\""
             + " >>\"$CHECKOUT/mvn.log\"");
     String certificates = checkout.resolve(".apiarist/certificates").toString();
     Map<String, String> sourced =

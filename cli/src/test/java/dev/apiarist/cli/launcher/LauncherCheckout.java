@@ -35,8 +35,8 @@ abstract class LauncherCheckout {
     Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     fakeProgram("jdk/bin/javac", "exit 0");
     fakeProgram("jdk/bin/java", "echo \"java $*\"");
-    fakeProgram("bin/mvn", "echo 'Apache Maven 3.9.9'; echo \"mvn $*\" >>\"$CHECKOUT/mvn.log\"");
-    fakeProgram("bin/node", "echo v22.1.0");
+    fakeProgram("bin/mvn", "echo 'Apache Maven 3.10.3'; echo \"mvn $*\" >>\"$CHECKOUT/mvn.log\"");
+    fakeProgram("bin/node", "echo v26.1.0");
     fakeProgram("bin/docker", "exit 0");
     fakeProgram("bin/dpkg-query", "echo installed");
     fakeProgram("bin/apt-cache", "exit 0");

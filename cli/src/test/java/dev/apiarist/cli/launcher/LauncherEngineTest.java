@@ -149,7 +149,7 @@ class LauncherEngineTest extends LauncherCheckout {
     void downStopsTheEngineOnlyWhenNoOtherCheckoutUsesIt() throws IOException {
       fakeProgram(
           "bin/mvn",
-          "echo 'Apache Maven 3.9.9'; [ \"$4\" != verify ] || \"$CHECKOUT/apiarist\" down --purge"
+          "echo 'Apache Maven 3.10.3'; [ \"$4\" != verify ] || \"$CHECKOUT/apiarist\" down --purge"
               + " >\"$CHECKOUT/down.log\" 2>&1");
 
       Command.Result test = launch("test", "-pl", "e2e");
@@ -171,7 +171,7 @@ class LauncherEngineTest extends LauncherCheckout {
     @Test
     void downStopsTheEngineAfterAnotherCommandWasKilled() throws IOException {
       fakeProgram(
-          "bin/mvn", "echo 'Apache Maven 3.9.9'; [ \"$4\" != verify ] || kill -KILL \"$PPID\"");
+          "bin/mvn", "echo 'Apache Maven 3.10.3'; [ \"$4\" != verify ] || kill -KILL \"$PPID\"");
       assertThat(launch("test", "-pl", "e2e").succeeded()).isFalse();
       long engine = enginePid();
 

@@ -154,7 +154,7 @@ class LauncherTest extends LauncherCheckout {
   @ParameterizedTest
   @ValueSource(strings = {"exec", "run"})
   void passesTheArgumentsAndInputOfAProgramThroughABuild(String command) throws IOException {
-    fakeProgram("bin/mvn", "echo 'Apache Maven 3.9.9'; [ \"$1\" = --version ] || cat");
+    fakeProgram("bin/mvn", "echo 'Apache Maven 3.10.3'; [ \"$1\" = --version ] || cat");
     fakeProgram("jdk/bin/java", "echo \"$* in $(locale charmap) reads $(cat)\"");
     fakeProgram("pipe", "echo dump | \"$CHECKOUT/apiarist\" $1 web -- ls --help --aws é");
 
