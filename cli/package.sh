@@ -3,6 +3,7 @@
 # and the portable one has neither.
 set -euo pipefail
 export LC_ALL=C.UTF-8 # In Turkish, [a-z] lacks the letter i.
+export JSII_SILENCE_WARNING_UNTESTED_NODE_VERSION=1
 
 readonly CHECKOUT="$1" OUT="$2"
 VERSION="$("$CHECKOUT/dev/version.sh")"
