@@ -2,7 +2,7 @@
 # released.sh [COMMIT]: builds the last release, or this commit, from git. Prints its folder.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-readonly LAST_RELEASE=165a96e6ded359d6e3256925f846266c7c3e46f9 # 0.6
+readonly LAST_RELEASE=af7a8d2cf19b987c9d93d5f5e9089aa9091b2bd7 # 0.7
 
 if ! commit="$(git rev-parse --quiet --verify --short=8 "${1:-$LAST_RELEASE}^{commit}")"; then
   echo "This clone lacks the commit ${1:-$LAST_RELEASE}. If it is shallow, run: git fetch --unshallow" >&2

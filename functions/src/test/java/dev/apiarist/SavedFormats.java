@@ -26,7 +26,8 @@ public enum SavedFormats {
   V3("0.3"),
   V4("0.4"),
   V5("0.5"),
-  V6("0.6");
+  V6("0.6"),
+  V7("0.7");
 
   private final String version;
 

@@ -60,24 +60,6 @@ class SavedFactsTest {
       Json.parseObject(
           """
           {
-            "ABSENT_WORKER": {"managers": "10.0.0.1 10.0.1.1"},
-            "ACTIVITY_GAP": {"since": "2027-01-04T10:00:00Z"},
-            "ASLEEP": {},
-            "NO_WAKE": {"since": "2027-01-04T10:00:00Z"},
-            "ROUTER_ACTIVITY": {"at": "2027-01-04T10:00:00Z", "since": "2027-01-04T09:00:00Z", "lastRequests": {"wiki": "2027-01-04T09:30:00Z"}},
-            "EVENTS_CHECKED": {},
-            "SCHEDULED_EVENT": {"code": "instance-stop", "notBefore": "2027-01-18T02:00:00Z"},
-            "LAST_DESIRED": {"desired": 3},
-            "LASTING_REQUEST": {"target": "group web", "sender": "alert busy", "id": "0a1b", "revision": "", "firing": "2c3d",
-              "since": "2027-01-04T10:00:00Z", "last": "2027-01-04T10:15:00Z", "until": "2027-01-04T10:32:00Z"},
-            "FAILED_REQUEST": {"sender": "alarm busy", "id": "arn:aws:cloudwatch:eu-west-1:123456789012:alarm:busy", "revision": "0a1b",
-              "reason": "Unknown worker group: wbe", "at": "2027-01-02T04:00:00Z", "due": "2027-01-02T04:00:00Z", "hadAction": true},
-            "IGNORED_ALERT_LABELS": {"labels": "group=team (no such group)"},
-            "LOAD_WAKE": {},
-            "REQUEST_THRESHOLDS": {"0123456789ab": "52.5"},
-            "ROUTER_RISES": {"at": "2027-01-04T10:00:00Z", "rates": {"shop_web": 101.5}},
-            "WAITING_REPLICAS": {"since": "2027-01-04T10:00:00Z", "count": 4, "milliCpus": 487},
-            "USE_AT_PURCHASE": {"milliCpus": "3900"}
           }
           """);
 

@@ -58,7 +58,8 @@ class SavedLabelsTest {
     /** Reads each saved value of a label, and checks that it is written again without loss. */
     private <T> List<T> read(
         String key, Function<Node, Optional<T>> reader, Function<T, String> writer) {
-      return Stream.of(SavedFormats.V3, SavedFormats.V4, SavedFormats.V5, SavedFormats.V6)
+      return Stream.of(
+              SavedFormats.V3, SavedFormats.V4, SavedFormats.V5, SavedFormats.V6, SavedFormats.V7)
           .flatMap(version -> Json.textsAt(version.json("labels.json"), key).stream())
           .map(
               value -> {
@@ -183,7 +184,7 @@ class SavedLabelsTest {
     @Test
     void ofAHeldNode() {
       assertThat(read(LabelKeys.HELD, node -> node.time(LabelKeys.HELD), Instant::toString))
-          .hasSize(2);
+          .hasSize(3);
     }
 
     @Test
@@ -192,7 +193,7 @@ class SavedLabelsTest {
           node -> LastRouter.on(node).flatMap(it -> it.node().time(LabelKeys.LAST_ROUTER));
 
       assertThat(read(LabelKeys.LAST_ROUTER, reader, Instant::toString))
-          .containsExactly(time("08:07:07"));
+          .containsExactly(time("08:07:07"), time("08:02:25"));
     }
 
     @ParameterizedTest

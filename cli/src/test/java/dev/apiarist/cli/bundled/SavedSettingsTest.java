@@ -64,6 +64,15 @@ class SavedSettingsTest {
   }
 
   @Test
+  void theImagesOfVersionSevenStillCountAsDefaults() {
+    assertThat(Json.listAt(SavedFormats.V7.json("bundled-stacks.json")))
+        .flatMap(it -> services(Json.objectAt(it)))
+        .map(it -> it.image().name())
+        .isNotEmpty()
+        .isSubsetOf(Settings.DEFAULT_IMAGES);
+  }
+
+  @Test
   void prometheusHasItsPin() {
     assertThat(services(saved(new MonitoringStack(), true)))
         .filteredOn(it -> it.name().equals("monitoring_prometheus"))

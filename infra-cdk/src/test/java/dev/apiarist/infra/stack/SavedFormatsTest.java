@@ -40,7 +40,10 @@ class SavedFormatsTest {
     "V5, only-email.yaml, only-email-resources.json",
     "V6, apiarist.yaml, resources.json",
     "V6, existing-vpc.yaml, existing-vpc-resources.json",
-    "V6, only-email.yaml, only-email-resources.json"
+    "V6, only-email.yaml, only-email-resources.json",
+    "V7, apiarist.yaml, resources.json",
+    "V7, existing-vpc.yaml, existing-vpc-resources.json",
+    "V7, only-email.yaml, only-email-resources.json"
   })
   void replacesNoResource(SavedFormats version, String config, String resources) {
     Map<String, @Nullable Object> saved = Json.parseObject(version.text(resources));

@@ -1,0 +1,3 @@
+cluster: mail
+groups: {web: {max: 2}}
+notify: {email: ops@example.com}
