@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /**
  * Decides which instances an upgrade replaces: those with another launch template than their group,
  * those with an earlier node script, and those that should report their use but lack the program.
- * An operator's upgrade also replaces those with a scheduled event.
+ * An upgrade also replaces those with a scheduled event.
  *
  * <p>An instance runs the node script of the current functions at each boot, whatever its launch
  * template is. So the script's version comes from the node. An instance without a node is not out
@@ -87,12 +87,14 @@ public record OutOfDateNodes(
     return String.join("; ", facts);
   }
 
-  /**
-   * Adds the instances with a scheduled event. Automatic upgrades leave them out, because {@code
-   * autoUpgrade} only permits applying a deployment.
-   */
+  /** Adds all instances with a scheduled event, as an operator's upgrade does. */
   public OutOfDateNodes withScheduledEvents(ControllerMemory memory) {
-    return new OutOfDateNodes(outdatedScripts, new ScheduledEvents(memory).all());
+    return withEvents(new ScheduledEvents(memory).all());
+  }
+
+  /** Returns a copy with only these events. */
+  public OutOfDateNodes withEvents(Map<InstanceId, ScheduledEvent> chosen) {
+    return new OutOfDateNodes(outdatedScripts, chosen);
   }
 
   public static Set<InstanceId> withOldScripts(List<Node> nodes) {

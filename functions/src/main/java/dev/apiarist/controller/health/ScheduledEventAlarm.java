@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.ScheduledEvent;
+import dev.apiarist.controller.upgrade.EventReplacements;
 import dev.apiarist.node.NodeFaults;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterClients;
@@ -62,6 +63,11 @@ public record ScheduledEventAlarm(ClusterClients clients, ClusterState state) {
         "To replace it beforehand, %srun ./apiarist upgrade %s"
             .formatted(
                 condition(member, blockers), group.tags().getOrDefault(CLUSTER_TAG, "CLUSTER"));
+    if (blockers.isEmpty()
+        && new EventReplacements(clients, state).isPlanned(group, member, event)) {
+      return "%s. capacity.autoUpgrade replaces it shortly before, within its group's windows. %s"
+          .formatted(what, remedy.replace("beforehand", "now"));
+    }
     if (blockers.stream().noneMatch(it -> it.kind() == Blocker.Kind.DATA)) {
       return what + ". " + remedy;
     }

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterClients;
+import dev.apiarist.pass.ClusterState;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
@@ -79,17 +80,38 @@ public final class AutoUpgrade {
   /** Changes with the version of any launch template. */
   private final String deployment;
 
+  /** For the controller. It also replaces the nodes that {@link EventReplacements} chooses. */
+  AutoUpgrade(ClusterClients clients, ClusterState state) {
+    this(
+        clients,
+        state.groups(),
+        OutOfDateNodes.of(state.nodes(), clients.usage().isPresent())
+            .withEvents(new EventReplacements(clients, state).due()),
+        state.memory(),
+        state.gate());
+  }
+
+  /** For the status. It leaves scheduled events out, because their alarm says what happens. */
   public AutoUpgrade(
       ClusterClients clients,
       List<Group> groups,
       List<Node> nodes,
       ControllerMemory memory,
       Gate gate) {
+    this(clients, groups, OutOfDateNodes.of(nodes, clients.usage().isPresent()), memory, gate);
+  }
+
+  private AutoUpgrade(
+      ClusterClients clients,
+      List<Group> groups,
+      OutOfDateNodes outOfDate,
+      ControllerMemory memory,
+      Gate gate) {
     this.clients = clients;
     this.groups = groups;
     this.memory = memory;
     this.gate = gate;
-    this.outOfDate = OutOfDateNodes.of(nodes, clients.usage().isPresent());
+    this.outOfDate = outOfDate;
     Map<String, String> versions = new TreeMap<>();
     groups.forEach(it -> versions.put(it.shortName(), it.launchVersion()));
     this.deployment = Integer.toHexString(versions.toString().hashCode());
@@ -190,7 +212,7 @@ public final class AutoUpgrade {
   private boolean awaitsManagers(Group group) {
     return group.role() == Node.Role.WORKER
         && groups.stream()
-            .filter(it -> it.role() == Node.Role.MANAGER && countOld(it) > 0)
+            .filter(it -> it.role() == Node.Role.MANAGER && lacksDeployment(it))
             .anyMatch(it -> mayTry(it) && whyWait(it).isPresent());
   }
 
@@ -203,6 +225,15 @@ public final class AutoUpgrade {
         .get(FAILURES, group.shortName())
         .map(it -> it.count < MAX_FAILURES && !it.at.plus(BACKOFF).isAfter(clients.now()))
         .orElse(true);
+  }
+
+  /** Whether a group has nodes that are out of date for another reason than a scheduled event. */
+  private boolean lacksDeployment(Group group) {
+    return old(group).stream().anyMatch(outOfDate.withEvents(Map.of())::contains);
+  }
+
+  OutOfDateNodes outOfDate() {
+    return outOfDate;
   }
 
   private long countOld(Group group) {
@@ -242,12 +273,17 @@ public final class AutoUpgrade {
     }
   }
 
-  /** {@code upgrade --back} also undoes what earlier windows have done since the deployment. */
+  /**
+   * {@code upgrade --back} also undoes what earlier windows have done since the deployment. An
+   * upgrade that is only for scheduled events keeps the way back of the one before.
+   */
   private void request(Instant since) {
+    boolean isOnlyForEvents = groups.stream().noneMatch(this::lacksDeployment);
     Map<String, String> previous = new TreeMap<>(Upgrade.oldTemplates(groups));
     Upgrade.read(memory)
         .map(Upgrade::request)
-        .filter(it -> it.isAutomatic() && Instant.parse(it.id()).isAfter(since))
+        .filter(
+            it -> isOnlyForEvents || (it.isAutomatic() && Instant.parse(it.id()).isAfter(since)))
         .ifPresent(it -> it.previous().forEach(previous::putIfAbsent));
     journal()
         .record(

@@ -72,8 +72,7 @@ public record NodeUpgrader(ClusterClients clients) {
 
   /** Returns what is in progress. */
   public Optional<String> step(ClusterState state) {
-    AutoUpgrade auto =
-        new AutoUpgrade(clients, state.groups(), state.nodes(), state.memory(), state.gate());
+    AutoUpgrade auto = new AutoUpgrade(clients, state);
     auto.requestIfDue();
     Step step = new Step(state, auto);
     if (state.isMinuteOver()) {
@@ -204,7 +203,7 @@ public record NodeUpgrader(ClusterClients clients) {
         return OutOfDateNodes.BY_TEMPLATE;
       }
       return isAutomatic()
-          ? withNodeScripts()
+          ? auto.outOfDate()
           : withNodeScripts().withScheduledEvents(state.memory());
     }
 

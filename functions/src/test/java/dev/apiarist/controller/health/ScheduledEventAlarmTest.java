@@ -158,7 +158,7 @@ class ScheduledEventAlarmTest {
   }
 
   @Test
-  void startsNoAutomaticUpgrade() {
+  void startsNoAutomaticUpgradeLongBeforeTheEvent() {
     cluster.policy("{\"autoUpgrade\": \"on\"}");
     cluster.restartController();
 
