@@ -27,8 +27,8 @@ network:
 ingress:
   group: web
 
-# Remove unneeded nodes in every group. By default only groups with sizes do. With advise, Apiarist only reports such nodes.
 capacity:
+  # Remove unneeded nodes, which is the default. With advise, Apiarist only reports such nodes.
   scaleDown: on
   # Restart tasks of overloaded nodes on other nodes, and add nodes for them. By default Apiarist only advises this.
   relieve: on

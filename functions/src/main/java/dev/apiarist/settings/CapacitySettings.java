@@ -35,7 +35,16 @@ public record CapacitySettings(
     boolean autoUpgrade,
     boolean replaceFailingNodes,
     boolean returnToPreferred) {
-  /** The default settings: adds nodes for pending tasks, and only reports unneeded nodes. */
+  /**
+   * A member of a function's settings. It says that the stack is from 0.8 or later, where a file
+   * without {@code scaleDown} means {@code on}.
+   */
+  public static final String SHRINKS_BY_DEFAULT = "shrinks";
+
+  /**
+   * What a snapshot's policy leaves out, and what a program assumes without the cluster's settings.
+   * It removes no node. A configuration file has the same defaults, except for {@code scaleDown}.
+   */
   public static final CapacitySettings DEFAULT =
       new CapacitySettings(
           new GroupPolicy(
@@ -50,7 +59,19 @@ public record CapacitySettings(
 
   /** Reads the section {@code capacity} and those of the groups. */
   public static CapacitySettings read(Section root) {
-    CapacitySettings cluster = root.section("capacity", CapacitySettings::readCluster);
+    return read(root, ScaleDown.ON);
+  }
+
+  /**
+   * Reads the settings that a stack has given to a function. In an update and its rollback, the
+   * code can meet the settings of an earlier stack, which keep their meaning.
+   */
+  public static CapacitySettings readDeployed(Section root) {
+    return read(root, root.has(SHRINKS_BY_DEFAULT) ? ScaleDown.ON : ScaleDown.ADVISE);
+  }
+
+  private static CapacitySettings read(Section root, ScaleDown unset) {
+    CapacitySettings cluster = root.section("capacity", it -> cluster(it, unset, false));
     return cluster.with(
         root.sections("groups", (name, group) -> GroupPolicy.read(group, root, cluster.standard)));
   }
@@ -59,19 +80,19 @@ public record CapacitySettings(
    * Reads the policy of a snapshot (docs/planning.md). Its groups have no section {@code capacity}.
    */
   public static CapacitySettings readPolicy(Section policy) {
-    CapacitySettings cluster = cluster(policy, true);
+    CapacitySettings cluster = cluster(policy, DEFAULT.standard.scaleDown, true);
     return cluster.with(
         policy.sections(
             "groups", (name, group) -> GroupPolicy.read(group, cluster.standard, true, true)));
   }
 
   public static CapacitySettings readCluster(Section section) {
-    return cluster(section, false);
+    return cluster(section, ScaleDown.ON, false);
   }
 
-  private static CapacitySettings cluster(Section section, boolean saved) {
+  private static CapacitySettings cluster(Section section, ScaleDown unset, boolean saved) {
     return new CapacitySettings(
-        GroupPolicy.read(section, DEFAULT.standard, saved, saved),
+        GroupPolicy.read(section, DEFAULT.standard.with(unset), saved, saved),
         Map.of(),
         section.isOn("releaseStuckTasks", DEFAULT.releaseStuckTasks, "heal"),
         section.duration("stuckAfter", DEFAULT.stuckAfter, ZERO, Duration.ofHours(1), "healAfter"),
@@ -168,8 +189,8 @@ public record CapacitySettings(
       List<Schedule> windows) {
 
     /**
-     * Reads the settings of a group, which inherits those of the cluster. Nodes of several sizes
-     * are cheap only if unneeded ones are removed, so this is the default for them.
+     * Reads the settings of a group, which inherits those of the cluster. A group with several
+     * sizes shrinks by default in stacks before 0.8 too.
      */
     public static GroupPolicy read(Section group, Section root, GroupPolicy cluster) {
       boolean hasAlarm = group.section("scaling").has("pendingTasks");
@@ -209,6 +230,11 @@ public record CapacitySettings(
                   .filter(room -> room.tasks > 0)
               : inherited.headroom,
           readWindows(section, inherited.windows));
+    }
+
+    private GroupPolicy with(ScaleDown other) {
+      return new GroupPolicy(
+          scaleUp, other, consolidateAfter, maxUnavailable, priority, headroom, windows);
     }
 
     private static List<Schedule> readWindows(Section section, List<Schedule> inherited) {

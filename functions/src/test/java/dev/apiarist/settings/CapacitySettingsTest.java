@@ -28,7 +28,30 @@ class CapacitySettingsTest {
   @Test
   void hasDefaults() {
     assertThat(policy("{}")).isEqualTo(CapacitySettings.DEFAULT);
-    assertThat(settings("{}")).isEqualTo(CapacitySettings.DEFAULT);
+    assertThat(settings("{}")).isEqualTo(policy("{\"scaleDown\": \"on\"}"));
+  }
+
+  /** Snapshots of all versions leave {@code advise} out, so a new one must say {@code on}. */
+  @Test
+  void aSnapshotWithoutScaleDownOnlyAdvises() {
+    assertThat(policy("{}").of("web").scaleDown()).isEqualTo(ScaleDown.ADVISE);
+    assertThat(settings("{}").writePolicy()).containsEntry("scaleDown", "on");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {}                                                     | ADVISE
+          {"groups": {"web": {"sizes": "any"}}}                  | ON
+          {"shrinks": true}                                      | ON
+          {"shrinks": true, "capacity": {"scaleDown": "advise"}} | ADVISE
+          """)
+  void theSettingsOfAnEarlierStackKeepTheirMeaning(String json, ScaleDown expected) {
+    Section deployed = Section.lenient("", Json.parseObject(json));
+
+    assertThat(CapacitySettings.readDeployed(deployed).of("web").scaleDown()).isEqualTo(expected);
   }
 
   @Nested

@@ -125,6 +125,8 @@ public final class AdoptedConfiguration {
       line("labels:");
       line("  stripPrefix: true # the tag docker.KEY becomes the node and engine label KEY");
     }
+    line("capacity:");
+    line("  scaleDown: advise # only reports unneeded nodes; delete this line after the takeover");
     line("groups:");
     groups.workers().forEach(this::writeGroup);
   }

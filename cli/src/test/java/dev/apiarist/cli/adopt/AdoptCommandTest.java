@@ -176,6 +176,8 @@ class AdoptCommandTest {
               securityGroups: [sg-1]
             labels:
               stripPrefix: true # the tag docker.KEY becomes the node and engine label KEY
+            capacity:
+              scaleDown: advise # only reports unneeded nodes; delete this line after the takeover
             groups:
               web:
                 min: 0

@@ -88,6 +88,11 @@ class AdoptedConfigurationTest {
   }
 
   @Test
+  void onlyReportsUnneededNodes() {
+    assertThat(adopt(shop)).contains("capacity:\n  scaleDown: advise");
+  }
+
+  @Test
   void keepsOtherValuesOfThatLabel() {
     set(wiki, "nodes", 2, "Spec/Labels", "{'wiki.db-here': 'never'}");
     constrain(wiki, 1, "node.labels.wiki.db-here == never");
