@@ -27,6 +27,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the labels that released versions wrote into the swarm. */
@@ -147,17 +149,27 @@ class SavedLabelsTest {
           .contains(new Surge(8, 2, time("09:30:13")));
     }
 
-    @Test
-    void ofLocalData() {
-      List<Service> services =
-          List.of(new ServiceDraft(new ServiceId("db"), "shop_db").localVolumes().service());
-      for (SavedFormats version :
-          List.of(SavedFormats.V3, SavedFormats.V4, SavedFormats.V5, SavedFormats.V6)) {
-        String value = Json.textsAt(version.json("labels.json"), LabelKeys.DATA).getFirst();
+    /** These labels have the ID of each service, and its replicas. */
+    @ParameterizedTest
+    @EnumSource(from = "V3", to = "V7")
+    void ofLocalData(SavedFormats version) {
+      List<String> values = Json.textsAt(version.json("labels.json"), LabelKeys.DATA);
+
+      assertThat(values).isNotEmpty();
+      for (String value : values) {
+        List<Service> services = new ArrayList<>();
+        List<DataNote> expected = new ArrayList<>();
+        for (String entry : value.split(",", -1)) {
+          String[] parts = entry.split(":", 2);
+          String name = "shop_" + services.size();
+          services.add(new ServiceDraft(new ServiceId(parts[0]), name).localVolumes().service());
+          expected.add(
+              new DataNote(name + "_data", name, Integer.parseInt(parts[1]), Optional.empty()));
+        }
         cluster.labelled("n1", LabelKeys.DATA, value);
 
         assertThat(DataNote.read(cluster.swarm.node(new NodeId("n1")), services))
-            .containsExactly(new DataNote("shop_db_data", "shop_db", 1, Optional.empty()));
+            .isEqualTo(expected);
       }
     }
 
