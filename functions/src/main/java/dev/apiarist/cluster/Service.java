@@ -151,6 +151,15 @@ public record Service(
     return !mounts.isEmpty() && !localData().isEmpty();
   }
 
+  /** Returns the paths in its containers whose files each new task loses, without caches. */
+  public List<String> anonymousData() {
+    return mounts.stream()
+        .filter(it -> it.kind() == Mount.Kind.ANONYMOUS_VOLUME && !it.isReadOnly())
+        .map(Mount::target)
+        .filter(target -> !Disposable.covers(this, target))
+        .toList();
+  }
+
   /** Whether a part of its {@link #localData} is in a named volume. */
   public boolean hasLocalVolumes() {
     return localData().stream().anyMatch(it -> it.kind() == Mount.Kind.LOCAL_VOLUME);
@@ -173,8 +182,8 @@ public record Service(
    */
   public boolean hasPresentLogin(Task task) {
     boolean isAsCreated = specs.previous().isEmpty() && !specs.isRollback();
-    return isAsCreated
-        || updateStartedAt.or(() -> deployedAt).filter(task.created()::isAfter).isPresent();
+    Optional<Instant> lastWrite = updateStartedAt.or(specs::writtenAt);
+    return isAsCreated || lastWrite.filter(it -> !it.isAfter(task.created())).isPresent();
   }
 
   public Duration stopGracePeriod() {
@@ -262,7 +271,7 @@ public record Service(
     if (isOn("evacuate", false)) {
       return Optional.empty();
     }
-    if (hasLocalVolumes()) {
+    if (keepsFiles()) {
       return Optional.of("additional tasks could share or replace its local volumes");
     }
     return slotUse == SlotUse.NAME
@@ -367,8 +376,10 @@ public record Service(
    * @param previous empty for a new service, and after Swarm's automatic rollback (moby/swarmkit
    *     {@code manager/orchestrator/update/updater.go}: {@code rollbackUpdate})
    * @param isRollback whether Swarm's update status is that of a rollback. The next write resets it
+   * @param writtenAt when the service last changed. Swarm's own change of the update status counts
    */
-  public record SpecHistory(Spec current, Optional<Spec> previous, boolean isRollback) {
+  public record SpecHistory(
+      Spec current, Optional<Spec> previous, boolean isRollback, Optional<Instant> writtenAt) {
     /**
      * What a service runs.
      *

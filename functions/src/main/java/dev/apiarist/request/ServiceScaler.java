@@ -271,7 +271,7 @@ public record ServiceScaler(
       if (to == size.from()) {
         return refused(now, size, refusal.orElseThrow());
       }
-      if (to == 0 && now.hasLocalVolumes()) {
+      if (to == 0 && now.keepsFiles()) {
         // The controller watches the service from now on, and so sees if its user starts it again.
         new ServiceStops(clients, clients.memory()).noteRunning(now);
       }

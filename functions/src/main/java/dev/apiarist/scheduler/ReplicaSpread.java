@@ -103,7 +103,7 @@ public final class ReplicaSpread {
         && service.restartsTasks()
         && !service.isUpdating()
         && !service.hasSurge()
-        && !service.hasLocalVolumes()
+        && !service.keepsFiles()
         && service.currentRevision().template().blockMounts().isEmpty();
   }
 }

@@ -64,8 +64,13 @@ public final class MountReader {
           .map(it -> new Mount(Mount.Kind.FOLDER, it, target, isReadOnly));
     }
     String name = Json.textAt(mount, "", "Source");
-    if (name.isEmpty() || !Json.textAt(mount, "", "Type").matches("volume|cluster")) {
+    if (!Json.textAt(mount, "", "Type").matches("volume|cluster")) {
       return Optional.empty();
+    }
+    if (name.isEmpty()) {
+      return isLocalVolume(mount) && !isSystemPath(target)
+          ? Optional.of(new Mount(Mount.Kind.ANONYMOUS_VOLUME, name, target, isReadOnly))
+          : Optional.empty();
     }
     Mount.Kind kind = isLocalVolume(mount) ? Mount.Kind.LOCAL_VOLUME : Mount.Kind.OTHER_VOLUME;
     return Optional.of(new Mount(kind, name, target, isReadOnly));

@@ -147,7 +147,8 @@ record ServiceReader(
     return new SpecHistory(
         readSpec(Json.objectAt(service, "Spec")),
         Optional.ofNullable(Json.at(service, "PreviousSpec")).map(ServiceReader::readSpec),
-        Json.textAt(service, "", "UpdateStatus", "State").startsWith("rollback"));
+        Json.textAt(service, "", "UpdateStatus", "State").startsWith("rollback"),
+        NodeReader.readInstant(service, "UpdatedAt"));
   }
 
   private static SpecHistory.Spec readSpec(Object spec) {

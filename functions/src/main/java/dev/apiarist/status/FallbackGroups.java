@@ -43,7 +43,7 @@ final class FallbackGroups {
         .filter(
             it ->
                 !it.isGlobal()
-                    && !it.hasLocalVolumes()
+                    && !it.keepsFiles()
                     && !Collections.disjoint(context.nodesOf(it.id()), nodes))
         .flatMap(it -> fit.compatibleGroups(it.currentRevision()).stream())
         .anyMatch(

@@ -751,10 +751,7 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
       orchestrate();
     }
     Service old = service.view;
-    put(
-        change
-            .apply(new ServiceDraft(old).update(Service.UpdateStatus.COMPLETED))
-            .writtenOver(old));
+    put(change.apply(new ServiceDraft(old).writtenAt(clock.instant())).writtenOver(old));
   }
 
   /**

@@ -43,6 +43,7 @@ public final class ServiceDraft {
   private Set<String> previousLocalVolumes = Set.of();
   private boolean memoryLimit;
   private boolean healthCheck;
+  private Optional<Instant> writtenAt = Optional.empty();
   private List<Mount> mounts = List.of();
   private Optional<SpecHistory.Spec> previousSpec = Optional.empty();
   private Service.SlotUse slotUse = Service.SlotUse.NONE;
@@ -87,6 +88,7 @@ public final class ServiceDraft {
     healthCheck = old.hasHealthCheck();
     mounts = old.mounts();
     previousSpec = old.specs().previous();
+    writtenAt = old.specs().writtenAt();
     slotUse = old.slotUse();
     published = old.publishedPorts();
     template = old.currentRevision().template();
@@ -141,6 +143,13 @@ public final class ServiceDraft {
     previousImage = Optional.of(image).filter(old -> !old.isEmpty());
     image = value;
     return this;
+  }
+
+  /** Forgets the status of the last update, as each write through the API does. */
+  ServiceDraft writtenAt(Instant value) {
+    writtenAt = Optional.of(value);
+    updateStartedAt = Optional.empty();
+    return update(Service.UpdateStatus.COMPLETED);
   }
 
   public ServiceDraft updateStartedAt(Instant value) {
@@ -294,6 +303,7 @@ public final class ServiceDraft {
   private static Service specification(Service service) {
     ServiceDraft draft = new ServiceDraft(service);
     draft.previousSpec = Optional.empty();
+    draft.writtenAt = Optional.empty();
     return draft
         .version(0)
         .image(service.image())
@@ -329,7 +339,7 @@ public final class ServiceDraft {
         previousImage,
         update,
         updateStartedAt,
-        new SpecHistory(new SpecHistory.Spec(image, image), previousSpec, false),
+        new SpecHistory(new SpecHistory.Spec(image, image), previousSpec, false, writtenAt),
         startsFirst,
         restarts,
         /* restartsOnlyOnFailure= */ false,

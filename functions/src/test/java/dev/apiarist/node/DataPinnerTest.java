@@ -6,13 +6,16 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.cluster.port.RegistryLogin;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.controller.health.DataAlarms;
 import dev.apiarist.store.Alarms;
 import dev.apiarist.store.ControllerMemory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 class DataPinnerTest {
@@ -27,7 +30,7 @@ class DataPinnerTest {
     String pin = DataPin.NONE.constraint();
     service =
         cluster.swarm.createService(
-            "prometheus", 1, Map.of(DataPin.LABEL, pin), List.of(USERS, pin));
+            "monitoring_prometheus", 1, Map.of(DataPin.LABEL, pin), List.of(USERS, pin));
   }
 
   private Task task() {
@@ -84,5 +87,74 @@ class DataPinnerTest {
 
     assertThat(node().id()).isNotEqualTo(first.id());
     assertPinAfterSomeMinutes(DataPin.to(node()));
+  }
+
+  @Nested
+  class AUsersDatabase {
+    @BeforeEach
+    void createIt() {
+      service = cluster.swarm.createService("db", 1, Map.of(), List.of(USERS));
+      cluster.swarm.mountVolume(service);
+      cluster.swarm.settle();
+      cluster.clock.advance(Duration.ofSeconds(1));
+    }
+
+    private List<String> alarms(String topic) {
+      return Alarms.raised(new ControllerMemory(cluster.leases, cluster.clock.instant())).stream()
+          .filter(it -> it.topic().equals(topic))
+          .map(Alarms.Alarm::cause)
+          .toList();
+    }
+
+    @Test
+    void waitsAlsoWhenItsNodeIsGone() {
+      Node home = node();
+      assertPinAfterSomeMinutes(DataPin.to(home));
+
+      cluster.asg.terminate(home.instance().orElseThrow());
+      cluster.run(Duration.ofMinutes(20));
+
+      assertPinAfterSomeMinutes(DataPin.to(home));
+      assertThat(cluster.swarm.serving(service)).isZero();
+    }
+
+    @Test
+    void isNotRestartedForAPinButRaisesAnAlarm() {
+      cluster.swarm.renewRegistryLogin(
+          cluster.swarm.service(service), new RegistryLogin("registry", "user", "new"));
+      String task = task().id();
+
+      cluster.run(Duration.ofMinutes(35));
+
+      assertThat(task().id()).isEqualTo(task);
+      assertThat(cluster.swarm.service(service).constraints()).containsExactly(USERS);
+      assertThat(alarms(DataAlarms.UNPINNED))
+          .singleElement()
+          .asString()
+          .contains("--constraint-add " + DataPin.to(node()).constraint());
+    }
+
+    @Test
+    void thatDockerStartsElsewhereRaisesAnAlarmWithItsFormerNode() {
+      Node home = node();
+      assertPinAfterSomeMinutes(DataPin.to(home));
+      assertThat(alarms(DataAlarms.LEFT_BEHIND)).isEmpty();
+
+      cluster.swarm.edit(service, it -> it.constraints(List.of(USERS, "node.id!=" + home.id())));
+      cluster.run(Duration.ofMinutes(3));
+
+      assertThat(node().id()).isNotEqualTo(home.id());
+      assertThat(alarms(DataAlarms.LEFT_BEHIND))
+          .singleElement()
+          .asString()
+          .contains("has left the volume db_data on " + home.name());
+    }
+
+    @Test
+    void thatMayScaleGetsNoPin() {
+      cluster.swarm.edit(service, it -> it.labels(Map.of("apiarist.scaleMax", "3")));
+
+      assertThat(DataPin.isNeededBy(cluster.swarm.service(service))).isFalse();
+    }
   }
 }

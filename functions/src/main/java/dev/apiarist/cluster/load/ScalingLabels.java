@@ -79,8 +79,7 @@ public final class ScalingLabels {
 
   /** Swarm forgets where a stopped service ran. A node label may select more than one node. */
   public static boolean losesDataAtZero(Service service) {
-    return service.hasLocalVolumes()
-        && service.constraints().stream().noneMatch(PIN.asMatchPredicate());
+    return service.keepsFiles() && service.constraints().stream().noneMatch(PIN.asMatchPredicate());
   }
 
   /** Names a block volume that all replicas would share. */

@@ -55,7 +55,7 @@ public final class SleepLabel {
     if (!service.publishedPorts().isEmpty()) {
       return Optional.of("connections to its published port could not wake it: remove the port");
     }
-    if (ScalingLabels.losesDataAtZero(service) || !service.writableBinds().isEmpty()) {
+    if (ScalingLabels.losesDataAtZero(service)) {
       return Optional.of(
           "it could wake on another node, without its local data: use a block volume or a network volume");
     }

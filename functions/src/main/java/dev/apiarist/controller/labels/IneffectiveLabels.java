@@ -1,5 +1,6 @@
 package dev.apiarist.controller.labels;
 
+import dev.apiarist.cluster.Disposable;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceLabels;
@@ -119,6 +120,11 @@ public final class IneffectiveLabels {
           ? expected(isValid, "true, false or a duration such as 2h", value)
               .map(it -> it + ". It counts as true")
           : Optional.of("has no effect; did you mean " + LabelKeys.PROTECT + "?");
+    }
+    if (name.equals("disposable")) {
+      return label.equals(Disposable.LABEL)
+          ? Disposable.problem(service)
+          : Optional.of("has no effect; did you mean " + Disposable.LABEL + "?");
     }
     if (name.equals("cron")) {
       return CronLabel.problem(service);

@@ -71,7 +71,7 @@ record ReplicaWriter(
     }
     int to = result.size().orElseThrow().to();
     state.inProgress().put(service.name(), "it was scaled to " + to);
-    if (service.hasLocalVolumes() && to > 0) {
+    if (service.keepsFiles() && to > 0) {
       new ServiceStops(clients, state.memory()).noteRunning(service);
     }
     state.refresh(service);

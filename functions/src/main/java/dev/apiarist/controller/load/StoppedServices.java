@@ -56,7 +56,7 @@ public record StoppedServices(ClusterClients clients, ControllerMemory memory) {
   void observe(List<Service> services, ScalingPolicy.ServiceDefaults rules, Guard guard) {
     List<Service> watched =
         services.stream()
-            .filter(Service::hasLocalVolumes)
+            .filter(Service::keepsFiles)
             .filter(it -> rules.labelsOf(it).hasSource() || stops().isWatched(it))
             .toList();
     watched.forEach(it -> guard.run(Subject.of(it), () -> observe(it, rules.labelsOf(it))));

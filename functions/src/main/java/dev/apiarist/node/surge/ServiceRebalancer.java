@@ -81,7 +81,7 @@ public final class ServiceRebalancer {
       if (unmet.isPresent()) {
         return new Keep("the new node does not meet its constraint " + unmet.get());
       }
-      if (service.hasLocalVolumes()) {
+      if (service.keepsFiles()) {
         return new Keep("its tasks would leave their local volumes behind");
       }
       if (service.isUpdating() || service.hasSurge()) {

@@ -14,6 +14,8 @@ import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.cluster.load.Sleep;
+import dev.apiarist.data.DataNote;
+import dev.apiarist.data.NodeData;
 import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.Quantities;
@@ -37,6 +39,7 @@ final class ServiceChecks {
   private final List<Node> nodesWithRoles;
   private final Map<ServiceId, List<Task>> runningTasks;
   private final Set<String> losingConnections;
+  private final Set<String> withNotedData;
 
   ServiceChecks(
       SwarmState swarm, Optional<List<ServiceRole>> roles, List<NodeTemplate> emptyGroups) {
@@ -52,6 +55,12 @@ final class ServiceChecks {
         swarm.tasks().stream()
             .filter(Task::isRunning)
             .collect(Collectors.groupingBy(Task::service));
+    withNotedData =
+        nodes.stream()
+            .flatMap(node -> DataNote.read(node, swarm.services()).stream())
+            .filter(note -> note.unusedSince().isEmpty())
+            .map(DataNote::service)
+            .collect(Collectors.toSet());
     losingConnections =
         IdleConnections.find(swarm.services()).values().stream()
             .flatMap(List::stream)
@@ -66,9 +75,8 @@ final class ServiceChecks {
     return switch (point) {
       case HEALTH_CHECK ->
           hasFault(point, service) && !service.traits().contains(Trait.HEALTH_CHECK_OFF);
-      // A bind mount may lead to a shared file system, and an agent's files may be about its node.
-      case LOCAL_DATA ->
-          hasFault(point, service) && (!service.hasLocalVolumes() || service.isGlobal());
+      // An agent's files may be about its node.
+      case LOCAL_DATA -> hasFault(point, service) && NodeData.isAgent(service);
       case SPOT ->
           fearsSpot(service)
               && !hasFault(point, service)
@@ -84,7 +92,10 @@ final class ServiceChecks {
   private boolean hasFault(Point point, Service service) {
     Set<Trait> traits = service.traits();
     return switch (point) {
-      case LOCAL_DATA -> service.keepsFiles();
+      case LOCAL_DATA ->
+          service.keepsFiles()
+              || withNotedData.contains(service.name())
+              || !service.anonymousData().isEmpty();
       case SPOT -> fearsSpot(service) && mayRunOn(spotNodes, service);
       case SECRETS -> traits.contains(Trait.PASSWORD_IN_VARIABLE);
       case HTTPS -> ServiceRoutes.allowPlainHttp(service);

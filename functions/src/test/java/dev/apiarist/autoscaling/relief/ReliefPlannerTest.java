@@ -285,7 +285,7 @@ class ReliefPlannerTest {
       assertThat(cause())
           .isEqualTo(
               "db must stay on host-n1 (db has a local volume on it) -> move the data to a block"
-                  + " volume or a network volume");
+                  + " volume or a network volume. If it is a cache, add the label apiarist.disposable=true");
     }
   }
 

@@ -72,7 +72,7 @@ class RemovalCheckTest {
   @CsvSource({
     "monitoring_prometheus, --no-should-decrement-desired-capacity --instance-id i-00000000000000001",
     "monitoring_grafana, --no-should-decrement-desired-capacity --instance-id i-00000000000000001",
-    "shop_db, move the data to a block volume or a network volume"
+    "shop_db, 'move the data to a block volume or a network volume. If it is a cache, add the label apiarist.disposable=true'"
   })
   void namesARemedyThatTheServiceHas(String service, String remedy) {
     cluster.service(service, ServiceDraft::localVolumes).running(service, "own1");
@@ -145,15 +145,15 @@ class RemovalCheckTest {
   @Nested
   class AGlobalService {
     @Test
-    void keepsNoNodeIfItRunsOnEveryNodeOfTheSwarmOrOfAGroup() {
+    void keepsNodesOnlyIfAConstraintTiesItToThem() {
       global("agent", it -> it.writableBind("/var/lib/agent")).running("agent", "old1", "own1");
       global(
-              "router",
+              "store",
               it -> it.localVolumes().constraints(List.of("node.labels.apiarist.group==own1")))
-          .running("router", "own1");
+          .running("store", "own1");
 
       assertThat(why("old1")).isEmpty();
-      assertThat(why("own1")).isEmpty();
+      assertThat(why("own1")).containsExactly("store has a local volume on it");
     }
 
     @Test
@@ -243,12 +243,12 @@ class RemovalCheckTest {
   @Nested
   class Data {
     @Test
-    void inABindMountKeepsOnlyOldNodes() {
+    void inABindMountKeepsEveryNode() {
       cluster.service("files", it -> it.writableBind("/srv")).running("files", "old1", "own1");
 
       assertThat(why("old1"))
-          .containsExactly("files mounts /srv writable, and may keep files there");
-      assertThat(why("own1")).isEmpty();
+          .containsExactly("files mounts /srv writable, and may keep files there")
+          .isEqualTo(why("own1"));
     }
 
     @Test

@@ -72,7 +72,9 @@ class ChecklistTest {
           apiarist.servicePath -> c; apiarist.port -> apiarist.queue; 600 -> 610 | ''
           apiarist.servicePath -> c; apiarist.port -> apiarist.cron; any -> none; "Replicas": 2 -> "Replicas": 0 | time-limit failed
           tmpfs -> volume; start-first -> stop-first; "Replicas": 2 -> "Replicas": 1 | local-data failed, spot failed
-          tmpfs -> bind; [] -> ["node.labels.apiarist.purchase != spot"] | local-data unknown
+          tmpfs -> bind; [] -> ["node.labels.apiarist.purchase != spot"] | local-data failed
+          tmpfs -> volume; "/srv" -> "" | local-data failed
+          tmpfs -> volume; "/srv" -> ""; "a": "b" -> "apiarist.disposable": "/files" | ''
           /files -> /var/lib/mysql | pinned-image failed, idle-connections failed
           /files -> /var/lib/mysql; app:1 -> app:1@sha256:1; Addr -> Other | ''
           Limits -> Other; NanoCPUs -> Other; "a": "b" -> "apiarist.accept": "https, Memory-Limit" | memory-limit accepted, reservations failed
