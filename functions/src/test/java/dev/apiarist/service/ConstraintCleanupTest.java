@@ -8,6 +8,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.controller.LifecycleTestCluster;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,7 @@ class ConstraintCleanupTest {
   void keepsTheConstraintForStuckTasksWhileItsRemovalMightRestartTasks() {
     cluster.swarm.createService("web", 4, Map.of(), List.of(EvacuationConstraints.EVERYWHERE));
     cluster.swarm.settle();
+    cluster.clock.advance(Duration.ofSeconds(1));
     List<Task> before = running();
     cluster.swarm.renewRegistryLogin(web(), LifecycleTestCluster.REGISTRY_LOGIN);
 

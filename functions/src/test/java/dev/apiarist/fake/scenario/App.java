@@ -18,10 +18,10 @@ public final class App {
   public static final String IMAGE = "localhost:1/app:1";
 
   /** A folder on each node, in which each container leaves a file {@code SERVICE.TASK} of IDs. */
-  public static final String STARTS = "/srv/starts";
+  public static final String STARTS = "/var/log/starts";
 
   /** A worker has a folder with this prefix and its name. */
-  public static final String HOME = "/srv/only-";
+  public static final String HOME = "/var/log/only-";
 
   private final Map<String, @Nullable Object> spec = Json.object();
   private Program program = new Program(3600, 0, 0, "");
