@@ -8,7 +8,7 @@ readonly PYTHON=target/python/bin/python
 export PYTHONDONTWRITEBYTECODE=1
 
 rm -rf target/decoded target/stacks
-for config in "$PWD"/../compat/0.6/{apiarist,existing-vpc}.yaml; do
+for config in "$PWD"/../compat/0.7/{apiarist,existing-vpc}.yaml; do
   # The tests of infra-cdk let the CDK check the templates.
   CDK_VALIDATION=false ../apiarist synth --config "$config" --out "$PWD/target/stacks/$(basename "$config" .yaml)"
 done

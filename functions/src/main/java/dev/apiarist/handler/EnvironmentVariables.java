@@ -50,7 +50,7 @@ public final class EnvironmentVariables {
   static CapacitySettings capacity(Section settings) {
     return settings.has("policy")
         ? settings.section("policy", CapacitySettings::readPolicy)
-        : CapacitySettings.read(settings);
+        : CapacitySettings.readDeployed(settings);
   }
 
   RequestSettings requests() {

@@ -70,7 +70,8 @@ class InterfaceTest {
       throws IOException {
     Object template = Json.parse(StandardTemplate.write(Stacks.artifact(), assemblies));
 
-    for (SavedFormats version : List.of(SavedFormats.V4, SavedFormats.V5, SavedFormats.V6)) {
+    for (SavedFormats version :
+        List.of(SavedFormats.V4, SavedFormats.V5, SavedFormats.V6, SavedFormats.V7)) {
       Json.objectAt(version.json("template-custom-resources.json"))
           .forEach(
               (id, saved) ->

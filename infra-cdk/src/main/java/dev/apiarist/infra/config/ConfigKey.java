@@ -88,7 +88,7 @@ public enum ConfigKey {
   INGRESS_ZONE("ingress.zone", "text", "", "(none)", "the ID of a Route 53 zone"),
   INGRESS_CERTIFICATE("ingress.certificate", "text", "", "(none)", "the ARN of a certificate"),
   CAPACITY_SCALE_UP("capacity.scaleUp", "choice", "", "on", "`off` or `on`"),
-  CAPACITY_SCALE_DOWN("capacity.scaleDown", "choice", "", "advise", "`off`, `advise` or `on`"),
+  CAPACITY_SCALE_DOWN("capacity.scaleDown", "choice", "", "on", "`off`, `advise` or `on`"),
   CAPACITY_CONSOLIDATE_AFTER(
       "capacity.consolidateAfter", "duration", "d, h, m, s", "10m", "0s to 7d"),
   CAPACITY_MAX_UNAVAILABLE("capacity.maxUnavailable", "integer", "instances", "10", "1 to 500"),

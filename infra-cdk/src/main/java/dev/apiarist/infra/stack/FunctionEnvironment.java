@@ -7,6 +7,7 @@ import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ConfigException;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.NodeLifecyclePolicy;
+import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -72,6 +73,10 @@ record FunctionEnvironment(
     Map<String, @Nullable Object> settings = new LinkedHashMap<>();
     for (String path : paths.split(" ", -1)) {
       copy(config.settings(), path, settings);
+    }
+    // Not as scaleDown: on, which the code of 0.7 would follow in an update, without guarding data.
+    if (paths.contains(CAPACITY) && Json.at(settings, "capacity", "scaleDown") == null) {
+      settings.put(CapacitySettings.SHRINKS_BY_DEFAULT, "true");
     }
     if (kind == FunctionKind.ENROLL || kind == FunctionKind.WEBHOOK) {
       addRoles(

@@ -126,7 +126,9 @@ class ConfigReaderTest {
       assertThat(config.notifications().isEnabled()).isFalse();
       assertThat(config.notifications().filter()).isEqualTo(FunctionSettings.DEFAULT_FILTER);
       assertThat(Stacks.functionSettings(config))
-          .isEqualTo(FunctionSettings.read(Map.of("APIARIST_CLUSTER", "hive")));
+          .isEqualTo(
+              FunctionSettings.read(
+                  Map.of("APIARIST_CLUSTER", "hive", "APIARIST_SETTINGS", "{\"shrinks\": true}")));
       assertThat(config.logRetention()).isEqualTo(Duration.ofDays(30));
     }
   }

@@ -37,6 +37,13 @@ class FunctionEnvironmentTest {
     throw new AssertionError("nothing was refused");
   }
 
+  @Test
+  void tellsTheFunctionsToRemoveUnneededNodesByDefault() {
+    ClusterConfig config = ConfigReader.parse("test.yaml", "{cluster: a, groups: {web: {max: 1}}}");
+
+    assertThat(Stacks.functionSettings(config).capacity()).containsEntry("scaleDown", "on");
+  }
+
   private static Map<String, String> webhook(int topicName) {
     String topic = "arn:aws:sns:eu-west-1:123456789012:" + "t".repeat(topicName);
     ClusterConfig config =
