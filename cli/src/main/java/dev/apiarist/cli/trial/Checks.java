@@ -16,7 +16,7 @@ final class Checks {
   /** Two nodes in different zones behind the load balancer. Their number never changes. */
   static final String FRONT = "front";
 
-  /** Grows for pending tasks, holds the volume, and shrinks to zero. */
+  /** Grows for pending tasks, holds the volumes, and shrinks to zero. */
   static final String WORK = "work";
 
   /** Follows its measured use. */
@@ -255,6 +255,12 @@ final class Checks {
                 CapacityChecks::rollBack,
                 "A node comes back if its tasks do not run elsewhere, and none of them is stopped.")
             .after("pending-tasks"),
+        check(
+                "kept-disk",
+                20,
+                KeptDiskCheck::run,
+                "A node with a local volume is terminated. Its service waits, and another node reads the file from its disk.")
+            .after("pending-tasks"),
         check("volume", 8, VolumeChecks::attach, "A block volume is created, and reaches its task.")
             .after("pending-tasks"),
         check(
@@ -389,7 +395,7 @@ final class Checks {
                 "local-data",
                 4,
                 MonitoringChecks::removeStacks,
-                "Nodes may leave again once the stacks with local volumes are removed.")
+                "Nodes keep the data of removed stacks, until their label is removed.")
             .after(DOCKER));
   }
 

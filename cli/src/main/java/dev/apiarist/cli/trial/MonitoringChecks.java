@@ -1,14 +1,20 @@
 package dev.apiarist.cli.trial;
 
 import static dev.apiarist.cli.trial.Services.on;
+import static dev.apiarist.cli.trial.TrialCluster.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toMap;
 
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.dns.BundledClient;
+import dev.apiarist.data.DataNote;
 import java.net.URLEncoder;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The stacks {@code monitoring} and {@code logging}. Their ports are open only on the nodes. */
@@ -82,17 +88,36 @@ final class MonitoringChecks {
 
   /** Also repeats the command, which fails while tasks still use a network. */
   static void removeStacks(TrialCluster cluster) {
+    Set<NodeId> withData = notes(cluster).keySet();
+    cluster.until(
+        "the nodes keep the data of the removed stacks for a day",
+        () -> {
+          cluster.services().docker("stack rm monitoring logging");
+          Map<NodeId, List<DataNote>> notes = notes(cluster);
+          require(notes.keySet().containsAll(withData), "only these notes are left: " + notes);
+          return Observation.of(
+              notes.values().stream()
+                  .flatMap(List::stream)
+                  .allMatch(it -> it.keepsNodeUntil().isPresent()),
+              "notes: " + notes);
+        });
     cluster.until(
         "no node is kept for local data",
         () -> {
-          cluster.services().docker("stack rm monitoring logging");
-          List<String> kept =
-              cluster.services().swarm().nodes().stream()
-                  .filter(node -> node.nodeLabels().containsKey(LabelKeys.DATA))
-                  .map(Node::name)
-                  .toList();
+          Set<NodeId> kept = notes(cluster).keySet();
+          kept.forEach(
+              node ->
+                  cluster
+                      .services()
+                      .docker("node update --label-rm " + LabelKeys.DATA + " " + node));
           return Observation.of(kept.isEmpty(), "nodes with data: " + kept);
         });
+  }
+
+  private static Map<NodeId, List<DataNote>> notes(TrialCluster cluster) {
+    return cluster.services().swarm().nodes().stream()
+        .filter(node -> node.nodeLabels().containsKey(LabelKeys.DATA))
+        .collect(toMap(Node::id, node -> DataNote.read(node, List.of())));
   }
 
   private static String query(String promQl) {

@@ -51,9 +51,10 @@ final class SurvivalChecks {
       """
           .formatted(STOP_SECONDS);
 
-  /** A local volume would keep the node, and Amazon Linux has {@code /tmp} in memory. */
+  /** Amazon Linux has {@code /tmp} in memory. Without the label, the folder would keep the node. */
   private static final String WITH_GRACE =
-      " --stop-signal TERM --stop-grace-period 1m --mount type=bind,source=/var/tmp,target=/host --workdir /host";
+      " --stop-signal TERM --stop-grace-period 1m --mount type=bind,source=/var/tmp,target=/host --workdir /host"
+          + " --label apiarist.disposable=true";
 
   private SurvivalChecks() {}
 
