@@ -259,7 +259,7 @@ class RecoveryIT {
     shell.succeed("docker service rm migration");
     String newer = cloud.addWorker();
     String release = "TAG=new-column VOLUME=second";
-    deploy(release);
+    deploy(release, "--allow-empty-volumes");
     cloud.awaitInService(newer);
     awaitWrites();
     firstWrite = load.count();
@@ -346,12 +346,13 @@ class RecoveryIT {
         .toList();
   }
 
-  private void deploy(String variables) {
+  private void deploy(String variables, String... options) {
     shell.succeed(
-        "%s %s ./apiarist stack deploy --no-rollback --watch 5s --timeout 5m -c '%s' -c '%s' shop"
+        "%s %s ./apiarist stack deploy --no-rollback --watch 5s --timeout 5m %s -c '%s' -c '%s' shop"
             .formatted(
                 images,
                 variables,
+                String.join(" ", options),
                 FILES.resolve("update/shop.yml"),
                 FILES.resolve("recovery/changes.yml")));
   }

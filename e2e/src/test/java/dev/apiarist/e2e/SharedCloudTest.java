@@ -43,12 +43,13 @@ class SharedCloudTest {
     cloud = SmallCloud.start(home, CONFIGURATION);
   }
 
-  /** The cloud, with one worker in service and without the services of earlier tests. */
+  /** The cloud, with one worker in service and without the services and data of earlier tests. */
   static SmallCloud withoutServices() {
     cloud.await("one worker", () -> cloud.workers().size() == 1);
     cloud.awaitInService(cloud.workers().getFirst());
     cloud.await("both nodes", () -> cloud.cluster().swarm().nodes().size() == 2);
     cloud.run("docker service ls -q | xargs -r docker service rm");
+    cloud.giveUpLocalData();
     return cloud;
   }
 

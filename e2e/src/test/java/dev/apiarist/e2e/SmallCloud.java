@@ -10,6 +10,7 @@ import dev.apiarist.cli.deploy.SynthesisedCheckout;
 import dev.apiarist.cli.maintain.UpgradeCommand;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
@@ -488,6 +489,25 @@ final class SmallCloud implements AutoCloseable {
     String peers =
         "docker network inspect ingress --format '{{range .Peers}}{{println .IP}}{{end}}'";
     return engine.tryExec(instance, peers).lines().toList();
+  }
+
+  /** Lets all nodes leave at once that would keep the data of removed services for a day. */
+  void giveUpLocalData() {
+    await(
+        "no node with data",
+        () -> {
+          List<Node> nodes =
+              cluster().swarm().nodes().stream()
+                  .filter(it -> it.nodeLabels().containsKey(LabelKeys.DATA))
+                  .toList();
+          // Docker refuses the change if the controller has just changed the node.
+          nodes.forEach(
+              it ->
+                  engine.tryExec(
+                      manager(),
+                      "docker node update --label-rm " + LabelKeys.DATA + " " + it.id()));
+          return nodes.isEmpty();
+        });
   }
 
   /** Runs a script on a manager. */

@@ -66,6 +66,7 @@ class UntidyApplicationsTest {
   private static final String CREATE =
       "docker service create --quiet --detach --network back --endpoint-mode dnsrr"
           + " --mount type=bind,source=/srv,target=/host --update-order start-first"
+          + " --label apiarist.disposable=/host"
           + " --reserve-cpu 0.01 --reserve-memory 16m --restart-delay 1s --name ";
 
   private static final String UPDATE = "docker service update --quiet --detach ";
@@ -169,6 +170,11 @@ class UntidyApplicationsTest {
 
     run(UPDATE + "--mount-rm /missing proxy");
     watched.await("the other label", () -> hasDataLabel(withProxy));
+
+    run("docker service rm db");
+    watched.await(
+        "the unused data keeps home", () -> whyStays(home).contains("db has left the volume data"));
+    cloud.giveUpLocalData();
   }
 
   @Test
@@ -204,15 +210,15 @@ class UntidyApplicationsTest {
     assertThat(watched.node(home).nodeLabels()).doesNotContainKey(LabelKeys.HELD);
   }
 
-  /** The drain uses the only attempt. */
+  /** Without a surge, the drain uses the only attempt. */
   @Test
   @Order(4)
   void aRollbackRestartsAServiceWhoseAttemptsAreUsedUp() {
     on(home, "mkdir /srv/files");
     createOn(
         home,
-        "limited --restart-max-attempts 1 --restart-window 1h"
-            + " --mount type=bind,source=/srv/files,target=/files $IMAGE");
+        "limited --restart-max-attempts 1 --restart-window 1h --label apiarist.evacuate=false"
+            + " --mount type=bind,source=/srv/files,target=/files,readonly $IMAGE");
 
     setMinimum(1);
     watched.await("the failure", () -> !watched.tasks("limited", Task::hasFailed).isEmpty());
