@@ -27,6 +27,7 @@ import software.amazon.awssdk.services.ec2.model.Ec2Exception;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceBlockDeviceMapping;
+import software.amazon.awssdk.services.ec2.model.InstanceBlockDeviceMappingSpecification;
 import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
 import software.amazon.awssdk.services.ec2.model.Volume;
@@ -321,11 +322,12 @@ class VolumesTest {
     }
 
     private void deleteOnTermination(String device, boolean delete) {
-      ec2.modifyInstanceAttribute(
-          of ->
-              of.instanceId(first)
-                  .blockDeviceMappings(
-                      it -> it.deviceName(device).ebs(ebs -> ebs.deleteOnTermination(delete))));
+      var mapping =
+          InstanceBlockDeviceMappingSpecification.builder()
+              .deviceName(device)
+              .ebs(ebs -> ebs.deleteOnTermination(delete))
+              .build();
+      ec2.modifyInstanceAttribute(of -> of.instanceId(first).blockDeviceMappings(mapping));
     }
 
     private void terminate() {
@@ -339,7 +341,7 @@ class VolumesTest {
 
     private List<String> matching(String filter, String value) {
       return ec2
-          .describeVolumes(of -> of.filters(it -> it.name(filter).values(value)))
+          .describeVolumes(of -> of.filters(Filter.builder().name(filter).values(value).build()))
           .volumes()
           .stream()
           .map(Volume::volumeId)
