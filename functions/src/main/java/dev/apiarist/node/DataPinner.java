@@ -34,7 +34,7 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
         pin(state, service);
       }
     } else if (!DataPin.isNeededBy(service)) {
-      if (mayWrite(state, service)) {
+      if (mayLift(state, service)) {
         write(state, service, DataPin.NONE, "it no longer has to wait for the node of its data");
       }
     } else if (DataPin.startsEmptyWithoutNode(service) && pin.nodeAmong(state.nodes()).isEmpty()) {
@@ -68,6 +68,13 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
         .flatMap(it -> it.node().flatMap(state::node).stream())
         .filter(it -> it.isReady() && it.instance().isPresent())
         .findFirst();
+  }
+
+  /** Several replicas with a pin would share their files, which is worse than a restart. */
+  private static boolean mayLift(ClusterState state, Service service) {
+    return service.replicas().orElse(0) > 1
+        ? state.writes().allow(service, Write.DATA_PIN)
+        : mayWrite(state, service);
   }
 
   private static boolean mayWrite(ClusterState state, Service service) {
