@@ -211,10 +211,11 @@ record Audit(World world) implements Call.Interceptor {
           !machine.isUp(world.now)
               || machine.is(Node.State.DOWN)
               || world.isUnseen(machine.revivedAt);
-      machine.terminatedFor =
-          call.caller() == Call.Caller.WEBHOOK
-              ? Machine.Cause.REQUESTED
-              : isDead ? Machine.Cause.DEAD : Machine.Cause.CHOSEN;
+      if (call.caller() == Call.Caller.WEBHOOK) {
+        machine.terminatedFor = Machine.Cause.REQUESTED;
+      } else if (!machine.pool.isDeleted) {
+        machine.terminatedFor = isDead ? Machine.Cause.DEAD : Machine.Cause.CHOSEN;
+      }
       world.log("Apiarist has terminated " + machine + ": " + machine.cause());
       world.uses.terminated(machine);
       world.removals.terminated(machine);

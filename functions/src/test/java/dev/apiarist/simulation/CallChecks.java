@@ -88,7 +88,8 @@ final class CallChecks {
           "termination",
           machine + " is terminated while its node is active",
           Excuse.JUST_CHANGED.when(
-              machine.chosenAt > nodesReadAt || world.isUnseen(machine.revivedAt)));
+              machine.chosenAt > nodesReadAt || world.isUnseen(machine.revivedAt)),
+          Excuse.GROUP_DELETED.when(machine.pool.isDeleted));
     }
   }
 
@@ -109,7 +110,8 @@ final class CallChecks {
       report(
           "repair",
           machine + " is replaced while " + failed + " are Down",
-          Excuse.INTERRUPTED.when(machine.cause() == Machine.Cause.SPOT));
+          Excuse.INTERRUPTED.when(machine.cause() == Machine.Cause.SPOT),
+          Excuse.GROUP_DELETED.when(machine.pool.isDeleted));
     }
   }
 

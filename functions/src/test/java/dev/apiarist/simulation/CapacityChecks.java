@@ -62,7 +62,7 @@ final class CapacityChecks {
     if (decision.outcome() == Decision.Outcome.DONE && decision.inputs().containsKey("to")) {
       lastGrowth = decision.reason();
       grewFor =
-          world.workloads.list().stream().filter(it -> decision.isAbout(it.id.value())).toList();
+          world.workloads.list().stream().filter(it -> decision.isAbout(it.toString())).toList();
     }
   }
 

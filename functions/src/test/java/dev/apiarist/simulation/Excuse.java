@@ -37,6 +37,20 @@ enum Excuse {
   LONGEST_WAIT("rescheduling.md#behind-the-load-balancer"),
   /** While the functions do not run, no group grows, and a worker is terminated without a drain. */
   FUNCTIONS_FAIL("rules.md#without-the-functions"),
+  /** A single replica waits while the node with its data is gone, or takes no tasks. */
+  WAITS_FOR_DATA("limits.md#data"),
+  /** It also waits while that node has no room for it. */
+  NO_ROOM_BESIDE_DATA("limits.md#data"),
+  /** One of Docker's own commands starts a service that has no pin on any node. */
+  DOCKER_COMMAND("limits.md#data"),
+  /** The controller pins a service only after it has seen a task that the pin cannot restart. */
+  NOT_PINNED_YET("limits.md#data"),
+  /** Swarm replaces one of several replicas on any node. Only if Apiarist has not drained it. */
+  SEVERAL_REPLICAS("limits.md#data"),
+  /** Swarm starts each run of a job on any node. */
+  RUN_ANYWHERE("limits.md#data"),
+  /** CloudFormation cannot wait, so the nodes of a deleted group leave. */
+  GROUP_DELETED("limits.md#data"),
   /** A node that is cut off loses its block volume by force. */
   CUT_OFF("service-rules.md#block-volumes"),
   /**

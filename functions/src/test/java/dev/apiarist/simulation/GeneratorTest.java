@@ -45,6 +45,18 @@ class GeneratorTest {
   }
 
   @Test
+  void hasEveryKindOfData() {
+    assertThat(LINES)
+        .anyMatch(it -> it.has("bind") && it.has("group"))
+        .anyMatch(it -> it.has("local") && it.has("global") && it.has("group"))
+        .anyMatch(it -> it.has("local") && it.has("global") && !it.has("group") && !it.has("pin"))
+        .anyMatch(it -> it.has("local") && it.has("scaleBy"))
+        .anyMatch(it -> it.has("disposable"))
+        .extracting(Line::kind)
+        .contains(Kind.REMOVE_SERVICE, Kind.CREATE_SERVICE, Kind.REMOVE_GROUP);
+  }
+
+  @Test
   void raisesAlarmsAndAlertsInBothDirectionsOfWhichSomeNeverEnd() {
     assertThat(LINES)
         .filteredOn(it -> it.kind().isAlarm())

@@ -28,8 +28,13 @@ enum Invariant {
   GATE,
   /** A removal that has begun ends, also during a pause or outside a window. */
   UNFINISHED,
-  /** Apiarist removes no node with a local volume, a job, or the label {@code apiarist.protect}. */
+  /**
+   * Apiarist removes no node with a job, with the label {@code apiarist.protect}, or with data that
+   * was in use within the last day.
+   */
   PINNED,
+  /** No service starts on a node without its data. */
+  EMPTY_START,
   /** No task loses its block volume. */
   VOLUME_TAKEN,
   /** No instance ends with running tasks. */

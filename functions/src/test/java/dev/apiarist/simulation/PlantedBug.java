@@ -322,6 +322,18 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             "foreign workers=1; group name=web; service name=files bind; takeover at=0",
             misread(Service.class, it -> with(it, "mounts", List.of()))),
         plant(
+            Invariant.PINNED,
+            "the notes of a node are not read",
+            "cluster managers=1; group name=web; service name=db local; remove-service at=0"
+                + " service=db; end at=1200",
+            misread(Node.class, it -> it.withLabel(LabelKeys.DATA, "[]"))),
+        plant(
+            Invariant.EMPTY_START,
+            "a pin is not written",
+            "cluster managers=1; group name=web min=2; service name=db local; terminate at=0;"
+                + " terminate at=0; end at=600",
+            on("changeDataPin", _ -> false)),
+        plant(
             Invariant.VOLUME_TAKEN,
             "a drained node is taken for dead",
             "group name=data min=2 zonal; service name=db block replicas=2 stop=50; terminate at=0",

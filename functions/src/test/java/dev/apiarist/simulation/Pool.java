@@ -21,6 +21,7 @@ final class Pool {
   /** The first has the minimum of the pool. */
   final Map<GroupName, Size> sizes = new LinkedHashMap<>();
 
+  boolean isDeleted;
   long shortageUntil;
   long badBootUntil;
 
@@ -114,6 +115,11 @@ final class Pool {
     sizes
         .keySet()
         .forEach(group -> asg.resize(group, group.equals(first) ? Math.min(min, max) : 0, max));
+  }
+
+  void delete() {
+    isDeleted = true;
+    sizes.keySet().forEach(asg::delete);
   }
 
   /** Changes the desired capacity of its first size, within the bounds of the pool. */

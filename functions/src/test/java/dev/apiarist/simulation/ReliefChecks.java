@@ -100,7 +100,7 @@ final class ReliefChecks {
   private boolean isRedeployed(Workload workload) {
     return Stream.of(Kind.DEPLOY, Kind.ROLLBACK)
         .flatMap(kind -> world.story.all(kind).stream())
-        .anyMatch(it -> it.text("service").equals(workload.id.value()));
+        .anyMatch(it -> it.text("service").equals(workload.toString()));
   }
 
   private void report(Invariant invariant, String what) {

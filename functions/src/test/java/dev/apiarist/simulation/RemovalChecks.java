@@ -222,21 +222,25 @@ final class RemovalChecks {
   private void checkPinned(Machine machine, ServiceChecks.Before before) {
     world.violations.arm(
         Invariant.PINNED, world.machines.stream().anyMatch(it -> it.pinnedAt >= world.now - 1));
+    Excuse.Claim mustGo =
+        machine.pool.isDeleted
+            ? Excuse.GROUP_DELETED.when(true)
+            : Excuse.INTERRUPTED.when(machine.cause() == Machine.Cause.SPOT);
     if (machine.isProtected()) {
       world.violations.report(
           Invariant.PINNED,
           machine.cause().name(),
           machine + " leaves although it is protected",
-          Excuse.INTERRUPTED.when(machine.cause() == Machine.Cause.SPOT),
+          mustGo,
           Excuse.JUST_CHANGED.when(world.isUnseen(machine.protectedAt)));
     }
-    for (Workload workload : world.workloads.list()) {
+    for (Workload workload : world.workloads.withRemoved()) {
       if (workload.ties.keeps(machine) || workload.ties.needs(machine, before)) {
         world.violations.report(
             Invariant.PINNED,
             machine.cause().name(),
             machine + " leaves although " + workload + " needs it",
-            Excuse.INTERRUPTED.when(machine.cause() == Machine.Cause.SPOT));
+            mustGo);
       }
     }
     for (Task task : before.tasks()) {
@@ -245,13 +249,13 @@ final class RemovalChecks {
       boolean keepsNode =
           task.isActive()
               ? workload.pinsNodes()
-              : workload.hasLocalData() && !workload.isRemoved && machine.is(Node.State.DOWN);
+              : workload.ties.writesData() && !workload.isRemoved && machine.is(Node.State.DOWN);
       if (keepsNode && machine.has(task) && task.state() == Task.State.RUNNING) {
         world.violations.report(
             Invariant.PINNED,
             machine.cause().name(),
             machine + " leaves with " + workload.describe(task),
-            Excuse.INTERRUPTED.when(machine.cause() == Machine.Cause.SPOT));
+            mustGo);
       }
     }
   }

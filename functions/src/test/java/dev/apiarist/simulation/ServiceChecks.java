@@ -179,7 +179,8 @@ final class ServiceChecks {
         Invariant.DIP,
         change + machine.map(it -> "/" + it.cause()).orElse(""),
         "%s runs %d of %d: %s".formatted(workload, running, workload.wanted, workload.describe()),
-        Excuse.ONE_REPLICA.when(machine.isPresent() && workload.wanted == 1),
+        Excuse.ONE_REPLICA.when(
+            machine.isPresent() && workload.wanted == 1 && !workload.mayOverlap()),
         Excuse.LOCAL_VOLUME.when(machine.isPresent() && workload.staysWithItsData()),
         Excuse.BLOCK_VOLUME.when(machine.isPresent() && workload.line.has("block")),
         Excuse.AS_BEFORE.when(running >= needed),
@@ -244,6 +245,7 @@ final class ServiceChecks {
     boolean needsNode = task.isPending() && !world.swarm.hasRoomFor(task);
     List<Pool> suitable =
         world.machines.workers.stream().filter(pool -> suits(pool, workload, task)).toList();
+    Optional<Machine> home = needsNode ? workload.ties.home() : Optional.empty();
     world.violations.report(
         Invariant.NOT_RUNNING,
         (needsNode ? "no-growth" : task.isPending() ? "has-room" : "starting")
@@ -267,6 +269,8 @@ final class ServiceChecks {
                 && !task.revision().equals(workload.service().currentRevision())
                 && waitsForNodeThatStays(workload)),
         Excuse.NOT_REPAIRED.when(world.repairs.cannotHelp(task)),
+        Excuse.WAITS_FOR_DATA.when(home.filter(it -> !takesTasks(it)).isPresent()),
+        Excuse.NO_ROOM_BESIDE_DATA.when(home.isPresent()),
         Excuse.FITS_NO_GROUP.when(needsNode && suitable.isEmpty()),
         Excuse.AT_MAXIMUM.when(needsNode && suitable.stream().allMatch(Pool::isAtMaximum)),
         Excuse.AT_CEILING.when(needsNode && lacksRoomForGood(workload, task)),
@@ -275,6 +279,10 @@ final class ServiceChecks {
                 && suitable.stream()
                     .allMatch(it -> isFull(it, task) || world.badDays.spoilsLaunches(it))),
         Excuse.FUNCTIONS_FAIL.when(world.faults.outageUntil() > world.now));
+  }
+
+  private static boolean takesTasks(Machine machine) {
+    return machine.is(Node.State.READY) && machine.is(Node.Availability.ACTIVE);
   }
 
   /**
@@ -316,6 +324,7 @@ final class ServiceChecks {
   /** Whether a new node of a pool could run a task, beside those of the global services. */
   boolean suits(Pool pool, Workload workload, Task task) {
     return !workload.ties.excludesGroups()
+        && workload.ties.home().isEmpty()
         && !Workload.isUnmet(task.revision())
         && (!workload.line.has("group") || workload.line.text("group").equals(pool.name()))
         && (!workload.line.has("block") || pool.line.has("zonal"))

@@ -139,6 +139,15 @@ class SimulationTest {
         .allMatch(it -> census.armed.of(it) > 0);
   }
 
+  @Test
+  @Tag("simulation")
+  void theFirstSeedsWithEveryKindOfDataKeepThePromises() {
+    LongStream.iterate(1, it -> it + 1)
+        .filter(DataServices::areIn)
+        .limit(6)
+        .forEach(this::keepsItsPromisesInTheStoryOfASeed);
+  }
+
   private static List<Path> stories(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.filter(Files::isRegularFile).map(Path::getFileName).sorted().toList();

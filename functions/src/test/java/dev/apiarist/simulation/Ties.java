@@ -2,6 +2,7 @@ package dev.apiarist.simulation;
 
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.fake.FakeNode;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,9 @@ final class Ties {
   /** After this time, a pass has seen a task and has noted where it runs. */
   private static final int NOTED_AFTER = 120;
 
+  /** How much later than the world Apiarist may begin to count the day of unused files. */
+  private static final int NOTICED_WITHIN = 3600;
+
   private final World world;
   private final Workload workload;
   private final Line line;
@@ -23,8 +27,24 @@ final class Ties {
   /** The machines on which it has left files. */
   private final Map<Machine, Files> files = new HashMap<>();
 
-  /** The replicas that a service had there, and whether Apiarist has to know the files. */
-  private record Files(int replicas, boolean isKnown) {}
+  /** When it first wrote data to a machine's disk. */
+  private final Map<Machine, Long> writtenAt = new HashMap<>();
+
+  /**
+   * What a service has left on a machine.
+   *
+   * @param replicas how many the service had when it ran there
+   * @param isKnown whether Apiarist has to know the files
+   * @param unusedAt when the service was removed, or got fewer replicas
+   */
+  private record Files(int replicas, boolean isKnown, long unusedAt) {
+    Files unused(long now) {
+      return new Files(replicas, isKnown, Math.min(unusedAt, now));
+    }
+  }
+
+  /** When its service was removed. */
+  private long removedAt = World.NEVER;
 
   Ties(World world, Workload workload) {
     this.world = world;
@@ -65,15 +85,45 @@ final class Ties {
     return pin.isPresent() || line.has("onManagers");
   }
 
-  /** Whether it runs on every node, so that its files only serve that node. */
-  boolean isAgent() {
-    return line.has("global") && !excludesGroups();
+  /** Whether it runs on every node of a role, so that its files only serve that node. */
+  private boolean isAgent() {
+    return line.has("global") && pin.isEmpty() && !line.has("group");
   }
 
+  /** Whether its files on the cluster's nodes must not be lost. */
+  boolean writesData() {
+    return workload.keepsFiles() && !isAgent();
+  }
+
+  /** On a foreign machine, more global services may be databases. */
   private boolean keepsFilesOn(Machine machine) {
-    return machine.isOwn()
-        ? line.has("local") && !isAgent()
-        : line.has("local") || (line.has("bind") && !isAgent());
+    boolean mayBeDatabase =
+        workload.keepsFilesIn("local") || (workload.keepsFilesIn("bind") && excludesGroups());
+    return writesData() || (!machine.isOwn() && mayBeDatabase);
+  }
+
+  void started(Machine machine) {
+    if (writesData()) {
+      writtenAt.putIfAbsent(machine, world.now);
+    }
+  }
+
+  /** Returns the machines that it has written data to, with the first time. */
+  Map<Machine, Long> writtenAt() {
+    return writtenAt;
+  }
+
+  /**
+   * Returns the machine to which a constraint of Apiarist ties a single replica with data there.
+   */
+  Optional<Machine> home() {
+    if (workload.isRemoved || !writesData() || !workload.isSingle()) {
+      return Optional.empty();
+    }
+    return DataPin.of(workload.service())
+        .flatMap(DataPin::node)
+        .map(world.machines::of)
+        .filter(writtenAt::containsKey);
   }
 
   void runs(Task task, Machine machine, long seconds) {
@@ -88,8 +138,8 @@ final class Ties {
       int replicas = Math.max(workload.wanted, Math.min(running, before));
       files.merge(
           machine,
-          new Files(replicas, isSeen),
-          (old, now) -> new Files(now.replicas, old.isKnown || now.isKnown));
+          new Files(replicas, isSeen, World.NEVER),
+          (old, now) -> new Files(now.replicas, old.isKnown || now.isKnown, World.NEVER));
     }
   }
 
@@ -101,23 +151,37 @@ final class Ties {
   }
 
   void step() {
-    if (workload.runs.isPresent() && line.has("local")) {
+    if (files.values().stream().anyMatch(it -> it.unusedAt == world.now - World.DAY)) {
+      world.disturb("files of " + workload + " have been unused for a day");
+    }
+    removedAt = workload.isRemoved ? Math.min(removedAt, world.now) : World.NEVER;
+    if (workload.isRemoved) {
+      // Foreign nodes get no label that could outlive the service.
+      files.keySet().removeIf(it -> !it.isOwn());
+      files.replaceAll((_, it) -> it.unused(world.now));
+      files.keySet().stream().filter(this::mayKeep).forEach(it -> it.pinnedAt = world.now);
+      return;
+    }
+    if (workload.runs.isPresent() && writesData()) {
       // A run may keep its node as soon as it has one.
       workload.tasks().stream()
           .flatMap(it -> it.node().stream())
-          .forEach(it -> files.putIfAbsent(world.machines.of(it), new Files(0, false)));
+          .forEach(
+              it -> files.putIfAbsent(world.machines.of(it), new Files(0, false, World.NEVER)));
     }
     int wanted = workload.service().replicas().orElse(workload.wanted);
-    // Swarm forgets where a service ran when it is scaled to 0, and foreign nodes get no label.
-    files.replaceAll(
-        (machine, it) ->
-            (wanted > 0 && wanted < it.replicas)
-                    || (!machine.isOwn() && wanted < it.replicas && !isOnly(machine))
-                ? new Files(it.replicas, false)
-                : it);
+    files.replaceAll((machine, it) -> wanted < it.replicas ? scaledDown(machine, it, wanted) : it);
     if (!files.isEmpty() || line.has("bind") || excludesGroups() || wanted == 0) {
       world.machines.present.stream().filter(this::mayKeep).forEach(it -> it.pinnedAt = world.now);
     }
+  }
+
+  /** Swarm forgets where a service ran when it is scaled to 0, and foreign nodes get no label. */
+  private Files scaledDown(Machine machine, Files left, int wanted) {
+    if (machine.isOwn()) {
+      return wanted > 0 ? left.unused(world.now) : left;
+    }
+    return wanted == 0 && isOnly(machine) ? left : new Files(left.replicas, false, World.NEVER);
   }
 
   private boolean isOnly(Machine machine) {
@@ -126,18 +190,23 @@ final class Ties {
 
   /** Whether a machine has files that Apiarist has to know, also if no task runs there now. */
   boolean keeps(Machine machine) {
-    return files.containsKey(machine) && files.get(machine).isKnown;
+    Files left = files.get(machine);
+    return left != null && left.isKnown && left.unusedAt > world.now - World.DAY;
   }
 
   /** Whether a task ran on a machine before a change, and has no other place. */
   boolean needs(Machine machine, ServiceChecks.Before before) {
-    return isOnly(machine)
+    return !workload.isRemoved
+        && isOnly(machine)
         && machine.is(Node.State.READY)
         && before.running(workload).stream().anyMatch(machine::has);
   }
 
   /** Whether the documentation lets Apiarist keep a machine for this service. */
   boolean mayKeep(Machine machine) {
+    if (workload.isRemoved) {
+      return files.containsKey(machine) && removedAt > world.now - World.DAY - NOTICED_WITHIN;
+    }
     boolean isStopped = workload.service().replicas().orElse(1) == 0 || workload.runs.isPresent();
     return files.containsKey(machine)
         || isOnly(machine)

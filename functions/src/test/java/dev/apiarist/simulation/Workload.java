@@ -9,6 +9,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.UpdateConfig;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.fake.ServiceSettings;
@@ -33,7 +34,7 @@ final class Workload {
   /** A task that has failed, and the time since it was created. */
   record Failure(long at, TaskSpecRevision revision, Duration lifetime) {}
 
-  final ServiceId id;
+  ServiceId id;
   final Line line;
   final Ties ties;
 
@@ -127,7 +128,7 @@ final class Workload {
   void create() {
     demand.filter(Demand::isByUse).ifPresent(it -> use = _ -> it.useOfOneTask());
     ServiceDraft draft =
-        new ServiceDraft(id, id.value())
+        new ServiceDraft(id, toString())
             .createdAt(world.clock.instant())
             .image("image")
             .updateConfig(
@@ -167,7 +168,7 @@ final class Workload {
       draft.localVolumes();
     }
     if (line.has("bind")) {
-      draft.writableBind("/srv/" + id);
+      draft.writableBind("/srv/" + this);
     }
     if (line.has("block")) {
       draft.slotUse(Service.SlotUse.DATA);
@@ -182,6 +183,16 @@ final class Workload {
             .withRestarts(
                 line.has("onFailure"), line.number("maxAttempts", 0), line.number("window", 0)));
     runIfJob();
+  }
+
+  /** The new service has the stack file's replicas, and none of the faults of its old versions. */
+  void createAgain(ServiceId newId) {
+    id = newId;
+    isRemoved = false;
+    wanted = line.number("replicas", line.has("cron") ? 0 : 1);
+    rollbacks = 0;
+    homes = Set.of();
+    create();
   }
 
   int grace() {
@@ -202,12 +213,12 @@ final class Workload {
     if (line.has("sleepAfter")) {
       labels.put("apiarist.sleepAfter", line.text("sleepAfter") + "s");
       labels.put("apiarist.port", "80");
-      labels.put("apiarist.servicePath", "/" + id);
+      labels.put("apiarist.servicePath", "/" + this);
     }
     if (line.has("wrongLabel")) {
       labels.putAll(wrongLabels());
     }
-    Stream.of("reschedule", "evacuate", "protect")
+    Stream.of("reschedule", "evacuate", "protect", "disposable")
         .filter(line::has)
         .forEach(it -> labels.put("apiarist." + it, "true"));
     return labels;
@@ -294,8 +305,18 @@ final class Workload {
     if (isReplicated() || runs.isPresent()) {
       noteIfLowered(replicas);
       want(replicas);
+      TaskTemplate unpinned =
+          service()
+              .currentRevision()
+              .template()
+              .withRequirements(requirements(DataPin.usersConstraints(service())));
       world.swarm.edit(
-          id, it -> it.labels(labelsInStackFile()).surge(Optional.empty()).replicas(replicas));
+          id,
+          it ->
+              it.labels(labelsInStackFile())
+                  .template(unpinned)
+                  .surge(Optional.empty())
+                  .replicas(replicas));
     }
   }
 
@@ -363,7 +384,7 @@ final class Workload {
 
   /** Whether a node with one of its tasks must stay. */
   boolean pinsNodes() {
-    return hasLocalData() || line.has("job") || line.has("protect") || mayNotRestart();
+    return ties.writesData() || line.has("job") || line.has("protect") || mayNotRestart();
   }
 
   /** Whether its task excuses that a machine stays. A short run only delays a removal. */
@@ -396,18 +417,35 @@ final class Workload {
             .allMatch(machine::has);
   }
 
-  boolean hasLocalData() {
-    return line.has("local") && !ties.isAgent();
+  /** Whether it is a server with at most one replica, and its labels allow no more. */
+  boolean isSingle() {
+    return isReplicated() && wanted <= 1 && demand.map(Demand::max).orElse(1) <= 1;
   }
 
-  /** Whether it has a local volume, and no constraint that only one node can ever meet. */
+  /** Whether it has this kind of mount, and its files are no cache. */
+  boolean keepsFilesIn(String mount) {
+    return line.has(mount) && !line.has("disposable");
+  }
+
+  boolean keepsFiles() {
+    return keepsFilesIn("local") || keepsFilesIn("bind");
+  }
+
+  /** Whether its user lets two versions run at once, and no volume speaks against that. */
+  boolean mayOverlap() {
+    return line.has("startFirst") && !keepsFiles() && !line.has("block");
+  }
+
+  /** Whether it keeps files, and has no constraint that only one node can ever meet. */
   boolean hasUnpinnedVolume() {
-    return line.has("local") && !(ties.excludesGroups() && line.text("pin").equals("host"));
+    return keepsFiles()
+        && ties.home().isEmpty()
+        && !(ties.excludesGroups() && line.text("pin").equals("host"));
   }
 
   /** Whether its user has not accepted that a move stops a task with a local volume. */
   boolean staysWithItsData() {
-    return line.has("local") && !line.has("evacuate");
+    return keepsFiles() && !line.has("evacuate");
   }
 
   /** Whether its tasks end again and again, wherever they run. */
@@ -513,6 +551,6 @@ final class Workload {
 
   @Override
   public String toString() {
-    return id.value();
+    return line.text("name");
   }
 }

@@ -5,7 +5,7 @@ service name=s0 cpu=100 memory=2500 local startFirst start=15 stop=40
 service name=s1 replicas=3 cpu=100 memory=2500 startFirst start=15 stop=40
 service name=s2 replicas=3 cpu=250 memory=128 group=g0 port=80 completes=900
 service name=s3 replicas=4 group=g0 reschedule start=100
-service name=s4 cpu=1000 memory=128 group=g0 startFirst
+service name=s4 cpu=1000 memory=128 group=g0
 service name=agent global
 upgrade at=1276 atOnce=3
 only-here at=1754 service=s3 exits=40
