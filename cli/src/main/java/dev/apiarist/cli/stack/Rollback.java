@@ -28,9 +28,11 @@ record Rollback(Session session) {
   record Request(List<String> services, Optional<Long> to, Consumer<String> confirmation) {}
 
   /**
-   * Returns when the earlier release runs, apart from the services that the command has named.
+   * Returns when the earlier release runs, apart from the jobs and the new or removed services that
+   * the command has named.
    *
-   * @throws CommandException when a service cannot be restored, or does not work
+   * @throws CommandException when a changed server is skipped, or a service cannot be restored or
+   *     does not work
    */
   static void run(Session unlocked, Request request) {
     unlocked.locked("a rollback", session -> new Rollback(session).planAndRun(request));

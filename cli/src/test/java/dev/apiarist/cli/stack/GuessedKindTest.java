@@ -263,7 +263,7 @@ class GuessedKindTest extends StackScenario {
       deploy("mailer:1 delay=60");
       deploy("mailer:2 delay=60");
 
-      assertThat(rollBack()).containsPattern("it may be a job.*apiarist.kind=server");
+      assertThat(failToRollBack()).containsPattern("it may be a job.*apiarist.kind=server");
     }
 
     @Test

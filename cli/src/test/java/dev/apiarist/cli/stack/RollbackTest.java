@@ -177,7 +177,7 @@ class RollbackTest extends StackScenario {
     for (int i = 1; i <= 3; i++) {
       deploy("web:" + i, "db:" + i + " volume=data on=a");
     }
-    rollBack();
+    failToRollBack();
     rollBack("--service=db");
 
     assertThat(failToRollBack("--service=db")).contains("release 2 already", "add --to 1");
@@ -202,7 +202,9 @@ class RollbackTest extends StackScenario {
     deploy("db:2" + db, "web:2 needs=db monitor=5", "--detach");
     stack.pass(10);
 
-    rollBack();
+    assertThat(failToRollBack())
+        .contains("shop_db: it keeps its newer")
+        .doesNotContain("not working");
 
     assertThat(stack.running()).containsExactly("db:2", "web:1");
   }

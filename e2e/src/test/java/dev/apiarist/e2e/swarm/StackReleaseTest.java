@@ -260,7 +260,10 @@ class StackReleaseTest extends StackShell {
 
     Files.writeString(folder.resolve("app.env"), "RELEASE=broken");
     assertThat(deploy("--no-rollback", "--prune").error()).contains("To roll it back");
-    assertThat(succeed(apiarist(List.of("rollback", "--watch=1s"))))
+    Command.Result rollback = apiarist(List.of("rollback", "--watch=1s"));
+    assertThat(rollback.status()).isEqualTo(1);
+    assertThat(rollback.error()).contains("shop_db: it keeps its newer version");
+    assertThat(rollback.output())
         .contains("shop_db stays, because it has a writable volume")
         .contains("shop_seed stays, because it is a job");
     assertThat(docker("service ls")).as("after a failed release").contains("shop_extra");

@@ -6,8 +6,10 @@ import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.plan.Step.Remove.Purpose;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Workload.Kind;
+import dev.apiarist.cluster.change.DataPin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +31,9 @@ public final class RollbackPlanner {
   private final RollbackRisks risks;
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, Failure> faults = new TreeMap<>();
+
+  /** The changed servers that it skips. Unlike a service with a fault, each keeps its step. */
+  private final List<Failure> skippedServers = new ArrayList<>();
 
   /**
    * @param storedIds those of the swarm's configs and secrets
@@ -62,7 +67,7 @@ public final class RollbackPlanner {
                 ordered.stream().filter(RollbackPlanner::isScheduled).toList(),
                 false)),
         warnings,
-        List.copyOf(faults.values()));
+        Stream.concat(faults.values().stream(), skippedServers.stream()).toList());
   }
 
   /** Nothing is removed for a write that is refused all the same. */
@@ -108,12 +113,9 @@ public final class RollbackPlanner {
     Optional<String> risk =
         risks.of(saved.spec(), live).filter(_ -> !(scope instanceof RollbackScope.Chosen));
     if (risk.isPresent()) {
-      return isSame
-          ? stoppedServer(live)
-          : skip(
-              live.name(),
-              "stays, because " + risk.get() + ". To restore it: " + command(live.name()));
+      return isSame ? stoppedServer(live) : skipChanged(saved.spec(), live, risk.get());
     }
+    warnOfLeftData(saved.spec(), live);
     Spec spec = withItsData(saved.spec(), live).withReplicas(replicas(saved.spec(), live));
     Step step = stepTo(spec, saved, isSame && situation.works(live) ? "" : login(spec));
     // Nothing in the plan gives it a node, so waiting would only end in the timeout.
@@ -121,6 +123,27 @@ public final class RollbackPlanner {
       faults.put(live.name(), new Failure(live.name(), "no node can run it"));
     }
     return Optional.of(step);
+  }
+
+  /** A server that keeps the rejected version fails the rollback. A job has only run once. */
+  private Optional<Step> skipChanged(Spec saved, LiveService live, String risk) {
+    String remedy = "To restore it: " + command(live.name());
+    if (!risks.keepsServing(saved, live)) {
+      return skip(live.name(), "stays, because " + risk + ". " + remedy);
+    }
+    skippedServers.add(new Failure(live.name(), "it keeps its newer version. " + remedy));
+    return skip(live.name(), "stays, because " + risk);
+  }
+
+  /** A deployment is refused for this, but a rollback is urgent. */
+  private void warnOfLeftData(Spec saved, LiveService live) {
+    for (Mount mount : SideBySide.data(live.service())) {
+      if (saved.service().mounts().stream().noneMatch(it -> it.source().equals(mount.source()))) {
+        warnings.add(
+            "%s: in that release, it does not mount %s. Copy the files that you need"
+                .formatted(live.name(), mount.source()));
+      }
+    }
   }
 
   /** Names a service that has the target's version, but has exited although it may be a server. */
@@ -189,15 +212,15 @@ public final class RollbackPlanner {
         scope instanceof RollbackScope.Chosen
             || live.lastNodes().isEmpty()
             || situation.volumes().risk(saved, live, true).isPresent();
-    if (!service.hasLocalVolumes()
+    if (!service.keepsFiles()
         || service.isGlobal()
         || !couldLeave
-        || service.constraints().equals(saved.service().constraints())) {
+        || DataPin.usersConstraints(service).equals(DataPin.usersConstraints(saved.service()))) {
       return saved;
     }
     warnings.add(
         saved.name() + ": it keeps its present constraints, to stay with its local volume");
-    return saved.withConstraints(service.constraints());
+    return saved.withConstraints(DataPin.usersConstraints(service));
   }
 
   /** Replicas stay, unless a release has changed them. */

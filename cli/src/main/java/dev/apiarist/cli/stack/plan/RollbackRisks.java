@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.watch.TaskTexts;
+import dev.apiarist.cluster.Disposable;
 import dev.apiarist.cluster.Ending;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
@@ -21,10 +22,31 @@ record RollbackRisks(Situation situation, Release target) {
               + " a job, and its old version would run again"
               + TaskTexts.ifServer(live.service()));
     }
-    boolean hasData = !saved.storage().isEmpty() || !live.spec().storage().isEmpty();
     // Left as it is, a scheduled job would run the rejected version on its data, unattended.
-    boolean isAtRisk = hasData && !saved.service().isScheduled() && !hasOnlyRun(saved, live);
+    boolean isAtRisk =
+        hasData(saved, live)
+            && !saved.service().isScheduled()
+            && !SideBySide.canRun(live)
+            && !hasOnlyRun(saved, live);
     return isAtRisk ? Optional.of("it has a writable volume") : Optional.empty();
+  }
+
+  /** The present label may declare a cache that the older version did not. */
+  private static boolean hasData(Spec saved, LiveService live) {
+    return !SideBySide.data(live.service()).isEmpty()
+        || SideBySide.data(saved.service()).stream()
+            .anyMatch(it -> !Disposable.covers(live.service(), it.target()));
+  }
+
+  /** Whether a skipped service goes on serving. One of an uncertain kind counts while it runs. */
+  boolean keepsServing(Spec saved, LiveService live) {
+    boolean isRunning = live.currentTasks().anyMatch(Task::isRunning);
+    return switch (kind(saved)) {
+      case SERVER, WORKER -> true;
+      case SERVER_OR_JOB -> isRunning;
+      case SLEEPING_JOB -> isRunning && Workload.isKindUncertain(live.service());
+      case JOB, SCHEDULED_JOB -> false;
+    };
   }
 
   /** Whether a write of this version would start a run that nothing has asked for. */
