@@ -97,6 +97,15 @@ record Account(AwsAccess aws, Consumer<Finding> warnings) {
         });
   }
 
+  /** Returns the version of Apiarist that has deployed a cluster; empty if it is unknown. */
+  String version(String cluster) {
+    try {
+      return aws.stack(cluster).version();
+    } catch (DependencyException | CommandException unknown) {
+      return "";
+    }
+  }
+
   /** Returns the version of an existing stack's node script; 0 for a stack of 0.6 or earlier. */
   Optional<Integer> nodeScriptVersion(String cluster) {
     return read(

@@ -47,6 +47,9 @@ public final class CdkCommand implements Callable<Integer> {
   /** The option of {@code deploy} that skips its first step. */
   public static final String SKIP_PREFLIGHT = "--skip-preflight";
 
+  /** The option of {@code deploy} that removes groups whose nodes cannot be checked for data. */
+  public static final String ALLOW_UNCHECKED = "--allow-unchecked-nodes";
+
   private static final String OUT = "cdk.out";
   private static final Duration WATCH_INTERVAL = Duration.ofSeconds(10);
 
@@ -71,6 +74,8 @@ public final class CdkCommand implements Callable<Integer> {
   private Map<String, String> context = new LinkedHashMap<>();
 
   @Unmatched private List<String> others = new ArrayList<>();
+
+  private boolean allowsUnchecked;
 
   /**
    * @param name {@code synth}, {@code diff}, {@code deploy} or {@code destroy}
@@ -119,6 +124,7 @@ public final class CdkCommand implements Callable<Integer> {
       return status;
     }
     boolean skipsPreflight = others.removeIf(SKIP_PREFLIGHT::equals);
+    allowsUnchecked = others.removeIf(ALLOW_UNCHECKED::equals);
     CdkArguments arguments = CdkArguments.of(others);
     refuseOtherClusters(file, arguments);
     if (arguments.hasAny("--express")) {
@@ -204,9 +210,18 @@ public final class CdkCommand implements Callable<Integer> {
   private int diff(CdkRun run) {
     int status = run.command().getAsInt();
     if (StackUpdate.hasCluster(run.deployed())) {
-      run.compare(reader(run)).warnings().forEach(this::say);
+      StackUpdate update = run.compare(reader(run));
+      update.warnings().forEach(this::say);
+      refusal(update, run).ifPresent(it -> say("deploy would refuse, because " + it));
     }
     return status;
+  }
+
+  private Optional<String> refusal(StackUpdate update, CdkRun run) {
+    return update
+        .checkRemovedGroups(run.account().aws())
+        .refusal(allowsUnchecked)
+        .map(run::withRemedies);
   }
 
   private int destroy(CdkRun run) {
@@ -214,12 +229,14 @@ public final class CdkCommand implements Callable<Integer> {
     if (run.config().existingSwarm().isPresent()) {
       OwnManagers.require(Cluster.onAws(run.cluster(), account.aws().clients()));
     }
-    say("Removing the cluster deletes its nodes, and all data in their local volumes.");
+    say(run.withRemedies(new KeptDisks(run.cluster(), reader(run)).announce()));
     account.deployRoles(run.deployed()).forEach(this::warnOfDeployRole);
     int status = run.command().getAsInt();
     if (status == 0) {
       account.requireDeleted(run.cluster());
       print(KeptResources.explain(run.assembly(), account, run.deployed()));
+      // The credentials of a role from before the removal may have expired.
+      print(new KeptDisks(run.cluster(), reader(run)).explain());
     } else if (!run.arguments().hasAny("--force", "-f") && !run.arguments().hasYes()) {
       suggestWithoutTerminal("--force");
     }
@@ -264,12 +281,17 @@ public final class CdkCommand implements Callable<Integer> {
     Consumer<String> advise = text -> say(run.withRemedies(text));
     NewNodeScript.warning(run.config(), reader).ifPresent(advise);
     update.warnings().forEach(this::say);
+    Optional<String> refusal = refusal(update, run);
+    if (refusal.isPresent()) {
+      throw new CommandException("nothing was changed, because " + refusal.get());
+    }
     if (!update.warnings().isEmpty() && cdk.mayAsk(run.arguments())) {
       Prompt.standard().requireYes("Deploy this update?");
     }
-    String earlierVersion = update.deployedVersion();
+    String earlierVersion = reader.version(run.cluster());
     int status = deploy(run, reader);
     if (status == 0) {
+      update.waitingServices(earlierVersion, run.account().aws()).ifPresent(this::say);
       update.remainingSteps(earlierVersion, run.account().aws()).ifPresent(advise);
     }
     return status;

@@ -31,6 +31,14 @@ record Replacements(
    */
   private record Kind(String type, String noun, String name, List<String> fixed, String harm) {}
 
+  private static final Kind GROUP =
+      new Kind(
+          "AWS::AutoScaling::AutoScalingGroup",
+          "group",
+          "AutoScalingGroupName",
+          List.of(),
+          "The nodes of such a group are terminated.");
+
   private static final List<Kind> KINDS =
       List.of(
           new Kind(
@@ -39,12 +47,7 @@ record Replacements(
               "",
               List.of("AvailabilityZone", "CidrBlock", "VpcId"),
               "Nodes cannot move to another subnet, nor block volumes to another zone. Keep the section network as it was."),
-          new Kind(
-              "AWS::AutoScaling::AutoScalingGroup",
-              "group",
-              "AutoScalingGroupName",
-              List.of(),
-              "The nodes of such a group are terminated, with the data in their local volumes."),
+          GROUP,
           new Kind(
               "AWS::DynamoDB::Table",
               "table",
@@ -75,6 +78,14 @@ record Replacements(
     }
     changeOfDataPort(config.dataPort()).ifPresent(warnings::add);
     return warnings;
+  }
+
+  /** Returns the names of the Auto Scaling groups that the update removes or replaces. */
+  List<String> removedGroups() {
+    return deployed.stream()
+        .filter(it -> it.type().equals(GROUP.type()) && change(GROUP, it).isPresent())
+        .map(StackResource::physicalId)
+        .toList();
   }
 
   private Optional<String> change(Kind kind, StackResource resource) {

@@ -8,9 +8,11 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.preflight.Finding;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.infra.config.ClusterConfig;
+import dev.apiarist.infra.stack.ResourceNames;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
 import dev.apiarist.local.cloudformation.CloudAssembly;
+import dev.apiarist.snapshot.ClusterSnapshot;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ final class StackUpdate {
   private final ClusterConfig config;
   private final Account reader;
   private final List<String> warnings;
+  private final List<String> removedGroups;
 
   /**
    * Compares the deployed stack with an assembly.
@@ -32,7 +35,9 @@ final class StackUpdate {
       ClusterConfig config, Account reader, List<StackResource> deployed, CloudAssembly assembly) {
     this.config = config;
     this.reader = reader;
-    warnings = new Replacements(deployed, template(), assembly.template()).warnings(config);
+    Replacements replacements = new Replacements(deployed, template(), assembly.template());
+    warnings = replacements.warnings(config);
+    removedGroups = replacements.removedGroups();
   }
 
   /** Whether a stack has a cluster, and not only the remains of a failed creation. */
@@ -44,12 +49,47 @@ final class StackUpdate {
     return warnings;
   }
 
-  /** Returns the stack's version of Apiarist; empty if it is unknown. */
-  String deployedVersion() {
+  /**
+   * Looks for data on the nodes that the update would terminate.
+   *
+   * @param user reads the webhook's token, which the CDK's read-only role cannot decrypt
+   */
+  RemovedGroups checkRemovedGroups(AwsAccess user) {
+    return RemovedGroups.check(
+        removedGroups,
+        new ResourceNames(config.cluster()),
+        () -> reader.aws().clients().groupsWithoutWarmPools(config.cluster().value()),
+        () -> snapshot(user));
+  }
+
+  /**
+   * Asks the cluster's present functions, which may be of an earlier version.
+   *
+   * @throws CommandException for each kind of failure
+   */
+  private ClusterSnapshot snapshot(AwsAccess user) {
     try {
-      return stack().version();
-    } catch (DependencyException | CommandException unknown) {
-      return "";
+      if (!stack().outputs().containsKey("WebhookUrl")) {
+        throw new CommandException("the stack has no webhook that could list the nodes");
+      }
+      return Cluster.onAws(config.cluster().value(), user.clients()).snapshot();
+    } catch (DependencyException
+        | JsonException
+        | IllegalArgumentException
+        | UncheckedIOException unknown) {
+      throw new CommandException("cannot read the cluster: " + unknown.getMessage(), unknown);
+    }
+  }
+
+  /** Returns a note on the services that wait for their node since this update. */
+  Optional<String> waitingServices(String earlierVersion, AwsAccess user) {
+    if (DataVersion.isReachedBy(earlierVersion)) {
+      return Optional.empty();
+    }
+    try {
+      return WaitingServices.note(Optional.of(snapshot(user).swarm()));
+    } catch (CommandException unknown) {
+      return WaitingServices.note(Optional.empty());
     }
   }
 

@@ -808,7 +808,7 @@ class CdkCommandTest {
     }
 
     @Test
-    void excludesLocalVolumesAsDestroySaysBeforeTheCdkAsks() throws Exception {
+    void excludesLocalVolumesOfAnUnknownVersionAsDestroySaysBeforeTheCdkAsks() throws Exception {
       account.createStack();
       cdkCommand =
           () -> {

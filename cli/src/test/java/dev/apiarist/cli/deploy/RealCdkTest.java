@@ -81,7 +81,7 @@ class RealCdkTest {
 
     assertThat(
             runAtOnce(
-                DEPLOY + "prod --config prod.yaml --skip-preflight",
+                DEPLOY + "prod --config prod.yaml --skip-preflight --allow-unchecked-nodes",
                 DEPLOY + "--config staging.yaml"))
         .allSatisfy(it -> assertThat(it.succeeds()).contains(PLACE));
 
