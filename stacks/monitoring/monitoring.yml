@@ -58,6 +58,8 @@ services:
       endpoint_mode: ${ENDPOINT_MODE:-vip}
       placement:
         constraints: ["${MONITORING_CONSTRAINT:-node.role == worker}"]
+      labels:
+        apiarist.disposable: /alertmanager # the image's VOLUME
 
   grafana:
     image: ${GRAFANA_IMAGE:-grafana/grafana:12.4.15}

@@ -14,6 +14,8 @@ services:
     deploy:
       placement:
         constraints: ["node.labels.apiarist.group == ${REGISTRY_GROUP:-registry}"]
+      labels:
+        apiarist.disposable: "true" # the image's VOLUME stays empty, because the data is in S3
 
   mirror:
     image: ${REGISTRY_IMAGE:-registry:3}
@@ -26,6 +28,8 @@ services:
     deploy:
       placement:
         constraints: ["node.labels.apiarist.group == ${REGISTRY_GROUP:-registry}"]
+      labels:
+        apiarist.disposable: "true"
 
 volumes:
   mirror:

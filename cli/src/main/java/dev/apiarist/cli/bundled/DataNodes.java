@@ -1,10 +1,10 @@
 package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.StackState;
+import dev.apiarist.cli.stack.plan.DataHomes;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.scheduler.Constraint;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param constraint where the user wants the service to run
  */
 record DataNodes(
-    List<Node> nodes,
+    StackState state,
     Optional<ClusterTemplate> template,
     String constraint,
     Consumer<String> warn) {
@@ -27,7 +27,10 @@ record DataNodes(
     return service
         .live()
         .filter(it -> DataPin.isNeededBy(it.service()))
-        .flatMap(live -> nodeWithData(live).map(node -> pin(live.name(), node)))
+        .flatMap(
+            live ->
+                new DataHomes(state)
+                    .of(live).stream().findFirst().map(node -> pin(live.name(), node)))
         .orElse(DataPin.NONE);
   }
 
@@ -37,7 +40,7 @@ record DataNodes(
       return;
     }
     if (!namesGroup()
-        && nodes.stream().noneMatch(it -> Constraint.areMet(it, List.of(constraint)))) {
+        && state.nodes().stream().noneMatch(it -> Constraint.areMet(it, List.of(constraint)))) {
       throw new CommandException(
           "%s would stop, because no node meets %s. Correct the constraint, or first add such a node"
               .formatted(service.live().orElseThrow().name(), constraint));
@@ -52,15 +55,6 @@ record DataNodes(
         .anyMatch(it -> groups.stream().anyMatch(it.value()::equalsIgnoreCase));
   }
 
-  /** A new stack has no pin yet, and neither has one of an earlier version. */
-  private Optional<Node> nodeWithData(LiveService live) {
-    Set<NodeId> last = live.lastNodes();
-    return DataPin.of(live.service())
-        .flatMap(it -> it.nodeAmong(nodes))
-        .or(() -> nodes.stream().filter(it -> last.contains(it.id())).findFirst())
-        .or(() -> nodes.stream().filter(live::hasNoteOn).findFirst());
-  }
-
   private DataPin pin(String service, Node node) {
     if (!Constraint.areMet(node, List.of(constraint))) {
       warn.accept(
@@ -69,11 +63,9 @@ record DataNodes(
       return DataPin.NONE;
     }
     if (!node.isSchedulable()) {
-      String state =
-          node.isReady() ? "its availability is " + node.availability().word() : "it is not Ready";
       throw new CommandException(
           "%s could not start on %s, which has its data: %s. Try again when the node is back. To give up the data, terminate its instance"
-              .formatted(service, node.name(), state));
+              .formatted(service, node.name(), DataHomes.describeState(node)));
     }
     return DataPin.to(node);
   }

@@ -73,7 +73,7 @@ public record LoggingStack() implements BundledStack {
     settings.keep("PORT_MODE", store.portMode());
     keepLogin(settings, store);
     String constraint = settings.keep(CONSTRAINT, store.constraints().stream().findFirst());
-    DataNodes data = new DataNodes(state.nodes(), template, constraint, settings::warn);
+    DataNodes data = new DataNodes(state, template, constraint, settings::warn);
     settings.setInternal("VICTORIALOGS_PIN", data.pinFor(store).constraint());
   }
 

@@ -62,7 +62,7 @@ public record MonitoringStack() implements BundledStack {
             : settings.keep(CONSTRAINT, constraintOf(prometheus, alertmanager));
     KeptAlerts.keep(state, settings);
     settings.setInternal(GROUPS, groupPattern(template));
-    DataNodes data = new DataNodes(state.nodes(), template, constraint, settings::warn);
+    DataNodes data = new DataNodes(state, template, constraint, settings::warn);
     settings.setInternal("PROMETHEUS_PIN", data.pinFor(prometheus).constraint());
     settings.setInternal("GRAFANA_PIN", data.pinFor(grafana).constraint());
   }

@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,18 +80,6 @@ record BuiltService(Spec spec, LocalImage image, Optional<String> healthPage, Op
           "its health check needs sh, and bash, curl or wget, which the image lacks. Add them, or give the service a healthcheck with a test of its own");
     }
     return Optional.empty();
-  }
-
-  /** Returns the paths of the image's {@code VOLUME}s at which the stack file mounts nothing. */
-  Set<String> unmountedVolumes() {
-    Set<String> paths = new TreeSet<>();
-    image.volumes().forEach(it -> paths.add(withoutLastSlash(it)));
-    spec.mountTargets().forEach(it -> paths.remove(withoutLastSlash(it)));
-    return paths;
-  }
-
-  private static String withoutLastSlash(String path) {
-    return path.replaceFirst("(?<=.)/+$", "");
   }
 
   private @Nullable Object container(String key) {

@@ -5,6 +5,7 @@ import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.needs.Queues;
 import dev.apiarist.cli.stack.DeployFlags;
+import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -103,9 +105,7 @@ final class ReleaseRun {
   private void inspect(ProjectImages images) {
     List<BuiltService> services =
         preflight.outline().services().stream().flatMap(it -> built(it, images).stream()).toList();
-    ImageFindings findings = new ImageFindings(target.stack(), services, preflight.swarm().nodes());
-    findings.requireRunnable();
-    findings.warnings().forEach(this::warn);
+    new ImageFindings(services, preflight.swarm().nodes()).requireRunnable();
   }
 
   private Optional<BuiltService> built(Spec spec, ProjectImages images) {
@@ -158,6 +158,7 @@ final class ReleaseRun {
       WantedStack wanted, Swarm swarm, ProjectImages images, Optional<String> localAws) {
     StackState state = swarm.state();
     Map<String, WantedService> services = new TreeMap<>();
+    Map<Image, Set<String>> volumes = new HashMap<>();
     wanted
         .services()
         .forEach(
@@ -166,9 +167,10 @@ final class ReleaseRun {
                   built(service.spec(), images)
                       .map(it -> new ServiceAdditions(it, localAws).apply(state.find(name)))
                       .orElse(service.spec());
+              images.of(name).ifPresent(it -> volumes.put(spec.image(), it.local().volumes()));
               services.put(name, new WantedService(spec, service.login(), service.dependsOn()));
             });
-    return new WantedStack(services, wanted.redaction());
+    return new WantedStack(services, wanted.redaction(), volumes);
   }
 
   private void warn(String text) {

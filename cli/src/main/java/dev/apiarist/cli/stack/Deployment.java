@@ -67,7 +67,9 @@ final class Deployment {
             .find(wanted);
     Situation situation =
         running.map(observed.history()::with).map(observed::with).orElse(observed);
-    Plan plan = DeploymentPlanner.plan(wanted, situation, request.options());
+    ImageReader images =
+        new ImageReader(session, wanted.imageVolumes(), request.options().resolvesImages());
+    Plan plan = DeploymentPlanner.plan(wanted, situation, request.options(), images);
     plan.lines().forEach(session.out()::line);
     List<Failure> routes = Routes.refused(plan, situation);
     routes.forEach(

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +57,14 @@ record ShellCaller(String name, Map<String, String> variables) implements Caller
   @Override
   public String login(Image image) {
     return new RegistryLogins(Map.of()).of(image);
+  }
+
+  /** A registry on the nodes' loopback address is not the one on this machine's. */
+  @Override
+  public CompletableFuture<Optional<Set<String>>> volumesOf(Image image, String login) {
+    return image.reference().matches("(localhost|127\\.[\\d.]+|\\[::1])(:\\d+)?/.*")
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : RegistryClient.volumesOf(image, login);
   }
 
   @Override

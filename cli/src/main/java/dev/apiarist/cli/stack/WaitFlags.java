@@ -35,7 +35,7 @@ final class WaitFlags {
 
   @Option(
       names = LocalVolumes.FLAG,
-      description = "Restart a service even if it may leave its local volume behind.")
+      description = "Go on even if a service leaves its data behind, and starts empty.")
   boolean allowsEmptyVolumes;
 
   @Option(names = "--with-registry-auth", description = "Send your registry login to the nodes.")

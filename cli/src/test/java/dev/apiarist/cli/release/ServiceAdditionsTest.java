@@ -99,27 +99,12 @@ class ServiceAdditionsTest {
         Outlines.of("shop", "services: {web: {image: web, deploy: {labels: {apiarist.queue: a}}}}")
             .services()
             .getFirst();
-    ImageFindings findings =
-        new ImageFindings("shop", List.of(built(WEB, image(Set.of()))), List.of());
+    ImageFindings findings = new ImageFindings(List.of(built(WEB, image(Set.of()))), List.of());
 
     assertThatThrownBy(findings::requireRunnable)
         .hasMessageContaining("shop_web: its entrypoint needs sh");
     assertThat(built(WEB, image(Set.of(), "sh")).refusal()).get().asString().contains("curl");
     assertThat(built(plain, image(Set.of())).refusal()).isEmpty();
     assertThat(built(plain, image(Set.of())).takesFirstSignal()).isFalse();
-  }
-
-  @Test
-  void warnsOfEachVolumeOfTheImageThatTheStackDoesNotMount() {
-    LocalImage image = image(Set.of("/app/uploads", "/var/lib/postgresql/data/"));
-    List<BuiltService> services =
-        List.of(
-            built(Outlines.service(SHOP, "db"), image),
-            built(Outlines.service(SHOP, "migrate"), image));
-
-    assertThat(new ImageFindings("shop", services, List.of()).warnings())
-        .singleElement()
-        .asString()
-        .contains("VOLUME /app/uploads", "for db.", "volumes: [\"uploads:/app/uploads\"]");
   }
 }

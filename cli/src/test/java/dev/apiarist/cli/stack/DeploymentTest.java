@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.access.KnownLabels;
 import dev.apiarist.cli.access.MinorVersion;
-import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Stored;
 import dev.apiarist.cli.stack.release.StackLock;
 import dev.apiarist.cli.stack.watch.Waiter;
-import dev.apiarist.cluster.LabelKeys;
-import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.routing.ServiceRoutes;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,13 +83,6 @@ class DeploymentTest extends StackScenario {
 
     assertThat(failToDeploy("api:2 port=80", service)).contains(cause, "No service has changed");
     assertThat(stack.spec("api").image().name()).isEqualTo("api:1");
-  }
-
-  @Test
-  void refusesToRenameADatabaseThatCouldLeaveItsVolume() {
-    deploy("db:1 volume=data");
-
-    assertThat(failToDeploy("store:1 volume=data", "--prune")).contains("constraint node.id==");
   }
 
   @Test
@@ -354,22 +343,5 @@ class DeploymentTest extends StackScenario {
 
     assertThat(deploy("db:2" + db, "api:2" + api, "--watch=3")).contains("shop_api: is resumed");
     assertThat(stack.running()).containsExactly("api:2", "api:2", "db:2");
-  }
-
-  @Test
-  void startsNoStoppedServiceAwayFromItsLocalVolume() {
-    deploy("db:1 volume=data replicas=0");
-    LiveService db = swarm().find("shop_db").orElseThrow();
-    Node home =
-        swarm().state().nodes().stream()
-            .filter(it -> it.hostname().equals("a"))
-            .findFirst()
-            .orElseThrow();
-    stack.engine.swarm.changeNode(
-        home.id(), NodeChange.labels(Map.of(LabelKeys.DATA, db.service().id() + ":1")));
-
-    assertThat(failToDeploy("db:1 volume=data"))
-        .contains("node.id==" + home.id(), "No service has changed");
-    deploy("db:1 volume=data on=a");
   }
 }

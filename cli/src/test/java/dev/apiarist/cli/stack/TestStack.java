@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -274,6 +275,11 @@ public final class TestStack {
     @Override
     public String login(Image image) {
       return engine.registry.validLogin();
+    }
+
+    @Override
+    public CompletableFuture<Optional<Set<String>>> volumesOf(Image image, String login) {
+      return CompletableFuture.completedFuture(engine.registry.volumesOf(image, login));
     }
 
     @Override

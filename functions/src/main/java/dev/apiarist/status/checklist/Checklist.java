@@ -59,7 +59,7 @@ public record Checklist(
             .toList(),
         "wrongLabels",
         services.stream()
-            .filter(it -> accepted(it).anyMatch(Optional::isEmpty))
+            .filter(it -> acceptedWords(it).anyMatch(Checklist::isUnknown))
             .map(Service::name)
             .sorted()
             .toList());
@@ -90,14 +90,19 @@ public record Checklist(
   }
 
   private static Verdict unlessAccepted(Verdict verdict, Point point, Service service) {
-    return verdict != Verdict.PASSED && accepted(service).anyMatch(Optional.of(point)::equals)
+    return verdict != Verdict.PASSED
+            && acceptedWords(service).anyMatch(point.id()::equalsIgnoreCase)
         ? Verdict.ACCEPTED
         : verdict;
   }
 
-  private static Stream<Optional<Point>> accepted(Service service) {
+  private static boolean isUnknown(String word) {
+    return Point.read(word).isEmpty() && !DataTrap.exists(word);
+  }
+
+  /** Returns the points and {@link DataTrap traps} that the label {@code accept} names. */
+  public static Stream<String> acceptedWords(Service service) {
     return Stream.of(service.label("accept").orElse("").split("[,\\s]+", -1))
-        .filter(it -> !it.isEmpty())
-        .map(Point::read);
+        .filter(it -> !it.isEmpty());
   }
 }

@@ -132,6 +132,12 @@ class ChecklistTest {
   }
 
   @Test
+  void knowsTheTrapsThatADeploymentLetsAServiceAccept() {
+    assertThat(report(WEB.replace("\"a\": \"b\"", "\"apiarist.accept\": \"spot, two-writers\"")))
+        .containsEntry("wrongLabels", List.of());
+  }
+
+  @Test
   void theManualListsEachPoint() throws IOException {
     Path page = Path.of("../docs/production.md");
     String heading = "| point | what must hold | the line to add |\n| --- | --- | --- |\n";

@@ -7,7 +7,6 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.cluster.load.Sleep;
-import dev.apiarist.data.DataNote;
 import dev.apiarist.json.Json;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.snapshot.SwarmReader;
@@ -262,14 +261,5 @@ public final class LiveService {
         .flatMap(slot -> slot.reversed().stream().filter(it -> it.container().isPresent()).limit(1))
         .flatMap(it -> it.node().stream())
         .collect(Collectors.toSet());
-  }
-
-  /**
-   * Whether a node's label says that it has had the service's data. Former nodes keep such notes
-   * too.
-   */
-  public boolean hasNoteOn(Node node) {
-    return DataNote.read(node, List.of(service)).stream()
-        .anyMatch(it -> it.service().equals(service.name()) && it.unusedSince().isEmpty());
   }
 }

@@ -4,9 +4,9 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate.HostPort;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.json.Json;
-import dev.apiarist.snapshot.MountReader;
 import dev.apiarist.snapshot.SwarmReader;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -83,10 +83,18 @@ public final class Spec {
     return json.get("UpdateConfig") != null;
   }
 
-  public List<String> mountTargets() {
+  public List<DeclaredMount> mounts() {
     return Json.listAt(json, TEMPLATE, "ContainerSpec", "Mounts").stream()
-        .map(it -> Json.textAt(it, "", "Target"))
+        .map(DeclaredMount::read)
         .toList();
+  }
+
+  public Optional<DeclaredMount> mountAt(String target) {
+    return mounts().stream().filter(it -> it.isAt(target)).findFirst();
+  }
+
+  public List<String> mountTargets() {
+    return mounts().stream().map(DeclaredMount::target).toList();
   }
 
   public boolean hasVirtualAddress() {
@@ -109,10 +117,6 @@ public final class Spec {
             .map(it -> Json.textAt(it, "", "Source"))
             .filter(it -> !it.isEmpty());
     return Stream.concat(volumes, service().writableBinds().stream()).toList();
-  }
-
-  public Set<String> localVolumes() {
-    return MountReader.localVolumes(Json.at(json, TEMPLATE));
   }
 
   /** Returns the names of its configs and secrets, by their IDs. */
@@ -244,6 +248,19 @@ public final class Spec {
           placement.put("Constraints", constraints);
           Json.objectAt(it, TEMPLATE).put("Placement", placement);
         });
+  }
+
+  public Spec with(DataPin pin) {
+    return withConstraints(pin.replaceIn(service()))
+        .edit(it -> Json.objectAt(it, "Labels").put(DataPin.LABEL, pin.constraint()));
+  }
+
+  public Spec withoutPin() {
+    if (!Json.objectAt(json, "Labels").containsKey(DataPin.LABEL)) {
+      return this;
+    }
+    return withConstraints(DataPin.usersConstraints(service()))
+        .edit(it -> Json.objectAt(it, "Labels").remove(DataPin.LABEL));
   }
 
   /**

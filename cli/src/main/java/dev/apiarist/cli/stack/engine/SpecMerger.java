@@ -2,6 +2,7 @@ package dev.apiarist.cli.stack.engine;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.Sleep;
@@ -26,12 +27,12 @@ public record SpecMerger(ServiceDefaults scaling) {
     Spec checked = live.map(it -> keepHealthCheckOff(wanted, it.spec())).orElse(wanted);
     Spec next =
         scaled(checked.awake(), live.map(LiveService::service)).edit(SpecMerger::addJobDefaults);
-    return live.map(it -> keepEquivalents(next, it.spec())).orElse(next);
+    return live.map(it -> keepEquivalents(keepPin(next, it.service()), it.spec())).orElse(next);
   }
 
-  /** Returns what a write of this specification would change. */
+  /** Returns what a write of this specification would change, apart from the {@link DataPin}. */
   public Changes changes(Spec wanted, LiveService live) {
-    return live.spec().changesTo(next(wanted, Optional.of(live)));
+    return live.spec().withoutPin().changesTo(next(wanted, Optional.of(live)).withoutPin());
   }
 
   /** Whether a service runs a specification, however it has been scaled or moved. */
@@ -63,6 +64,23 @@ public record SpecMerger(ServiceDefaults scaling) {
     return other.isHealthCheckOff() && spec.isJobWithHealthCheckOfImage()
         ? spec.withoutHealthCheck()
         : spec;
+  }
+
+  /**
+   * Keeps the pin of a service while it is needed, unless the plan has chosen another. A lifted pin
+   * stays too, because any change of the constraints could restart the task.
+   */
+  private static Spec keepPin(Spec next, Service live) {
+    Optional<DataPin> pin = DataPin.of(live);
+    if (pin.isEmpty()
+        || DataPin.of(next.service()).isPresent()
+        || !(pin.get().equals(DataPin.NONE) || DataPin.isNeededBy(next.service()))) {
+      return next;
+    }
+    Spec pinned = next.with(pin.get());
+    return next.service().constraints().equals(DataPin.usersConstraints(live))
+        ? pinned.withConstraints(live.constraints())
+        : pinned;
   }
 
   private Spec scaled(Spec wanted, Optional<Service> present) {

@@ -192,6 +192,16 @@ public final class Swarm {
     }
   }
 
+  /** Returns the paths of an image's volumes; empty if the manager does not show the image. */
+  public Optional<Set<String>> volumesOf(Image image) {
+    try {
+      return getIfPresent("/images/" + image.reference() + "/json")
+          .map(it -> Set.copyOf(Json.objectAt(it, "Config", "Volumes").keySet()));
+    } catch (SwarmException failed) {
+      return Optional.empty();
+    }
+  }
+
   /** Returns the stack's configs or secrets that have these labels. */
   public List<Stored> stored(String kind, String... labels) {
     return ofStack(kind, labels).stream().map(it -> new Stored(kind, Json.objectAt(it))).toList();

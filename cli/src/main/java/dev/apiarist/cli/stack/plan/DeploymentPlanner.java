@@ -51,11 +51,12 @@ public final class DeploymentPlanner {
    *
    * @throws CommandException with all faults that can be known beforehand
    */
-  public static Plan plan(WantedStack wanted, Situation situation, Options options) {
-    return new DeploymentPlanner(situation, options).plan(wanted);
+  public static Plan plan(
+      WantedStack wanted, Situation situation, Options options, ImageVolumes images) {
+    return new DeploymentPlanner(situation, options).plan(wanted, images);
   }
 
-  private Plan plan(WantedStack wanted) {
+  private Plan plan(WantedStack wanted, ImageVolumes images) {
     Digests digests = new Digests(situation, refusals::add);
     wanted.services().values().stream()
         .map(it -> Digests.likeItsServers(it, wanted))
@@ -80,6 +81,8 @@ public final class DeploymentPlanner {
                         "will be removed at the end"))
             .toList(),
         false);
+    new DataChecks(situation, stages.stream().flatMap(it -> it.steps().stream()).toList())
+        .run(images, refusals::add, warnings::add);
     if (!refusals.isEmpty()) {
       throw new CommandException(
           refusals.stream()

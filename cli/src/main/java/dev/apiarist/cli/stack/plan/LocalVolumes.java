@@ -2,24 +2,25 @@ package dev.apiarist.cli.stack.plan;
 
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.engine.StackState;
+import dev.apiarist.cluster.Disposable;
 import dev.apiarist.cluster.Hostnames;
+import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Workload;
+import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.data.NodeData;
 import dev.apiarist.scheduler.Constraint;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Keeps a service from losing sight of its data. Swarm places each new task anew, and the engine
  * silently creates a local volume that its node lacks.
  */
-public record LocalVolumes(List<Node> nodes, boolean mayBeEmpty) {
+public record LocalVolumes(StackState state, boolean mayBeEmpty) {
   public static final String FLAG = "--allow-empty-volumes";
 
   /**
@@ -30,67 +31,101 @@ public record LocalVolumes(List<Node> nodes, boolean mayBeEmpty) {
    */
   Optional<String> risk(Spec next, LiveService owner, boolean restarts) {
     Service service = next.service();
-    boolean hasTasks = service.replicas().orElse(0) > 0 || Workload.isMigration(service);
-    if (mayBeEmpty
-        || !hasTasks
-        || service.isScheduled()
-        || Collections.disjoint(next.localVolumes(), owner.spec().storage())) {
+    if (!isGuarded(service) || !DataHomes.hasDataOf(owner.service(), service)) {
       return Optional.empty();
     }
-    Set<NodeId> used = owner.lastNodes();
-    if (used.isEmpty() && owner.service().replicas().orElse(1) == 0) {
-      return riskOfStart(service, owner);
+    List<Node> homes = homes().usedBy(owner);
+    if (state.find(next.name()).isEmpty() && getsPin(service)) {
+      return Optional.empty();
     }
-    List<Node> homes = nodes.stream().filter(it -> used.contains(it.id())).toList();
-    boolean mustLeave =
-        homes.stream().anyMatch(it -> !Constraint.areMet(it, service.constraints()));
-    boolean mayLeave = restarts && candidates(service).anyMatch(it -> !used.contains(it.id()));
-    return homes.isEmpty() || !(mustLeave || mayLeave)
-        ? Optional.empty()
-        : Optional.of(describe(homes));
+    if (homes.isEmpty()) {
+      return DataHomes.pinnedNode(owner.service()).isPresent()
+          ? Optional.empty()
+          : riskOfStart(service, homes().noted(owner.service()));
+    }
+    boolean mustLeave = homes.stream().anyMatch(it -> !admits(service, it));
+    boolean mayLeave = restarts && !service.isGlobal() && !homes.containsAll(candidates(service));
+    return mustLeave || mayLeave ? Optional.of(describe(service, homes)) : Optional.empty();
+  }
+
+  private boolean getsPin(Service service) {
+    return DataPin.isNeededBy(service) && homes().onlyHome(service).isPresent();
+  }
+
+  /** Says why a service could miss data that no service of the stack has now. */
+  Optional<String> riskOfReturn(Spec next) {
+    Service service = next.service();
+    return isGuarded(service) && homes().owners(service).isEmpty()
+        ? riskOfStart(service, homes().noted(service))
+        : Optional.empty();
   }
 
   /**
-   * Swarm forgets the tasks of a service without replicas, so any node with a note may be the right
-   * one.
+   * Swarm forgets the tasks of a stopped or removed service, so any node with a note may be the
+   * right one.
    */
-  private Optional<String> riskOfStart(Service next, LiveService owner) {
-    List<Node> homes = nodes.stream().filter(owner::hasNoteOn).toList();
-    return homes.isEmpty() || candidates(next).allMatch(homes::contains)
-        ? Optional.empty()
-        : Optional.of(describe(homes));
+  private Optional<String> riskOfStart(Service next, List<Node> noted) {
+    List<Node> candidates = candidates(next);
+    boolean isSafe =
+        noted.stream().anyMatch(it -> admits(next, it))
+            && (next.isGlobal() || noted.containsAll(candidates))
+            && (candidates.size() <= 1 || !DataPin.isNeededBy(next));
+    return noted.isEmpty() || isSafe ? Optional.empty() : Optional.of(describe(next, noted));
   }
 
-  /** A migration is removed after its run, so no task shows where its volume is. */
+  /** A migration is removed after its run, so no task of its own shows where its volume is. */
   Optional<String> riskOfMigration(Spec next) {
     Service service = next.service();
-    if (mayBeEmpty
-        || next.localVolumes().isEmpty()
-        || service.isGlobal()
-        || candidates(service).count() <= 1) {
+    if (mayBeEmpty || service.isGlobal() || DataHomes.localVolumes(service).isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
-        "it has a local volume, and could run on several nodes"
-            + advice("a constraint for the node that has the data"));
+    if (candidates(service).size() > 1) {
+      return Optional.of(
+          "it has a local volume, and could run on several nodes. Give it a constraint for the node that has the data. If the data is not needed, add "
+              + FLAG);
+    }
+    return riskOfStart(service, homes().of(service));
   }
 
-  private Stream<Node> candidates(Service service) {
-    return nodes.stream().filter(it -> Constraint.mayRun(service, it));
+  private boolean isGuarded(Service service) {
+    boolean hasTasks =
+        service.replicas().orElse(0) > 0
+            || service.mode() == Service.Mode.GLOBAL
+            || Workload.isMigration(service);
+    return !mayBeEmpty && hasTasks && !service.isScheduled() && NodeData.isWrittenBy(service);
   }
 
-  private String describe(List<Node> homes) {
-    String names = homes.stream().map(Node::name).sorted().collect(Collectors.joining(", "));
-    return "its local volume is on "
-        + Hostnames.of(nodes).in(names)
-        + ", but it could start on another node, where that volume is empty"
-        + advice(
-            homes.size() == 1
-                ? "the constraint node.id==" + homes.getFirst().id()
-                : "a constraint for a label that only these nodes have");
+  private DataHomes homes() {
+    return new DataHomes(state);
   }
 
-  private static String advice(String constraint) {
-    return ". Deploy it with " + constraint + ". If the data is not needed, add " + FLAG;
+  private static boolean admits(Service service, Node node) {
+    return Constraint.areMet(node, service.constraints());
+  }
+
+  List<Node> candidates(Service service) {
+    return state.nodes().stream().filter(it -> Constraint.mayRun(service, it)).toList();
+  }
+
+  String names(List<Node> nodes) {
+    return Hostnames.of(state.nodes())
+        .in(nodes.stream().map(Node::name).sorted().collect(Collectors.joining(", ")));
+  }
+
+  private String describe(Service service, List<Node> homes) {
+    String constraint =
+        homes.size() == 1
+            ? "the constraint " + DataPin.to(homes.getFirst()).constraint()
+            : "a constraint that admits only the nodes with its data";
+    return "its local data (%s) is on %s, but it could start on another node, without that data. Deploy it with %s. If the data is not needed, add %s. For a cache, add the label %s"
+        .formatted(
+            service.localData().stream()
+                .map(Mount::source)
+                .distinct()
+                .collect(Collectors.joining(", ")),
+            names(homes),
+            constraint,
+            FLAG,
+            Disposable.LABEL);
   }
 }

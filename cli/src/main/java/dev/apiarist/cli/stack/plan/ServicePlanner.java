@@ -26,7 +26,10 @@ import java.util.function.Consumer;
  */
 record ServicePlanner(
     Situation situation, Optional<Release> good, boolean isRollback, Consumer<Failure> refused) {
-  Step plan(WantedService wanted) {
+  Step plan(WantedService asked) {
+    // The data may have moved since a release saved its pin.
+    WantedService wanted =
+        new WantedService(asked.spec().withoutPin(), asked.login(), asked.dependsOn());
     Kind kind = situation.history().kindOf(wanted.spec(), good, situation.state());
     Optional<LiveService> live = situation.live(wanted.spec());
     if (live.isEmpty() || wanted.isMigration()) {
@@ -35,7 +38,7 @@ record ServicePlanner(
     Spec spec =
         isIdleScheduledJob(live.get()) && !isRollback ? forNewTasks(wanted, kind) : wanted.spec();
     Changes changes = situation.merger().changes(spec, live.get());
-    return changes.isEmpty()
+    return changes.isEmpty() && !situation.pins().givesUpData(live.get())
         ? unchanged(wanted, live.get(), kind)
         : update(wanted, live.get(), kind, changes);
   }
@@ -58,12 +61,18 @@ record ServicePlanner(
   }
 
   private Step create(WantedService wanted, Kind kind) {
-    Spec spec = forNewTasks(wanted, kind);
+    Spec spec = situation.pins().place(forNewTasks(wanted, kind), true);
     Spec next = situation.complete(spec);
     refuse(wanted, new SpecChecks(situation).refusalOfWrite(next));
     boolean failsRelease = wanted.isMigration() || !oldFaults().includeRemoved(wanted.spec(), kind);
     Expectation expected = expect(wanted, kind, Change.CREATE, failsRelease);
     if (!wanted.isMigration()) {
+      refuseForData(
+          wanted,
+          situation
+              .pins()
+              .obstacle(next.service(), true)
+              .or(() -> situation.volumes().riskOfReturn(next)));
       return new Step.Write(spec, wanted.login(), false, expected, "will be created");
     }
     refuse(wanted, situation.volumes().riskOfMigration(next));
@@ -80,15 +89,21 @@ record ServicePlanner(
             || changes.affectsContainers()
             || live.service().isJob()
             || kind == Kind.SCHEDULED_JOB;
-    Spec spec = getsNewTasks ? forNewTasks(wanted, kind) : wanted.spec();
+    boolean mayAddPin = isForced || restarts(wanted, live, changes) || survivesPin(wanted, live);
+    Spec spec =
+        situation.pins().place(getsNewTasks ? forNewTasks(wanted, kind) : wanted.spec(), mayAddPin);
     Spec next = situation.complete(spec);
-    boolean restarts = isForced || restarts(wanted, live, changes);
-    refuse(
+    Changes withPin = live.spec().changesTo(next);
+    boolean restarts = isForced || restarts(wanted, live, withPin);
+    refuse(wanted, new SpecChecks(situation).refusalOfWrite(next));
+    refuseForData(
         wanted,
-        new SpecChecks(situation)
-            .refusalOfWrite(next)
-            .or(() -> situation.volumes().risk(next, live, restarts)));
-    Change change = changes.affectsTasks() ? Change.UPDATE : Change.START;
+        situation
+            .pins()
+            .obstacle(next.service(), restarts || !live.hasContainerAtWork())
+            .or(() -> situation.volumes().risk(next, live, restarts))
+            .or(() -> situation.volumes().riskOfReturn(next)));
+    Change change = withPin.affectsTasks() ? Change.UPDATE : Change.START;
     return new Step.Write(
         spec,
         wanted.login(),
@@ -97,10 +112,20 @@ record ServicePlanner(
         describeUpdate(live, next, restarts));
   }
 
+  /** Swarm keeps a task whose constraints change, unless its login differs too. */
+  private static boolean survivesPin(WantedService wanted, LiveService live) {
+    return live.tasks().stream()
+        .filter(it -> it.isDesired() && it.isRunning())
+        .allMatch(it -> wanted.login().isEmpty() && live.service().hasPresentLogin(it));
+  }
+
   private String describeUpdate(LiveService live, Spec next, boolean restarts) {
     boolean wakes = Sleep.of(live.service()).isPresent() && next.service().replicas().orElse(0) > 0;
     if (wakes && live.spec().changesTo(next).isOnlyScaling()) {
       return "is unchanged, and will wake";
+    }
+    if (situation.pins().givesUpData(live) && DataHomes.pinnedNode(next.service()).isEmpty()) {
+      return "will no longer wait for its node, which is gone";
     }
     String verb = restarts ? "will restart: " : "will change: ";
     return (isRollback ? "will be restored: " : verb) + live.spec().describeChangesTo(next);
@@ -138,10 +163,23 @@ record ServicePlanner(
     boolean failsRelease = !hasOldFault(live, isReleased, progress);
     Optional<String> retry = reasonToRetry(wanted, live, kind, progress);
     if (retry.isPresent()) {
-      refuse(wanted, situation.volumes().risk(situation.complete(wanted.spec()), live, true));
       boolean isForced = isGivenUp(live, kind);
+      Spec spec =
+          situation
+              .pins()
+              .place(
+                  isForced || live.service().isJob() ? forNewTasks(wanted, kind) : wanted.spec(),
+                  true);
+      Optional<String> risk = situation.volumes().risk(situation.complete(spec), live, true);
+      if (risk.isPresent()) {
+        return new Step.Keep(
+            live.spec(),
+            "",
+            expect(wanted, kind, Change.NONE, false),
+            "is unchanged, and will not be tried again: " + risk.get());
+      }
       return new Step.Write(
-          isForced || live.service().isJob() ? forNewTasks(wanted, kind) : wanted.spec(),
+          spec,
           wanted.login(),
           isForced,
           expect(wanted, kind, Change.START, failsRelease),
@@ -211,6 +249,13 @@ record ServicePlanner(
 
   private Expectation expect(WantedService wanted, Kind kind, Change change, boolean failsRelease) {
     return new Expectation(kind, change, wanted.dependsOn(), failsRelease && !isRollback);
+  }
+
+  /** A rollback is urgent, so it goes on. */
+  private void refuseForData(WantedService wanted, Optional<String> reason) {
+    if (!isRollback) {
+      refuse(wanted, reason);
+    }
   }
 
   private void refuse(WantedService wanted, Optional<String> reason) {

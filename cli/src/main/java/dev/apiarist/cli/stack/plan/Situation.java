@@ -78,6 +78,10 @@ public record Situation(
   }
 
   LocalVolumes volumes() {
-    return new LocalVolumes(state.nodes(), allowsEmptyVolumes);
+    return new LocalVolumes(state, allowsEmptyVolumes);
+  }
+
+  DataPins pins() {
+    return new DataPins(this);
   }
 }

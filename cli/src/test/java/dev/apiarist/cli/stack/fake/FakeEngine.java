@@ -126,6 +126,7 @@ public final class FakeEngine implements Engine {
               : service(request);
       case "configs" -> stored(configs, request);
       case "secrets" -> stored(secrets, request);
+      case "images" -> throw new DependencyException(ErrorCode.NOT_FOUND, "No such image");
       case "distribution" -> distribution(request);
       default -> throw new IllegalArgumentException("unknown request: " + request);
     };

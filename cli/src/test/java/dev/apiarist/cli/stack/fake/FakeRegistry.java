@@ -13,10 +13,22 @@ import java.util.Set;
 public final class FakeRegistry {
   private final Set<String> failing = new HashSet<>();
   private final Map<String, Integer> pushes = new HashMap<>();
+  private final Map<String, Set<String>> volumes = new HashMap<>();
   private String validLogin = "";
 
   public void fail(String repository) {
     failing.add(repository);
+  }
+
+  /** Gives all images of a repository these {@code VOLUME} lines. */
+  public void declareVolumes(String repository, String... paths) {
+    volumes.put(repository, Set.of(paths));
+  }
+
+  public Optional<Set<String>> volumesOf(Image image, String login) {
+    return error(image, login).isPresent()
+        ? Optional.empty()
+        : Optional.of(volumes.getOrDefault(image.repository(), Set.of()));
   }
 
   public void recover() {

@@ -80,11 +80,14 @@ public record ServiceLine(String name, String tag, Words words) {
               spec,
               "EndpointSpec/Ports",
               Json.object("Protocol", "tcp", "PublishedPort", Integer.parseInt(value)));
-      case "volume" ->
+      case "volume" -> add(spec, CONTAINER + "Mounts", volume(value));
+      case "anonymous" ->
+          add(spec, CONTAINER + "Mounts", Json.object("Type", "volume", "Target", value));
+      case "folder" ->
           add(
               spec,
               CONTAINER + "Mounts",
-              Json.object("Type", "volume", "Source", PREFIX + value, "Target", "/" + value));
+              Json.object("Type", "bind", "Source", value, "Target", "/data"));
       case "reads" ->
           add(
               spec,
@@ -106,6 +109,23 @@ public record ServiceLine(String name, String tag, Words words) {
       case "image", "depends_on" -> {}
       default -> throw new IllegalArgumentException("unknown word: " + word);
     }
+  }
+
+  /** Reads a text such as {@code data}, or {@code new:/data:ebs-a:size=1GiB} with a driver. */
+  private static Map<String, @Nullable Object> volume(String text) {
+    List<String> parts = List.of(text.split(":", -1));
+    String target = parts.size() > 1 ? parts.get(1) : "/" + text;
+    Map<String, @Nullable Object> mount =
+        Json.object("Type", "volume", "Source", PREFIX + parts.getFirst(), "Target", target);
+    if (parts.size() > 2) {
+      set(mount, "VolumeOptions/DriverConfig/Name", parts.get(2));
+    }
+    parts.stream()
+        .skip(3)
+        .forEach(
+            it ->
+                set(mount, "VolumeOptions/DriverConfig/Options/" + Words.key(it), Words.value(it)));
+    return mount;
   }
 
   private static void add(Map<String, @Nullable Object> spec, String path, Object item) {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.stack.engine.EngineJson;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cluster.Node;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +52,8 @@ class LocalVolumesTest {
     var next = EngineJson.spec(1, "", EngineJson.mount(volume) + placement);
 
     Optional<String> refusal =
-        new LocalVolumes(NODES, isAllowed).risk(new Spec(next), tasks(), restarts);
+        new LocalVolumes(new StackState(Map.of(), NODES, Instant.EPOCH), isAllowed)
+            .risk(new Spec(next), tasks(), restarts);
 
     if (isRefused) {
       assertThat(refusal).get().asString().contains("constraint node.id==n1");

@@ -1,0 +1,139 @@
+package dev.apiarist.cli.stack.plan;
+
+import dev.apiarist.cli.stack.engine.DeclaredMount;
+import dev.apiarist.cli.stack.engine.Image;
+import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.files.WantedService;
+import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cluster.Disposable;
+import dev.apiarist.cluster.Workload;
+import dev.apiarist.snapshot.MountReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Refuses the new and changed services of a deployment that would lose or damage files. A rollback
+ * is not checked. {@link LocalVolumes} checks the nodes on which a service may start.
+ */
+final class DataChecks {
+  /** Begins a further line of one refusal. */
+  static final String NEXT_LINE = "\n    ";
+
+  private final Situation situation;
+  private final Map<String, Spec> stack = new TreeMap<>();
+  private final List<LiveService> pruned = new ArrayList<>();
+  private final List<WantedService> changed = new ArrayList<>();
+
+  DataChecks(Situation situation, List<Step> steps) {
+    this.situation = situation;
+    situation.state().services().forEach((name, live) -> stack.put(name, live.spec()));
+    for (Step step : steps) {
+      if (step instanceof Step.Write write) {
+        stack.put(write.subject(), situation.complete(write.spec()));
+        if (isChanged(write.spec())) {
+          changed.add(new WantedService(situation.complete(write.spec()), write.login(), Set.of()));
+        }
+      } else if (step instanceof Step.Remove) {
+        stack.remove(step.subject());
+        situation.state().find(step.subject()).ifPresent(pruned::add);
+      }
+    }
+    pruned.removeIf(it -> Workload.isMigration(it.service()));
+  }
+
+  /** A migration is new in each deployment, also when its file is unchanged. */
+  private boolean isChanged(Spec spec) {
+    return !Workload.isMigration(spec.service())
+        && situation.live(spec).filter(it -> situation.merger().runs(it, spec)).isEmpty();
+  }
+
+  void run(ImageVolumes images, Consumer<Failure> refused, Consumer<String> warned) {
+    Set<String> names = changed.stream().map(WantedService::name).collect(Collectors.toSet());
+    AbandonedData abandoned = new AbandonedData(situation, stack.values());
+    DataTraps traps = new DataTraps(situation, stack.values(), names);
+    // A job's files are not meant to outlive it.
+    List<WantedService> servers =
+        changed.stream().filter(it -> !it.spec().service().runsToCompletion()).toList();
+    Map<Image, Set<String>> volumes = images.of(servers);
+    for (WantedService service : changed) {
+      Spec next = service.spec();
+      List<String> reasons = new ArrayList<>();
+      situation
+          .live(next)
+          .ifPresentOrElse(
+              live -> reasons.addAll(abandoned.find(live, next)),
+              () -> pruned.forEach(old -> reasons.addAll(abandoned.findAfterRename(old, next))));
+      if (servers.contains(service)) {
+        lostFiles(next, volumes.getOrDefault(next.image(), Set.of())).ifPresent(reasons::add);
+      }
+      traps.find(next.service()).ifPresent(reasons::add);
+      reasons.forEach(it -> refused.accept(new Failure(next.name(), it)));
+    }
+    String unread =
+        servers.stream()
+            .map(it -> it.spec().image())
+            .filter(it -> !volumes.containsKey(it))
+            .map(Image::brief)
+            .distinct()
+            .collect(Collectors.joining(", "));
+    if (!unread.isEmpty()) {
+      warned.accept(
+          "cannot read %s. If an image has a VOLUME that nothing mounts, each new task loses its files"
+              .formatted(unread));
+    }
+  }
+
+  /** Each task gets a new anonymous volume, and so does a VOLUME (moby/moby#33080). */
+  private Optional<String> lostFiles(Spec next, Set<String> volumesOfImage) {
+    Set<String> paths = new TreeSet<>();
+    next.mounts().stream()
+        .filter(DeclaredMount::isAnonymousVolume)
+        .forEach(it -> paths.add(DeclaredMount.plainPath(it.target())));
+    volumesOfImage.stream()
+        .filter(it -> next.mountAt(it).isEmpty())
+        .forEach(it -> paths.add(DeclaredMount.plainPath(it)));
+    paths.removeIf(it -> MountReader.isSystemPath(it) || Disposable.covers(next.service(), it));
+    if (paths.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "each new task would lose the files in "
+            + paths.stream()
+                .map(
+                    it ->
+                        it
+                            + (next.mountAt(it).isPresent()
+                                ? " (an anonymous volume)"
+                                : " (a VOLUME of its image)"))
+                .collect(Collectors.joining(", ")));
+    for (String path : paths) {
+      lines.add(
+          "To keep them, add to its volumes: \"%1$s:%2$s\", and to the file's volumes: %1$s: {}"
+              .formatted(volumeName(next, path), path));
+    }
+    if (situation.live(next).isPresent()) {
+      lines.add("The new volume starts empty, so first save the files of the running task");
+    }
+    String present = next.service().labels().getOrDefault(Disposable.LABEL, "");
+    lines.add(
+        "If they are a cache, add under deploy.labels: %s: %s%s"
+            .formatted(
+                Disposable.LABEL,
+                present.startsWith("/") ? present + "," : "",
+                String.join(",", paths)));
+    return Optional.of(String.join(NEXT_LINE, lines));
+  }
+
+  private String volumeName(Spec spec, String path) {
+    return (spec.name().substring(situation.stack().length() + 1) + path).replaceAll("\\W+", "-");
+  }
+}
