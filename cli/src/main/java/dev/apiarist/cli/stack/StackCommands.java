@@ -136,7 +136,7 @@ public final class StackCommands {
       name = "rollback",
       header = "Restore the previous release of a stack.",
       description =
-          "Skips jobs without a schedule, new services and services with a writable volume. See docs/releases.md#roll-back.")
+          "Skips jobs without a schedule, new services, and servers with data whose versions cannot run side by side. Exits with 1 if it skips a changed server. See docs/releases.md#roll-back.")
   static final class RollBack implements Callable<Integer> {
     @Mixin Target target = new Target();
     @Mixin WaitFlags flags = new WaitFlags();
