@@ -22,7 +22,9 @@ record ImageReader(Session session, Map<Image, Set<String>> known, boolean asksR
   @Override
   public Map<Image, Set<String>> of(List<WantedService> services) {
     Map<Image, CompletableFuture<Optional<Set<String>>>> answers = new LinkedHashMap<>();
-    services.forEach(it -> answers.computeIfAbsent(it.spec().image(), _ -> ask(it)));
+    for (WantedService service : services) {
+      var _ = answers.computeIfAbsent(service.spec().image(), _ -> ask(service));
+    }
     Map<Image, Set<String>> volumes = new HashMap<>();
     answers.forEach(
         (image, answer) ->

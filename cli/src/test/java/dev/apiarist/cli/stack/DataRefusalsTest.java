@@ -177,7 +177,8 @@ class DataRefusalsTest extends StackScenario {
   @Test
   void anUnchangedServiceBlocksNoFixAndNoRollback() {
     String old = "db:1 anonymous=/rows volume=data start-first label=apiarist.scaleMax=3";
-    stack.deployByHand(old, "web:1 anonymous=/cache");
+    stack.engine.registry.declareVolumes("legacy", "/cache");
+    stack.deployByHand(old, "web:1 image=legacy");
     stack.pass(60);
 
     deploy(old, "web:2");
