@@ -66,7 +66,9 @@ export class Account {
       if (group) list(it.Instances).forEach(instance => this.#addInstance(instance.InstanceId, group));
       const id = operation.includes('Snapshot') ? it.SnapshotId : it.VolumeId;
       if (id && it.Tags) this.tags.set(id, byKey(it.Tags));
+      if (it.RootDeviceName) this.#addRootVolume(it);
     }
+    if (operation === 'CreateTags' || operation === 'DeleteTags') this.#changeTags(operation, input);
     const created = output.VolumeId ?? output.Listeners?.[0]?.ListenerArn ?? output.TargetGroups?.[0]?.TargetGroupArn;
     if (created && operation.startsWith('Create')) this.tags.set(created, requestedTags(input));
   }
@@ -116,6 +118,32 @@ export class Account {
     const tags = this.#ofType('AutoScaling::AutoScalingGroup').find(it => it.ref === group)?.properties.Tags;
     this.groups.set(id, group);
     this.tags.set(id, byKey(list(tags).filter(tag => tag.PropagateAtLaunch)));
+  }
+
+  /**
+   * A root volume gets the tags of its launch template.
+   *
+   * @param {any} instance
+   */
+  #addRootVolume(instance) {
+    const id = list(instance.BlockDeviceMappings).find(it => it.DeviceName === instance.RootDeviceName)?.Ebs.VolumeId;
+    const group = this.groups.get(instance.InstanceId) ?? byKey(instance.Tags)['aws:autoscaling:groupName'];
+    const used = objects(this.#ofType('AutoScaling::AutoScalingGroup').find(it => it.ref === group)?.properties).map(it => it.LaunchTemplateId);
+    const data = this.#ofType('EC2::LaunchTemplate').find(it => used.includes(it.ref))?.properties.LaunchTemplateData;
+    const tags = list(data?.TagSpecifications).find(it => it.ResourceType === 'volume')?.Tags;
+    if (id && tags) this.tags.set(id, { ...byKey(tags), ...this.tags.get(id) });
+  }
+
+  /**
+   * @param {string} operation
+   * @param {any} input
+   */
+  #changeTags(operation, input) {
+    const changed = requestedTags(input);
+    for (const id of list(input.Resources)) {
+      const others = Object.entries(this.tags.get(id) ?? {}).filter(([key]) => !(key in changed));
+      this.tags.set(id, { ...Object.fromEntries(others), ...(operation === 'CreateTags' && changed) });
+    }
   }
 
   /**

@@ -138,9 +138,10 @@ public record KeptDisk(
 
     public static Names of(Stream<String> names) {
       String all = String.join(",", names.distinct().sorted().toList());
-      if (all.length() <= LONGEST_VALUE) {
-        return new Names(all);
-      }
+      return all.length() <= LONGEST_VALUE ? new Names(all) : cut(all);
+    }
+
+    private static Names cut(String all) {
       int lastComma = all.lastIndexOf(',', LONGEST_VALUE - MORE.length() - 1);
       return new Names(all.substring(0, lastComma + 1) + MORE);
     }
@@ -148,6 +149,15 @@ public record KeptDisk(
     /** Whether the list has this name, or may have had it before it was cut. */
     public boolean mayInclude(String name) {
       return text.endsWith(MORE) || ("," + text + ",").contains("," + name + ",");
+    }
+
+    public Names plus(Names others) {
+      List<String> all = Stream.concat(list().stream(), others.list().stream()).toList();
+      Names known = of(all.stream().filter(name -> !name.equals(MORE)));
+      if (!all.contains(MORE) || known.text.endsWith(MORE)) {
+        return known;
+      }
+      return cut(known.text.isEmpty() ? "" : known.text + ",");
     }
 
     public List<String> list() {

@@ -150,6 +150,7 @@ public final class DoctorCommand implements Callable<Integer> {
             + StatusNotes.unspread(status)
             + StatusNotes.idleConnections(status)
             + StatusNotes.publicNames(status)
+            + KeptDiskText.note(status)
             + StatusText.unreserved(reports)
             + (isOnAws(cluster) ? new MailSubscription(cluster).note() : "")
             + UpgradeNote.of(status)

@@ -9,6 +9,7 @@ import dev.apiarist.cluster.BlockVolumes.Snapshot;
 import dev.apiarist.cluster.BlockVolumes.State;
 import dev.apiarist.cluster.BlockVolumes.Volume;
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -24,10 +25,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Lists the block volumes of a cluster's services. */
+/** Lists the block volumes of a cluster's services, and the kept disks of its former nodes. */
 @Command(
     name = "volumes",
-    header = "List block volumes with their size, cost, use and newest snapshot.",
+    header = "List block volumes and kept disks, with their size and cost.",
     description = {
       "A volume is kept when its service, its node or the cluster is removed.",
       "See docs/data.md."
@@ -44,31 +45,38 @@ public final class VolumesCommand implements Callable<Integer> {
   @Option(
       names = "--json",
       description =
-          "Print `volumes`, each with `volume`, `id`, `zone`, `gibibytes`, `type`, `failed`, `instance`, `usedPercent`, `dollarsPerMonth` and `newestSnapshot` (`id` and `at`). What is absent or unknown is `null`.")
+          "Print `volumes`, each with `volume`, `id`, `zone`, `gibibytes`, `type`, `failed`, `instance`, `usedPercent`, `dollarsPerMonth` and `newestSnapshot` (`id` and `at`), and `keptDisks` as in the status. What is absent or unknown is `null`.")
   private boolean json;
 
   @Override
   public Integer call() {
     Cluster cluster = options.cluster();
     BlockVolumes ec2 = cluster.aws().blockVolumes(cluster.name());
+    List<KeptDisk> disks =
+        cluster.aws().nodeDisks(cluster.name()).list().stream()
+            .filter(disk -> !disk.isOnItsInstance())
+            .toList();
     if (json) {
-      System.out.println(json(ec2.volumes(), cluster::status, ec2::snapshots));
+      System.out.println(json(ec2.volumes(), disks, cluster::status, ec2::snapshots));
     } else {
-      print(ec2.volumes(), cluster::status, ec2::snapshots, System.out);
+      print(ec2.volumes(), disks, cluster::status, ec2::snapshots, System.out);
     }
     return 0;
   }
 
   static String json(
       List<Volume> volumes,
+      List<KeptDisk> disks,
       Supplier<Map<String, @Nullable Object>> statusReader,
       Supplier<List<Snapshot>> snapshotReader) {
-    Map<String, @Nullable Object> status = statusFor(volumes, statusReader);
+    Map<String, @Nullable Object> status = statusFor(volumes, disks, statusReader);
     List<Snapshot> snapshots = readIfPossible("the snapshots", snapshotReader).orElse(List.of());
     return Json.write(
         Json.object(
             "volumes",
-            volumes.stream().sorted(ORDER).map(it -> json(it, status, snapshots)).toList()));
+            volumes.stream().sorted(ORDER).map(it -> json(it, status, snapshots)).toList(),
+            "keptDisks",
+            KeptDiskText.reports(disks, status)));
   }
 
   private static Map<String, @Nullable Object> json(
@@ -93,9 +101,12 @@ public final class VolumesCommand implements Callable<Integer> {
                 .orElse(null));
   }
 
-  /** Only an attached volume reports how full it is. */
+  /** The status says how full an attached volume is, and when a kept disk goes. */
   private static Map<String, @Nullable Object> statusFor(
-      List<Volume> volumes, Supplier<Map<String, @Nullable Object>> reader) {
+      List<Volume> volumes, List<KeptDisk> disks, Supplier<Map<String, @Nullable Object>> reader) {
+    if (!disks.isEmpty()) {
+      return readIfPossible("the cluster's status", reader).orElse(Map.of());
+    }
     return volumes.stream().anyMatch(it -> it.instance().isPresent())
         ? readIfPossible("how full the volumes are", reader).orElse(Map.of())
         : Map.of();
@@ -103,14 +114,26 @@ public final class VolumesCommand implements Callable<Integer> {
 
   static void print(
       List<Volume> volumes,
+      List<KeptDisk> disks,
       Supplier<Map<String, @Nullable Object>> statusReader,
       Supplier<List<Snapshot>> snapshotReader,
       PrintStream out) {
+    Map<String, @Nullable Object> status = statusFor(volumes, disks, statusReader);
+    printBlockVolumes(volumes, status, snapshotReader, out);
+    if (!disks.isEmpty()) {
+      out.print("\n" + KeptDiskText.list(KeptDiskText.reports(disks, status)));
+    }
+  }
+
+  private static void printBlockVolumes(
+      List<Volume> volumes,
+      Map<String, @Nullable Object> status,
+      Supplier<List<Snapshot>> snapshotReader,
+      PrintStream out) {
     if (volumes.isEmpty()) {
-      out.println("There are no volumes. docs/data.md says how a service gets one.");
+      out.println("There are no block volumes. docs/data.md says how a service gets one.");
       return;
     }
-    Map<String, @Nullable Object> status = statusFor(volumes, statusReader);
     Optional<List<Snapshot>> snapshots = readIfPossible("the snapshots", snapshotReader);
     List<String> headings =
         new ArrayList<>(

@@ -10,6 +10,8 @@ import dev.apiarist.cluster.BlockVolumes.Volume;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.controller.disk.DiskNote;
 import dev.apiarist.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -52,6 +54,7 @@ class VolumesCommandTest {
         "service": "shop_db", "state": "attached", "instance": "i-0123456789abcdef0"}]}
       """;
 
+  private List<KeptDisk> disks = List.of();
   private Supplier<Map<String, @Nullable Object>> status = () -> Json.parseObject(STATUS);
   private Supplier<List<Snapshot>> snapshots =
       () ->
@@ -63,7 +66,11 @@ class VolumesCommandTest {
   private String print(Volume... volumes) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     VolumesCommand.print(
-        List.of(volumes), status, snapshots, new PrintStream(out, true, StandardCharsets.UTF_8));
+        List.of(volumes),
+        disks,
+        status,
+        snapshots,
+        new PrintStream(out, true, StandardCharsets.UTF_8));
     return out.toString(StandardCharsets.UTF_8);
   }
 
@@ -80,8 +87,41 @@ class VolumesCommandTest {
   }
 
   @Test
+  void listsKeptDisksAlsoWithoutTheCluster() {
+    disks = List.of(kept("vol-7", "shop_db"), kept("vol-8", ""));
+    List<DiskNote> notes =
+        List.of(
+            new DiskNote(disks.getFirst(), Optional.empty(), "shop_db waits for it"),
+            new DiskNote(disks.getLast(), Optional.of(NIGHT), ""));
+    String report = Json.write(Map.of("keptDisks", notes.stream().map(DiskNote::report).toList()));
+    status = () -> Json.parseObject(report);
+    String table =
+        """
+        KEPT DISK  ZONE        GIB  $ A MONTH  SERVICES    DELETED
+        vol-7      us-east-1a  30   2.40       shop_db     not while shop_db waits for it
+        vol-8      us-east-1a  30   2.40       none noted  after 2026-12-24T03:10:00Z
+        """;
+
+    assertThat(print()).contains(table, "docs/runbook.md#files-from-a-kept-disk");
+    assertThat(KeptDiskText.note(status.get()))
+        .startsWith("Note: 2 disks of former nodes are kept, for about $4.80 a month")
+        .contains(table);
+
+    status =
+        () -> {
+          throw new CommandException("no such stack");
+        };
+    assertThat(print()).containsPattern("vol-7 .* shop_db +unknown");
+  }
+
+  private static KeptDisk kept(String id, String services) {
+    return new KeptDisk(
+        id, "us-east-1a", 30, Optional.empty(), Map.of(KeptDisk.SERVICES_TAG, services));
+  }
+
+  @Test
   void writesJson() {
-    assertThat(VolumesCommand.json(List.of(FREE, USED), status, snapshots))
+    assertThat(VolumesCommand.json(List.of(FREE, USED), disks, status, snapshots))
         .isEqualToIgnoringWhitespace(
             """
             {"volumes": [
@@ -89,9 +129,11 @@ class VolumesCommandTest {
                "instance": "i-0123456789abcdef0", "usedPercent": 86, "dollarsPerMonth": 6.6,
                "newestSnapshot": {"id": "snap-2", "at": "2026-12-24T03:10:00Z"}},
               {"volume": "shop_data", "id": "vol-2", "zone": "us-east-1b", "gibibytes": 100, "type": "io2", "failed": false,
-               "instance": null, "usedPercent": null, "dollarsPerMonth": 77.5, "newestSnapshot": null}]}
+               "instance": null, "usedPercent": null, "dollarsPerMonth": 77.5, "newestSnapshot": null}],
+             "keptDisks": []}
             """);
-    assertThat(VolumesCommand.json(List.of(), status, snapshots)).isEqualTo("{\"volumes\":[]}");
+    assertThat(VolumesCommand.json(List.of(), disks, status, snapshots))
+        .isEqualTo("{\"volumes\":[],\"keptDisks\":[]}");
   }
 
   @Test

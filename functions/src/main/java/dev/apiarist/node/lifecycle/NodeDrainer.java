@@ -9,6 +9,7 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.change.UnfinishedWork;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.node.DiskKeeper;
 import dev.apiarist.node.SpotInterruptionHandler;
 import dev.apiarist.node.surge.ServiceEvacuator;
 import dev.apiarist.pass.ClusterClients;
@@ -74,7 +75,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
           .step(node, it -> whyNotDemote(state, it, machine, terminated));
     }
     if (terminated || node.state() == Node.State.DOWN) {
-      remove(state, node);
+      keepDiskAndRemove(state, node);
       return new Removed(Optional.of("it had died, or its machine was off"));
     }
     return node.isReady()
@@ -183,7 +184,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
     if (!starting.isEmpty() && !hasWaitedLongEnough(node)) {
       return new InProgress("replacements are starting for " + String.join(", ", starting));
     }
-    remove(state, node);
+    keepDiskAndRemove(state, node);
     List<String> remarks = new ArrayList<>();
     if (!missing.isEmpty()) {
       String cause = starting.isEmpty() ? ", with no place for them: " : ": ";
@@ -249,6 +250,12 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
             || state.memory().age(DRAIN_DELAYED, node.id().value()).compareTo(UPDATE_TIMEOUT) >= 0
         ? Optional.empty()
         : Optional.of("a rolling update is in progress: " + updated);
+  }
+
+  /** Removes a node once its disk is safe, because the notes of its data go with the node. */
+  void keepDiskAndRemove(ClusterState state, Node node) {
+    node.instance().ifPresent(new DiskKeeper(clients, state)::keepIfNeeded);
+    remove(state, node);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.node.DiskKeeper;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterClients;
@@ -39,6 +40,7 @@ import java.util.Optional;
  *       its group is scaled to zero and the swarm has no managers but those of the cluster.
  *   <li>When the hook of a manager times out, its group retains the instance. Apiarist removes the
  *       node and then terminates the instance again.
+ *   <li>The hook of an instance with data waits until its disk is kept.
  * </ul>
  */
 public record TerminationHandler(
@@ -183,7 +185,7 @@ public record TerminationHandler(
     if (!isHopeless || instance.filter(this::hadTimeToRejoin).isEmpty()) {
       return waitFor(termination, "it is no member of the quorum, but may rejoin");
     }
-    NodeDrainer.remove(state, node);
+    drainer.keepDiskAndRemove(state, node);
     return completeHook(
         state, termination, true, List.of("it is cut off, and no member of the quorum"));
   }
@@ -222,7 +224,7 @@ public record TerminationHandler(
     inputs.put("node", node.id());
     String reason = "its node is removed after " + policy.drainTimeout() + ": " + why;
     journal().record(Subject.of(termination.instance()), Outcome.FORCED, reason, inputs);
-    NodeDrainer.remove(state, node);
+    drainer.keepDiskAndRemove(state, node);
   }
 
   private Optional<String> unreachable(
@@ -265,6 +267,7 @@ public record TerminationHandler(
       PendingLifecycleAction termination,
       boolean forced,
       List<String> remarks) {
+    new DiskKeeper(clients, state).keepIfNeeded(termination.instance());
     String reason =
         (forced ? "its termination was forced" : "its node is drained and removed")
             + (remarks.isEmpty() ? "" : ": " + String.join("; ", remarks));

@@ -161,6 +161,7 @@ record FunctionPermissions(
         .map(PolicyStatements::changeGroupTargets)
         .forEachOrdered(policy -> policies.put("GroupTargets" + (policies.size() + 1), policy));
     policies.put("ReadLoad", readLoad());
+    policies.put("KeepDisks", new DiskPermissions(policyStatements).statements());
     policies.values().removeIf(List::isEmpty);
     return policies;
   }

@@ -46,6 +46,9 @@ final class NagExemptions {
             "Instances come and go; the statement's condition limits it to those with the cluster's"
                 + " tag."),
         wildcard(
+            "/^Resource::arn:.*:ec2:.*:volume/\\*$/g",
+            "Disks come and go with their instances; the statement's condition limits it to those with the cluster's tag."),
+        wildcard(
             "/^Resource::arn:.*:elasticloadbalancing:.*:targetgroup/\\*$/g",
             "A target group's name is generated; the statement's condition limits it to groups"
                 + " with the cluster's tag."),

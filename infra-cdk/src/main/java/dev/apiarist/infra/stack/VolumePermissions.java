@@ -39,11 +39,7 @@ record VolumePermissions(PolicyStatements policyStatements) {
             List.of("*")),
         allow("CreateVolumes", List.of("ec2:CreateVolume"), "volume", Map.of(requestTag, cluster)),
         allow("RestoreSnapshots", List.of("ec2:CreateVolume"), "snapshot", own),
-        allow(
-            "TagVolumes",
-            List.of("ec2:CreateTags"),
-            "volume",
-            Json.object(requestTag, cluster, "ec2:CreateAction", "CreateVolume")),
+        tagNew(requestTag),
         allow(
             "MoveVolumes",
             List.of("ec2:AttachVolume", "ec2:DetachVolume", "ec2:ModifyVolume"),
@@ -61,6 +57,20 @@ record VolumePermissions(PolicyStatements policyStatements) {
             List.of(
                 policyStatements.arn("ssm", "parameter", "apiarist/" + cluster + "/volumes/*"))),
         useDefaultKey());
+  }
+
+  /** The list of keys keeps the mark of a kept disk off block volumes. */
+  private PolicyStatement tagNew(String requestTag) {
+    return PolicyStatements.onlyIf(
+        allow(
+            "TagVolumes",
+            List.of("ec2:CreateTags"),
+            "volume",
+            Json.object(requestTag, cluster(), "ec2:CreateAction", "CreateVolume")),
+        "ForAllValues:StringEquals",
+        Map.of(
+            "aws:TagKeys",
+            List.of("Name", "apiarist:volume", BlockVolumes.CLUSTER_TAG, BlockVolumes.BLANK_TAG)));
   }
 
   /** A request without keys would delete all tags, and would satisfy {@code ForAllValues}. */

@@ -57,6 +57,7 @@ class AccessPoliciesTest {
   @Test
   void belongToNobodyUntilTheOwnerAttachesThem() {
     assertThat(stack.all("AWS::IAM::ManagedPolicy"))
+        .filteredOn(it -> !it.id().contains("KeepDisks"))
         .containsExactlyInAnyOrder(policy, output("ExecPolicyArn"), output("OnCallPolicyArn"))
         .allSatisfy(
             it ->

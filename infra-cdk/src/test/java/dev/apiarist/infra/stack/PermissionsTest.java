@@ -34,6 +34,7 @@ class PermissionsTest {
           "ec2:DescribeNetworkInterfaces",
           "ec2:DescribeSpotPriceHistory",
           "ec2:DescribeSubnets",
+          "ec2:DescribeVolumes",
           "ec2:DescribeVpcs",
           "ecr:GetAuthorizationToken",
           "elasticloadbalancing:DescribeListenerCertificates",

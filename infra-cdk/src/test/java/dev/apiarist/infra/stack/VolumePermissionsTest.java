@@ -13,10 +13,12 @@ class VolumePermissionsTest {
 
   private final StackView stack = Stacks.of(Stacks.CHEAP);
 
+  /** Leaves out the statements for the root disks of nodes. */
   private List<Statement> allowing(String action) {
     return stack.resources().values().stream()
         .flatMap(resource -> resource.statements().stream())
         .filter(statement -> statement.actions().contains("ec2:" + action))
+        .filter(statement -> !statement.sid().endsWith("Disks"))
         .toList();
   }
 
@@ -91,7 +93,8 @@ class VolumePermissionsTest {
   }
 
   @Test
-  void leaveNoTraceInAClusterWithoutThem() {
-    assertThat(Stacks.example().text()).doesNotContain("apiarist:volumes", "AWS::DLM", "Volumes");
+  void needNoPermissionInAClusterWithoutThem() {
+    assertThat(Stacks.example().text())
+        .doesNotContain("AWS::DLM", "ec2:CreateVolume", "ec2:AttachVolume", "ec2:ModifyVolume");
   }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.apiarist.controller.disk;
+
+import org.jspecify.annotations.NullMarked;
