@@ -50,6 +50,7 @@ record Audit(World world) implements Call.Interceptor {
       if (call.name().equals("state")) {
         world.readAt = world.now;
         world.jobs.read();
+        world.diskChecks.read();
       }
     }
     return result;

@@ -49,6 +49,8 @@ enum Excuse {
   SEVERAL_REPLICAS("limits.md#data"),
   /** Swarm starts each run of a job on any node. */
   RUN_ANYWHERE("limits.md#data"),
+  /** A disk is kept only after a pass has seen a task with data on its node. */
+  DATA_NOT_SEEN("limits.md#data"),
   /** CloudFormation cannot wait, so the nodes of a deleted group leave. */
   GROUP_DELETED("limits.md#data"),
   /** A node that is cut off loses its block volume by force. */

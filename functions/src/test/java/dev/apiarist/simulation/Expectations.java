@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * expect managers=3 elections=0                   in Raft now, and during the history
  * expect outdated=0 foreign=0                     nodes
  * expect hot=0 restarts=2                         nodes now, and tasks that relief has restarted
+ * expect disks=1                                  that have outlived their instances, now
  * expect upgrade=done takeover=stopped
  * expect at=600 journal="is not needed" once="cannot run" noJournal="is draining"
  * expect service=app minutesShort=..5 spread=2    below its replicas so far, and its nodes now
@@ -115,6 +116,7 @@ final class Expectations {
               .map(it -> it.size.name())
               .sorted()
               .collect(Collectors.joining(","));
+      case "disks" -> world.disks.detached().size();
       case "hot" -> world.relief.hot().size();
       case "passes" -> world.functions.passes;
       case "restarts" -> world.relief.restarts;

@@ -33,6 +33,10 @@ enum Invariant {
    * was in use within the last day.
    */
   PINNED,
+  /**
+   * A disk with data outlives its instance by 14 days, and for as long as a service waits for it.
+   */
+  DATA_DESTROYED,
   /** No service starts on a node without its data. */
   EMPTY_START,
   /** No task loses its block volume. */

@@ -23,6 +23,7 @@ import dev.apiarist.cluster.port.LoadSources;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.cluster.use.UsageReports;
+import dev.apiarist.fake.FakeNodeDisks;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.FirstManagerLease;
@@ -56,6 +57,8 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
   private static final String HEADROOM =
       "group name=web min=1 headroom=1; service name=app cpu=1000";
   private static final String GROWTH = "group name=web; service name=app replicas=2 cpu=1500";
+  private static final String LOST_DATABASE =
+      "cluster managers=1; group name=web min=1; service name=db local; crash at=0; end at=600";
   private static final String QUEUE = "group name=web min=1; service name=app scaleBy=queue load=4";
   private static final String SLEEPER =
       "cluster managers=1; group name=web min=1; service name=ingress_router; service name=shop_app sleepAfter=600; call at=0 service=shop_app; call at=400 service=shop_app; scale at=1300 service=shop_app to=1; scale at=1400 service=shop_app to=0; call at=1500 service=shop_app; end at=1600";
@@ -328,6 +331,16 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
                 + " service=db; end at=1200",
             misread(Node.class, it -> it.withLabel(LabelKeys.DATA, "[]"))),
         plant(
+            Invariant.DATA_DESTROYED,
+            "a disk is marked, but not kept",
+            LOST_DATABASE,
+            on("setDeleteOnTermination", _ -> null)),
+        plant(
+            Invariant.DATA_DESTROYED,
+            "a disk is deleted as soon as it is detached",
+            LOST_DATABASE,
+            PlantedBug::deleteDetachedDisks),
+        plant(
             Invariant.EMPTY_START,
             "a pin is not written",
             "cluster managers=1; group name=web min=2; service name=db local; terminate at=0;"
@@ -523,6 +536,13 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
             call.argument(Group.LifecycleHook.class),
             Group.LifecycleHook.Result.CONTINUE)
         : call.proceed();
+  }
+
+  private static @Nullable Object deleteDetachedDisks(Call call) {
+    if (call.target() instanceof FakeNodeDisks disks) {
+      disks.detached().forEach(disks::delete);
+    }
+    return call.proceed();
   }
 
   private static @Nullable Object hidePause(Call call) {

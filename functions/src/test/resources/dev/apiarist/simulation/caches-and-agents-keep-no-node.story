@@ -6,4 +6,4 @@ service name=thumbnails bind disposable cpu=250
 service name=proxy global local disposable group=web
 service name=agent global local
 new-image at=0
-expect service=cache running=1 terminations=1 outdated=0
+expect service=cache running=1 terminations=1 outdated=0 disks=0
