@@ -21,18 +21,40 @@ import java.util.Optional;
 public record DataPinner(JournalWriter journal, InstantSource clock) {
   public void run(ClusterState state, Guard guard) {
     for (Service service : state.services()) {
-      if (DataPin.isNeededBy(service) || DataPin.of(service).isPresent()) {
+      if (DataPin.isNeededBy(service) || DataPin.of(service).flatMap(DataPin::node).isPresent()) {
         guard.run(Subject.of(service), () -> update(state, service));
       }
     }
   }
 
+  /**
+   * Pins the services of a node that must go, because its drain stops their tasks anyway. Returns
+   * whether it had to write one, so that the drain waits for the next pass.
+   */
+  public boolean pinBeforeDrain(ClusterState state, Node node) {
+    List<Service> unpinned =
+        state.services().stream()
+            .filter(it -> DataPin.isMissingFrom(it) && !DataPin.startsEmptyWithoutNode(it))
+            .filter(it -> node.instance().isPresent() && Constraint.areMet(node, it.constraints()))
+            .filter(it -> runsOn(state, it, node))
+            .toList();
+    unpinned.forEach(it -> write(state, it, DataPin.to(node), staysOn(node)));
+    return !unpinned.isEmpty();
+  }
+
+  private static boolean runsOn(ClusterState state, Service service, Node node) {
+    return state.tasksOf(service).stream()
+        .anyMatch(it -> it.isRunning() && it.node().equals(Optional.of(node.id())));
+  }
+
+  private static String staysOn(Node node) {
+    return "it stays with its data on " + node.name();
+  }
+
   private void update(ClusterState state, Service service) {
     DataPin pin = DataPin.of(service).orElse(DataPin.NONE);
-    if (pin.equals(DataPin.NONE)) {
-      if (DataPin.isNeededBy(service)) {
-        pin(state, service);
-      }
+    if (DataPin.isMissingFrom(service)) {
+      pin(state, service);
     } else if (!DataPin.isNeededBy(service)) {
       if (mayLift(state, service)) {
         write(state, service, DataPin.NONE, "it no longer has to wait for the node of its data");
@@ -48,8 +70,7 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
     if (home.isPresent()
         && Constraint.areMet(home.get(), service.constraints())
         && mayWrite(state, service)) {
-      String reason = "it stays with its data on " + home.get().name();
-      write(state, service, DataPin.to(home.get()), reason);
+      write(state, service, DataPin.to(home.get()), staysOn(home.get()));
     }
   }
 

@@ -6,7 +6,6 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
-import dev.apiarist.cluster.port.RegistryLogin;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.health.DataAlarms;
 import dev.apiarist.store.Alarms;
@@ -121,7 +120,7 @@ class DataPinnerTest {
     @Test
     void isNotRestartedForAPinButRaisesAnAlarm() {
       cluster.swarm.renewRegistryLogin(
-          cluster.swarm.service(service), new RegistryLogin("registry", "user", "new"));
+          cluster.swarm.service(service), LifecycleTestCluster.REGISTRY_LOGIN);
       String task = task().id();
 
       cluster.run(Duration.ofMinutes(35));
@@ -132,6 +131,18 @@ class DataPinnerTest {
           .singleElement()
           .asString()
           .contains("--constraint-add " + DataPin.to(node()).constraint());
+    }
+
+    @Test
+    void getsItsPinBeforeItsNodeIsDrained() {
+      cluster.swarm.renewRegistryLogin(
+          cluster.swarm.service(service), LifecycleTestCluster.REGISTRY_LOGIN);
+      Node home = node();
+
+      cluster.asg.terminate(home.instance().orElseThrow());
+
+      assertPinAfterSomeMinutes(DataPin.to(home));
+      assertThat(cluster.swarm.serving(service)).isZero();
     }
 
     @Test

@@ -52,6 +52,11 @@ public record DataPin(String constraint) {
         && usersConstraints(service).stream().noneMatch(ONE_NODE.asMatchPredicate());
   }
 
+  /** Whether a service needs a pin, and has none that names a node. */
+  public static boolean isMissingFrom(Service service) {
+    return isNeededBy(service) && of(service).flatMap(DataPin::node).isEmpty();
+  }
+
   /** Whether a service starts empty when its node is gone, because its absence would be worse. */
   public static boolean startsEmptyWithoutNode(Service service) {
     return MONITORING_AND_LOGGING.contains(service.name());

@@ -65,7 +65,7 @@ public record DataAlarms(JournalWriter.Factory journals, ClusterState state, Ins
               .collect(joining(" and "));
       if (!former.id().equals(present.id()) && !files.isEmpty()) {
         return Optional.of(
-            ("it runs on %s, but has left %s on %s, which therefore stays. To move it back, run %s."
+            ("it runs on %s, but has left %s on %s. To move it back, run %s."
                     + " If those files are not needed, run docker node update --label-rm %s %s")
                 .formatted(
                     present.name(),
@@ -80,9 +80,7 @@ public record DataAlarms(JournalWriter.Factory journals, ClusterState state, Ins
   }
 
   private static Optional<String> missingPin(Service service, Node node) {
-    if (!DataPin.isNeededBy(service)
-        || DataPin.of(service).flatMap(DataPin::node).isPresent()
-        || node.instance().isEmpty()) {
+    if (!DataPin.isMissingFrom(service) || node.instance().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -9,6 +9,7 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.change.UnfinishedWork;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.node.DataPinner;
 import dev.apiarist.node.DiskKeeper;
 import dev.apiarist.node.SpotInterruptionHandler;
 import dev.apiarist.node.surge.ServiceEvacuator;
@@ -18,6 +19,7 @@ import dev.apiarist.pass.Quorum;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.JournalWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -119,6 +121,10 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
   /** Sets a node to Drain once its tasks run elsewhere. Later calls remove the empty node. */
   private Stage drain(ClusterState state, Node node, String machine, Optional<String> connected) {
     if (node.availability() != Node.Availability.DRAIN) {
+      JournalWriter journal = clients.journalWriter(DecisionKind.CONTROLLER);
+      if (new DataPinner(journal, clients.clock()).pinBeforeDrain(state, node)) {
+        return new InProgress("its services are being pinned to their data");
+      }
       Optional<String> before =
           evacuator
               .step(state, node, machine, connected.isPresent())
