@@ -3,6 +3,8 @@ package dev.apiarist.cli.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.json.Json;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -96,6 +98,43 @@ class RollbackWithDataTest extends StackScenario {
     assertThat(rollBack()).contains("it does not mount shop_uploads");
 
     assertThat(stack.running()).containsExactly("web:1");
+  }
+
+  @Test
+  void restoresTheConstraintsAndKeepsThePin() {
+    String web = " volume=uploads" + START_FIRST;
+    deploy("web:1" + web);
+    deploy("web:2 constraint=node.hostname!=nowhere" + web);
+    DataPin pin = DataPin.of(stack.spec("web").service()).orElseThrow();
+
+    assertThat(rollBack()).doesNotContain("warning");
+
+    assertThat(stack.running()).containsExactly("web:1");
+    assertThat(stack.spec("web").service().constraints()).containsExactly(pin.constraint());
+  }
+
+  @Test
+  void staysWithDataThatHasMovedSinceTheTarget() {
+    String web = " volume=uploads" + START_FIRST;
+    deploy("web:1 on=a" + web);
+    deploy("web:2 on=b" + web, EMPTY);
+
+    assertThat(rollBack()).contains("it keeps its present constraints");
+
+    assertThat(stack.running()).containsExactly("web:1");
+    assertThat(stack.spec("web").service().constraints())
+        .contains("node.hostname==b")
+        .doesNotContain("node.hostname==a");
+  }
+
+  @Test
+  void warnsOfReplicasThatNothingKeepsWithTheirData() {
+    String web = " replicas=2 volume=uploads" + START_FIRST;
+    deploy("web:1" + web);
+    deploy("web:2" + web, EMPTY);
+    stack.engine.swarm.join("c", "10.0.0.3", Node.Role.WORKER, Node.Availability.ACTIVE, Map.of());
+
+    assertThat(rollBack()).contains("could start on a node without its local data");
   }
 
   @Test

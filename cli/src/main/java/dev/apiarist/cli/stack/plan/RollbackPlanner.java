@@ -118,6 +118,9 @@ public final class RollbackPlanner {
     warnOfLeftData(saved.spec(), live);
     Spec spec = withItsData(saved.spec(), live).withReplicas(replicas(saved.spec(), live));
     Step step = stepTo(spec, saved, isSame && situation.works(live) ? "" : login(spec));
+    if (step instanceof Step.Write write) {
+      warnOfEmptyStart(situation.complete(write.spec()), live);
+    }
     // Nothing in the plan gives it a node, so waiting would only end in the timeout.
     if (step instanceof Step.Keep && live.hasNoNode() && !live.service().isScheduled()) {
       faults.put(live.name(), new Failure(live.name(), "no node can run it"));
@@ -143,6 +146,14 @@ public final class RollbackPlanner {
             "%s: in that release, it does not mount %s. Copy the files that you need"
                 .formatted(live.name(), mount.source()));
       }
+    }
+  }
+
+  /** Several replicas have no pin, so only their constraints keep them with their data. */
+  private void warnOfEmptyStart(Spec next, LiveService live) {
+    boolean restarts = live.spec().changesTo(next).affectsContainers();
+    if (situation.volumes().risk(next, live, restarts).isPresent()) {
+      warnings.add(live.name() + ": a new task could start on a node without its local data");
     }
   }
 
@@ -206,16 +217,18 @@ public final class RollbackPlanner {
   }
 
   /** Its present constraints keep a service on the node that has its local volume. */
-  private Spec withItsData(Spec saved, LiveService live) {
+  private Spec withItsData(Spec released, LiveService live) {
+    // The data may have moved since the release saved its pin.
+    Spec saved = released.withoutPin();
     Service service = live.service();
     boolean couldLeave =
         scope instanceof RollbackScope.Chosen
             || live.lastNodes().isEmpty()
-            || situation.volumes().risk(saved, live, true).isPresent();
+            || situation.volumes().risk(situation.complete(saved), live, true).isPresent();
     if (!service.keepsFiles()
         || service.isGlobal()
         || !couldLeave
-        || DataPin.usersConstraints(service).equals(DataPin.usersConstraints(saved.service()))) {
+        || DataPin.usersConstraints(service).equals(saved.service().constraints())) {
       return saved;
     }
     warnings.add(
