@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 record DiskMark(List<String> nodes, Optional<Contents> wanted) {
   /** Workers with an earlier node script may have data that was never noted. */
-  static final int FIRST_SCRIPT_WITH_NOTES = OutOfDateNodes.SCRIPT_VERSION;
+  static final int FIRST_SCRIPT_WITH_NOTES = 5;
 
   /** Returns the mark for an instance that leaves while the managers do not answer. */
   static DiskMark unknown(InstanceId instance) {

@@ -29,11 +29,14 @@ import java.util.stream.Collectors;
  */
 public record OutOfDateNodes(
     Map<InstanceId, String> outdatedScripts, Map<InstanceId, ScheduledEvent> events) {
+  /** The version of the node script. Version 5 only tells the nodes of 0.8 from earlier ones. */
+  public static final int SCRIPT_VERSION = 5;
+
   /**
-   * The version of the node script. Raise it only for a change that running nodes need, because the
-   * next upgrade replaces them all. {@link #whyOutdated} says what each earlier version lacks.
+   * The oldest version that is up to date. Raise it only for a change that running nodes need,
+   * because the next upgrade replaces them all. {@link #whyOutdated} says what earlier ones lack.
    */
-  public static final int SCRIPT_VERSION = 4;
+  public static final int OLDEST_CURRENT_VERSION = 4;
 
   /** The oldest version with which all features of the functions work. */
   private static final int OLDEST_SUFFICIENT_VERSION = 2;

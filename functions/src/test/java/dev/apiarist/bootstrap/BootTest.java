@@ -80,7 +80,7 @@ class BootTest {
           .containsEntry("docker.role", "boss")
           .containsEntry("apiarist.instance", manager.instance.id().value())
           .containsEntry("apiarist.group", "managers")
-          .containsEntry("apiarist.node-script", "4")
+          .containsEntry("apiarist.node-script", "5")
           .containsEntry("apiarist.purchase", "on-demand");
     }
 

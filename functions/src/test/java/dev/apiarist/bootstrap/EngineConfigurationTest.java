@@ -39,7 +39,7 @@ class EngineConfigurationTest {
         .containsEntry(
             "labels",
             List.of(
-                "apiarist.metrics=10.0.0.1:9323", "apiarist.node-script=4", "apiarist.usage=true"));
+                "apiarist.metrics=10.0.0.1:9323", "apiarist.node-script=5", "apiarist.usage=true"));
   }
 
   @Test

@@ -120,7 +120,7 @@ class NodeProtectionTest {
     worker.run(PREPARE);
     boot(worker);
 
-    assertThat(worker.file(SETTINGS)).contains("node-script=4", "memory-reserve");
+    assertThat(worker.file(SETTINGS)).contains("node-script=5", "memory-reserve");
   }
 
   @Test

@@ -112,7 +112,7 @@ class NodeScriptTest {
                               Node.Role.WORKER, "10.0.0.1", Map.of("k", "a\nb"), SETTINGS)
                           .json()),
                   "labels"))
-          .isEqualTo(List.of("apiarist.node-script=4", "apiarist.usage=true", "k=a\nb"));
+          .isEqualTo(List.of("apiarist.node-script=5", "apiarist.usage=true", "k=a\nb"));
       EnvironmentMapping mapping =
           new EnvironmentMapping(
               List.of(new EnvironmentMapping.Variable("example.v", "V", Optional.empty())));

@@ -152,14 +152,14 @@ class ReserveAtRebootTest {
   }
 
   private void assertReserve() throws IOException {
-    assertThat(worker.file(SETTINGS)).contains("apps.slice", "node-script=4", "memory-reserve=487");
+    assertThat(worker.file(SETTINGS)).contains("apps.slice", "node-script=5", "memory-reserve=487");
     assertThat(worker.file("run/started")).contains("apps.slice");
     assertThat(worker.file(LIMIT)).isEqualTo("1498112K\n");
   }
 
   private void assertNoReserve() throws IOException {
     assertThat(worker.file(SETTINGS))
-        .contains("node-script=4", "memory-reserve=0")
+        .contains("node-script=5", "memory-reserve=0")
         .doesNotContain("apps.slice");
     assertThat(worker.file("run/started")).doesNotContain("apps.slice");
     assertThat(worker.root.resolve(LIMIT)).doesNotExist();

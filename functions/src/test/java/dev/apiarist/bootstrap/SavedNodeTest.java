@@ -83,6 +83,6 @@ class SavedNodeTest {
     Commands.Result result = worker.boot();
 
     assertThat(result.status()).as(result.output()).isZero();
-    assertThat(worker.file(SETTINGS)).contains("apps.slice", "node-script=4", "memory-reserve");
+    assertThat(worker.file(SETTINGS)).contains("apps.slice", "node-script=5", "memory-reserve");
   }
 }

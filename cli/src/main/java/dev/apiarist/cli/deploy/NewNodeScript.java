@@ -14,7 +14,7 @@ final class NewNodeScript {
   static Optional<String> warning(ClusterConfig config, Account account) {
     return account
         .nodeScriptVersion(config.cluster().value())
-        .filter(deployed -> deployed < OutOfDateNodes.SCRIPT_VERSION)
+        .filter(deployed -> deployed < OutOfDateNodes.OLDEST_CURRENT_VERSION)
         .map(
             _ ->
                 "This version has a new node script, so all nodes become out of date.\n  "

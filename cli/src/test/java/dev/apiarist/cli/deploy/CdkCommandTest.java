@@ -387,7 +387,7 @@ class CdkCommandTest {
 
     @Test
     void isNotAnnouncedAgain() throws Exception {
-      deployOver("NodeScriptVersion", "" + OutOfDateNodes.SCRIPT_VERSION, "on");
+      deployOver("NodeScriptVersion", "" + OutOfDateNodes.OLDEST_CURRENT_VERSION, "on");
 
       assertThat(errors.toString()).doesNotContain("out of date");
     }

@@ -91,7 +91,7 @@ class DiskKeeperTest extends DiskCluster {
   void keepsTheDiskOfAnOldWorkerAlsoAfterItGetsThePresentScript() {
     InstanceId old = workers.getFirst();
     Map<String, String> present = cluster.node(old).engineLabels();
-    cluster.swarm.useFirstNodeScript(old);
+    setEngineLabels(old, Map.of(LabelKeys.NODE_SCRIPT, "4"));
     cluster.swarm.useFirstNodeScript(
         cluster.asg.view(cluster.managers).members().getFirst().instance());
     cluster.pass();
