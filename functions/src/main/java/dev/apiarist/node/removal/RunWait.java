@@ -56,7 +56,12 @@ record RunWait(ClusterState state, Group group, Node node, Removal removal, Inst
       return now.isBefore(removal.deadline()) ? new Wait(removal, why, List.of()) : new Cancel(why);
     }
     Optional<String> obstacle = removal.cause().addsNodes() ? Optional.empty() : obstacle();
-    return obstacle.isPresent() ? new Cancel(obstacle.get()) : new Advance(removal.afterRuns(now));
+    if (obstacle.isEmpty()) {
+      return new Advance(removal.afterRuns(now));
+    }
+    // It counts as a lack of room, or a plan could choose the node again during each run.
+    return new Cancel(
+        obstacle.get(), state.swarmState().service(removal.moves().getFirst().service()));
   }
 
   /** Returns why the node would not be chosen now. */
