@@ -9,7 +9,6 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.scheduler.Constraint;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,9 +26,8 @@ import java.util.stream.Stream;
  * @param history returns all tasks of a service that Swarm still has, also those that have ended
  */
 public record NodeData(SwarmState swarm, Function<Service, List<Task>> history, Instant now) {
-  /** A constraint on one of these chooses no particular machines. */
-  private static final Set<Constraint.Key> KINDS_OF_NODE =
-      EnumSet.of(Constraint.Key.ROLE, Constraint.Key.OS, Constraint.Key.ARCHITECTURE);
+  /** Workers with an earlier node script may have data that was never noted. */
+  private static final int FIRST_SCRIPT_WITH_NOTES = 5;
 
   public NodeData(SwarmState swarm, Instant now) {
     this(swarm, service -> swarm.tasksOf(service.id()), now);
@@ -47,7 +45,23 @@ public record NodeData(SwarmState swarm, Function<Service, List<Task>> history, 
   public static boolean isAgent(Service service) {
     return service.isGlobal()
         && Constraint.parseAll(service.constraints()).orElse(List.of()).stream()
-            .noneMatch(it -> it.isEqual() && !KINDS_OF_NODE.contains(it.key()));
+            .noneMatch(NodeData::choosesMachines);
+  }
+
+  /** The managers are a group too, and stores such as etcd often run there. */
+  private static boolean choosesMachines(Constraint constraint) {
+    return switch (constraint.key()) {
+      case NODE_LABEL, ENGINE_LABEL -> true;
+      case ID, HOSTNAME, ADDRESS -> constraint.isEqual();
+      case ROLE ->
+          constraint.value().equalsIgnoreCase(Node.Role.MANAGER.word()) == constraint.isEqual();
+      case OS, ARCHITECTURE, UNKNOWN -> false;
+    };
+  }
+
+  /** Whether a node was launched before Apiarist noted bind mounts and removed services. */
+  public static boolean isOlderThanNotes(Node node) {
+    return node.scriptVersion() < FIRST_SCRIPT_WITH_NOTES;
   }
 
   /** Whether a node's disk has data, used or not, or gets some from a task that is starting. */

@@ -79,7 +79,7 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
    * task on any node. Services on nodes that Apiarist did not launch stay as they are.
    */
   private Optional<Node> home(ClusterState state, Service service) {
-    List<Task> placed = placedTasks(state, service);
+    List<Task> placed = DataPin.placed(state.tasksOf(service));
     if (placed.isEmpty()) {
       List<Node> noted = new NodeData(state.swarmState(), clock.instant()).nodesOf(service);
       return noted.size() == 1 ? Optional.of(noted.getFirst()) : Optional.empty();
@@ -99,14 +99,8 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
   }
 
   private static boolean mayWrite(ClusterState state, Service service) {
-    return placedTasks(state, service).stream().allMatch(service::hasPresentLogin)
+    return DataPin.restartsNothing(service, state.tasksOf(service))
         && state.writes().allow(service, Write.DATA_PIN);
-  }
-
-  private static List<Task> placedTasks(ClusterState state, Service service) {
-    return state.tasksOf(service).stream()
-        .filter(it -> it.isDesired() && it.holdsResources())
-        .toList();
   }
 
   private void write(ClusterState state, Service service, DataPin pin, String reason) {

@@ -20,9 +20,6 @@ import java.util.stream.Stream;
  * @param wanted the mark that these nodes call for
  */
 record DiskMark(List<String> nodes, Optional<Contents> wanted) {
-  /** Workers with an earlier node script may have data that was never noted. */
-  static final int FIRST_SCRIPT_WITH_NOTES = 5;
-
   /** Returns the mark for an instance that leaves while the managers do not answer. */
   static DiskMark unknown(InstanceId instance) {
     return new DiskMark(
@@ -37,9 +34,7 @@ record DiskMark(List<String> nodes, Optional<Contents> wanted) {
   static DiskMark of(InstanceId instance, Node.Role role, List<Node> nodes, NodeData data) {
     List<String> ids = nodes.stream().map(node -> node.id().value()).toList();
     List<Node> holding = nodes.stream().filter(data::holdsData).toList();
-    boolean isOld =
-        role == Node.Role.WORKER
-            && nodes.stream().anyMatch(node -> node.scriptVersion() < FIRST_SCRIPT_WITH_NOTES);
+    boolean isOld = role == Node.Role.WORKER && nodes.stream().anyMatch(NodeData::isOlderThanNotes);
     if (holding.isEmpty() && !isOld) {
       return new DiskMark(ids, Optional.empty());
     }

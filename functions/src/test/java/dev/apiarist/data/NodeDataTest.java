@@ -161,6 +161,20 @@ class NodeDataTest {
   }
 
   @Test
+  void aStoppedServiceWithABindMountKeepsTheWorkersThatAreOlderThanNotes() {
+    Node old =
+        swarm().nodes().stream()
+            .filter(it -> it.role() == Node.Role.WORKER)
+            .findFirst()
+            .orElseThrow();
+    cluster.swarm.useFirstNodeScript(old.instance().orElseThrow());
+
+    deploy("db", 0, it -> it.writableBind("/srv/db"));
+
+    assertThat(staying()).containsExactly(old.id());
+  }
+
+  @Test
   void aCacheFreesANodeThatHasANote() {
     ServiceId db = database(1);
 
@@ -199,7 +213,10 @@ class NodeDataTest {
   @CsvSource({
     "node.role==worker, true",
     "node.platform.os == linux, true",
-    "node.labels.apiarist.group!=web, true",
+    "node.id!=none, true",
+    "node.role == manager, false",
+    "node.role!=worker, false",
+    "node.labels.apiarist.group!=web, false",
     "node.labels.apiarist.group == data, false",
     "engine.labels.apiarist.group==data, false",
     "node.labels.store==true, false",

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.controller.disk.LostNodeAlarm;
 import dev.apiarist.controller.health.DataAlarms;
 import dev.apiarist.store.Alarms;
 import dev.apiarist.store.ControllerMemory;
@@ -131,6 +132,21 @@ class DataPinnerTest {
           .singleElement()
           .asString()
           .contains("--constraint-add " + DataPin.to(node()).constraint());
+    }
+
+    @Test
+    void withAConstraintOfItsUserRaisesTheAlarmForALostNodeToo() {
+      Node home = node();
+      String own = "node.id == " + home.id();
+      cluster.swarm.edit(service, it -> it.constraints(List.of(own)));
+
+      cluster.asg.terminate(home.instance().orElseThrow());
+      cluster.run(Duration.ofMinutes(20));
+
+      assertThat(alarms(LostNodeAlarm.TOPIC))
+          .singleElement()
+          .asString()
+          .endsWith("--constraint-rm '" + own + "' db");
     }
 
     @Test

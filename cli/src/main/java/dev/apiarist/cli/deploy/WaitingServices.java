@@ -5,7 +5,10 @@ import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +16,7 @@ import java.util.Optional;
 final class WaitingServices {
   private static final String REMEDY =
       """
-        Such a service no longer starts with empty files on another node.
+        A pinned service no longer starts with empty files on another node.
         If its files are a cache, this line under deploy.labels keeps the old behaviour:
           %s: "true"\
       """
@@ -32,28 +35,50 @@ final class WaitingServices {
           "Each service with one replica and local data will now wait for its node. Their names could not be read.\n"
               + REMEDY);
     }
-    List<String> names =
+    List<Service> affected =
         swarm.get().services().stream()
             .filter(it -> DataPin.isNeededBy(it) && !DataPin.startsEmptyWithoutNode(it))
             .filter(it -> !runsOnlyOnUsersNodes(it, swarm.get()))
-            .map(it -> Excerpt.printable(it.name()))
-            .sorted()
+            .sorted(Comparator.comparing(Service::name))
             .toList();
-    if (names.isEmpty()) {
-      return Optional.empty();
+    List<String> waiting = new ArrayList<>();
+    List<String> commands = new ArrayList<>();
+    for (Service service : affected) {
+      List<Task> tasks = swarm.get().tasksOf(service.id());
+      if (!DataPin.isMissingFrom(service) || DataPin.restartsNothing(service, tasks)) {
+        waiting.add(Excerpt.printable(service.name()));
+      } else {
+        nodesOf(service, swarm.get()).stream()
+            .findFirst()
+            .ifPresent(
+                it -> commands.add("  " + Excerpt.printable(DataPin.to(it).command(service))));
+      }
     }
-    return Optional.of(
-        "These services will now wait for the node that has their data: %s\n%s"
-            .formatted(String.join(", ", names), REMEDY));
+    List<String> lines = new ArrayList<>();
+    if (!waiting.isEmpty()) {
+      lines.add(
+          "These services will now wait for the node that has their data: "
+              + String.join(", ", waiting));
+    }
+    if (!commands.isEmpty()) {
+      lines.add(
+          "These services could still start on another node, without their data. Pinning them may restart them, so do it at a quiet time:");
+      lines.addAll(commands);
+    }
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(String.join("\n", lines) + "\n" + REMEDY);
   }
 
   /** The controller pins no service to a node that Apiarist did not launch. */
   private static boolean runsOnlyOnUsersNodes(Service service, SwarmState swarm) {
-    List<Node> nodes =
-        swarm.tasksOf(service.id()).stream()
-            .filter(it -> it.isDesired() && it.holdsResources())
-            .flatMap(it -> it.node().flatMap(swarm::node).stream())
-            .toList();
+    List<Node> nodes = nodesOf(service, swarm);
     return !nodes.isEmpty() && nodes.stream().allMatch(it -> it.instance().isEmpty());
+  }
+
+  private static List<Node> nodesOf(Service service, SwarmState swarm) {
+    return DataPin.placed(swarm.tasksOf(service.id())).stream()
+        .flatMap(it -> it.node().flatMap(swarm::node).stream())
+        .toList();
   }
 }

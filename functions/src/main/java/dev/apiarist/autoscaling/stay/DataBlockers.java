@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 
 /**
  * Turns the answer of {@link NodeData} into reasons to stay. It adds the data that no note shows:
- * that of nodes which Apiarist did not launch, and that of stopped services with a constraint.
+ * that of nodes which Apiarist did not launch, and that of stopped services without a note.
  */
 final class DataBlockers {
   private static final String MOVE = "move the data to a block volume or a network volume";
@@ -185,7 +185,12 @@ final class DataBlockers {
           stopped + " (" + selecting.get() + ")",
           remedy(service, node) + ", or remove the service");
     }
-    return !isOwn && isPlaceUnknown(service) && Constraint.areMet(node, service.constraints())
+    boolean mayLackNote =
+        !isOwn
+            || (NodeData.isOlderThanNotes(node)
+                && !service.writableBinds().isEmpty()
+                && !service.isScheduled());
+    return mayLackNote && isPlaceUnknown(service) && Constraint.areMet(node, service.constraints())
         ? blocker(
             service,
             stopped,

@@ -4,10 +4,12 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -22,20 +24,32 @@ public record DataPin(String constraint) {
   /** A stack file cannot leave a constraint out, so this one admits every node. */
   public static final DataPin NONE = new DataPin("node.id!=unpinned");
 
-  private static final String TO_NODE = "node.id==";
-  private static final Pattern ONE_NODE = Pattern.compile("(?i)\\s*node\\.id\\s*==.+");
+  private static final Pattern ONE_NODE = Pattern.compile("(?i)\\s*node\\.id\\s*==\\s*(\\S+)\\s*");
 
   private static final Set<String> MONITORING_AND_LOGGING =
       Set.of("monitoring_prometheus", "monitoring_grafana", "logging_victorialogs");
 
   public static DataPin to(Node node) {
-    return new DataPin(TO_NODE + node.id());
+    return new DataPin("node.id==" + node.id());
   }
 
   /** Empty for a service without a pin, and if someone has removed the constraint. */
   public static Optional<DataPin> of(Service service) {
     return Optional.ofNullable(service.labels().get(LABEL))
         .filter(service.constraints()::contains)
+        .map(DataPin::new);
+  }
+
+  /**
+   * Returns the constraint for one node of a service with data, also if its user has written it.
+   */
+  public static Optional<DataPin> byAnyone(Service service) {
+    if (!service.keepsFiles()) {
+      return of(service).filter(pin -> pin.node().isPresent());
+    }
+    return service.constraints().stream()
+        .filter(ONE_NODE.asMatchPredicate())
+        .findFirst()
         .map(DataPin::new);
   }
 
@@ -57,6 +71,16 @@ public record DataPin(String constraint) {
     return isNeededBy(service) && of(service).flatMap(DataPin::node).isEmpty();
   }
 
+  /** Whether Swarm keeps these tasks of a service when it gets a pin that their nodes meet. */
+  public static boolean restartsNothing(Service service, List<Task> tasks) {
+    return placed(tasks).stream().allMatch(service::hasPresentLogin);
+  }
+
+  /** Returns the tasks that run or start on a node. */
+  public static List<Task> placed(List<Task> tasks) {
+    return tasks.stream().filter(it -> it.isDesired() && it.holdsResources()).toList();
+  }
+
   /** Whether a service starts empty when its node is gone, because its absence would be worse. */
   public static boolean startsEmptyWithoutNode(Service service) {
     return MONITORING_AND_LOGGING.contains(service.name());
@@ -71,13 +95,19 @@ public record DataPin(String constraint) {
 
   /** Returns the node for which the service waits; empty for {@link #NONE}. */
   public Optional<NodeId> node() {
-    return constraint.startsWith(TO_NODE) && constraint.length() > TO_NODE.length()
-        ? Optional.of(new NodeId(constraint.substring(TO_NODE.length())))
-        : Optional.empty();
+    Matcher parts = ONE_NODE.matcher(constraint);
+    return parts.matches() ? Optional.of(new NodeId(parts.group(1))) : Optional.empty();
   }
 
   public Optional<Node> nodeAmong(List<Node> nodes) {
-    return nodes.stream().filter(it -> equals(to(it))).findFirst();
+    return nodes.stream().filter(it -> node().equals(Optional.of(it.id()))).findFirst();
+  }
+
+  /** Returns the command with which a user gives a service this pin. */
+  public String command(Service service) {
+    String old = of(service).map(it -> " --constraint-rm '" + it.constraint + "'").orElse("");
+    return "docker service update%s --constraint-add %s --label-add %s=%s %s"
+        .formatted(old, constraint, LABEL, constraint, service.name());
   }
 
   /** Returns the constraints of a service with this pin, in the place of its present one. */

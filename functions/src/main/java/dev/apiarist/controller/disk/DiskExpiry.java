@@ -57,7 +57,7 @@ final class DiskExpiry {
 
   /** Returns the node to which a service is pinned, if the swarm no longer has it. */
   static Optional<NodeId> lostNode(Service service, SwarmState swarm) {
-    return DataPin.of(service)
+    return DataPin.byAnyone(service)
         .filter(pin -> pin.nodeAmong(swarm.nodes()).isEmpty())
         .flatMap(DataPin::node);
   }
@@ -91,7 +91,7 @@ final class DiskExpiry {
   }
 
   private boolean waitsFor(Service service, KeptDisk.Contents disk) {
-    Optional<String> pinned = DataPin.of(service).flatMap(DataPin::node).map(NodeId::value);
+    Optional<String> pinned = DataPin.byAnyone(service).flatMap(DataPin::node).map(NodeId::value);
     if (pinned.equals(Optional.of(disk.node()))) {
       return true;
     }
@@ -102,6 +102,9 @@ final class DiskExpiry {
     return NodeData.isWrittenBy(service)
         && service.localData().stream()
             .map(Mount::source)
-            .anyMatch(it -> disk.sources().mayInclude(it) && !livingSources.contains(it));
+            .anyMatch(
+                it ->
+                    (disk.isUnnoted() || disk.sources().mayInclude(it))
+                        && !livingSources.contains(it));
   }
 }

@@ -45,7 +45,8 @@ public record LostNodeAlarm(JournalWriter.Factory journals, InstantSource clock)
                 "No kept disk names that node, but ./apiarist volumes may list one with its files");
     return ("it waits for the node %s with its data, which is gone for good. %s"
             + " (docs/runbook.md#files-from-a-kept-disk), or start it empty:"
-            + " docker service update --constraint-rm node.id==%s %s")
-        .formatted(node, disk, node, service.name());
+            + " docker service update --constraint-rm '%s' %s")
+        .formatted(
+            node, disk, DataPin.byAnyone(service).orElseThrow().constraint(), service.name());
   }
 }

@@ -71,7 +71,7 @@ public record DataAlarms(JournalWriter.Factory journals, ClusterState state, Ins
                     present.name(),
                     files,
                     former.name(),
-                    pinCommand(service, former),
+                    DataPin.to(former).command(service),
                     LabelKeys.DATA,
                     former.id()));
       }
@@ -86,15 +86,6 @@ public record DataAlarms(JournalWriter.Factory journals, ClusterState state, Ins
     return Optional.of(
         ("it could start on another node, without its data. Apiarist has not pinned it to %s,"
                 + " because that could restart it. At a quiet time, run %s")
-            .formatted(node.name(), pinCommand(service, node)));
-  }
-
-  /** Returns the command that pins a service as Apiarist would. */
-  private static String pinCommand(Service service, Node node) {
-    String pin = DataPin.to(node).constraint();
-    String old =
-        DataPin.of(service).map(it -> " --constraint-rm '" + it.constraint() + "'").orElse("");
-    return "docker service update%s --constraint-add %s --label-add %s=%s %s"
-        .formatted(old, pin, DataPin.LABEL, pin, service.name());
+            .formatted(node.name(), DataPin.to(node).command(service)));
   }
 }

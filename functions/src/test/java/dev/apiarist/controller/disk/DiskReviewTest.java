@@ -45,7 +45,7 @@ class DiskReviewTest extends DiskCluster {
         .contains(
             "the kept disk " + disk,
             "docs/runbook.md#files-from-a-kept-disk",
-            "docker service update --constraint-rm node.id==" + node + " db");
+            "docker service update --constraint-rm 'node.id==" + node + "' db");
   }
 
   @Test

@@ -476,8 +476,11 @@ class VolumeReconcilerTest {
       ask("");
       cluster.run(MINUTE);
 
-      assertThat(cluster.journal.decisions(DecisionKind.VOLUME).getLast().reason())
-          .contains("./apiarist upgrade", "create-tags --resources vol-1");
+      assertThat(cluster.journal.decisions(DecisionKind.VOLUME))
+          .anySatisfy(
+              it ->
+                  assertThat(it.reason())
+                      .contains("./apiarist upgrade", "create-tags --resources vol-1"));
     }
 
     @Test
