@@ -101,10 +101,12 @@ final class DiskExpiry {
     }
     return NodeData.isWrittenBy(service)
         && service.localData().stream()
-            .map(Mount::source)
-            .anyMatch(
-                it ->
-                    (disk.isUnnoted() || disk.sources().mayInclude(it))
-                        && !livingSources.contains(it));
+            .anyMatch(it -> mayHave(disk, it) && !livingSources.contains(it.source()));
+  }
+
+  /** Earlier versions noted no bind mounts, so the disks of their workers may have any folder. */
+  private static boolean mayHave(KeptDisk.Contents disk, Mount mount) {
+    return disk.sources().mayInclude(mount.source())
+        || (disk.isUnnoted() && mount.kind() == Mount.Kind.FOLDER);
   }
 }
