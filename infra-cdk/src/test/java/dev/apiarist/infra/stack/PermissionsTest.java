@@ -51,6 +51,14 @@ class PermissionsTest {
   private static final Set<String> READS_FOR_TARGETS =
       Set.of("ec2:DescribeInternetGateways", "ec2:DescribeSubnets", "ec2:DescribeVpcs");
 
+  private static final Set<String> FOR_KEPT_DISKS =
+      Set.of(
+          "ec2:CreateTags",
+          "ec2:DeleteTags",
+          "ec2:DeleteVolume",
+          "ec2:DescribeVolumes",
+          "ec2:ModifyInstanceAttribute");
+
   private final StackView stack = Stacks.example();
 
   private static List<Statement> allowed(StackView stack) {
@@ -462,6 +470,7 @@ class PermissionsTest {
               "ec2:GetConsoleOutput"));
       if (function.equals("controller")) {
         granted.removeAll(READS_FOR_TARGETS);
+        granted.removeAll(FOR_KEPT_DISKS);
         assertThat(granted.remove("ec2:DescribeInstanceStatus")).isTrue();
       }
       assertThat(statements)
