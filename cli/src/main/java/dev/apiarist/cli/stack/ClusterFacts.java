@@ -1,9 +1,11 @@
 package dev.apiarist.cli.stack;
 
 import dev.apiarist.cli.access.KnownLabels;
+import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
 import java.util.List;
+import java.util.Optional;
 
 /** What Apiarist knows about a swarm, and the swarm does not. */
 interface ClusterFacts {
@@ -15,4 +17,7 @@ interface ClusterFacts {
 
   /** Returns the labels that the functions know, if the swarm of these nodes has any. */
   KnownLabels labels(List<Node> nodes);
+
+  /** Returns the disks that outlive their nodes; empty if they cannot be listed. */
+  Optional<List<KeptDisk>> keptDisks();
 }

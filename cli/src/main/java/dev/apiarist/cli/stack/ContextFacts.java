@@ -6,6 +6,7 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.KnownLabels;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * The cluster for which {@code ./apiarist connect} has created a Docker context. For any other
- * context, AWS is asked only for the version, and only if the context's host names a cluster.
+ * context, AWS is asked only for the version and the kept disks, and only if the context's host
+ * names a cluster.
  */
 final class ContextFacts implements ClusterFacts {
   private static final Pattern LIKE_A_BOUND =
@@ -34,6 +36,7 @@ final class ContextFacts implements ClusterFacts {
 
   private final Optional<Cluster> cluster;
   private final Supplier<KnownLabels> labels;
+  private final Supplier<Optional<Cluster>> anyCluster;
   private boolean hasReadKeys;
   private Optional<ServiceDefaults> configured = Optional.empty();
   private Instant nextLook = Instant.EPOCH;
@@ -42,6 +45,7 @@ final class ContextFacts implements ClusterFacts {
   ContextFacts(Cluster known) {
     cluster = Optional.of(known);
     labels = () -> KnownLabels.of(known);
+    anyCluster = () -> Optional.of(known);
   }
 
   /** Takes the description and the host of a context. */
@@ -49,6 +53,7 @@ final class ContextFacts implements ClusterFacts {
     ClusterContext context = new ClusterContext(ClusterContext.clusterIn(description), host, shell);
     cluster = context.cluster();
     labels = () -> new KnownLabels(context::version);
+    anyCluster = context::anyCluster;
   }
 
   @Override
@@ -57,6 +62,15 @@ final class ContextFacts implements ClusterFacts {
         cluster.isPresent()
             || nodes.stream().anyMatch(it -> it.nodeLabels().containsKey(LabelKeys.GROUP));
     return hasFunctions ? labels.get() : KnownLabels.ALL;
+  }
+
+  @Override
+  public Optional<List<KeptDisk>> keptDisks() {
+    try {
+      return anyCluster.get().map(it -> it.aws().nodeDisks(it.name()).list());
+    } catch (CommandException | DependencyException unknown) {
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -69,7 +69,9 @@ final class Deployment {
         running.map(observed.history()::with).map(observed::with).orElse(observed);
     ImageReader images =
         new ImageReader(session, wanted.imageVolumes(), request.options().resolvesImages());
-    Plan plan = DeploymentPlanner.plan(wanted, situation, request.options(), images);
+    Plan plan =
+        DeploymentPlanner.plan(
+            wanted, situation, request.options(), images, session.cluster()::keptDisks);
     plan.lines().forEach(session.out()::line);
     List<Failure> routes = Routes.refused(plan, situation);
     routes.forEach(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.access.FakeAws;
 import dev.apiarist.cli.access.KnownLabels;
 import dev.apiarist.cli.stack.files.StubEngine;
+import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Version;
@@ -109,6 +110,24 @@ class ContextFactsTest {
   void noLabelCostsARouteOnAPlainSwarm() {
     assertThat(new ContextFacts("", "ssh://pi", aws.shell()).labels(List.of(node(Map.of()))))
         .isSameAs(KnownLabels.ALL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Apiarist cluster bee", ""})
+  void listsTheKeptDisksIfItMay(String description) {
+    String host = "ssh://bee.us-west-2.123456789012.apiarist";
+    ContextFacts facts = new ContextFacts(description, host, aws.shell());
+    aws.fail("DescribeVolumes", "UnauthorizedOperation", "no");
+    assertThat(facts.keptDisks()).isEmpty();
+
+    aws.answer(
+        "DescribeVolumes",
+        """
+        {"Volumes": [{"VolumeId": "vol-1", "Size": 30, "State": "available",
+                      "Tags": [{"Key": "apiarist:disk", "Value": "vol-1"}]}]}
+        """);
+    assertThat(facts.keptDisks().orElseThrow()).extracting(KeptDisk::id).containsExactly("vol-1");
+    assertThat(aws.signers()).containsOnly("shell/us-west-2/ec2");
   }
 
   private static Node node(Map<String, String> labels) {

@@ -230,6 +230,34 @@ class DataPinsTest extends StackScenario {
           .contains("docs/runbook.md#files-from-a-kept-disk", FLAG, "No service has changed");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+        strings = {
+          "db:2 replicas=2",
+          "db:2 constraint=node.id==OTHER",
+          "db:2 constraint=node.id==OTHER replicas=0",
+          "store:2 replicas=2"
+        })
+    void aChangeThatDropsThePinIsRefusedWithoutTheFlag(String words) {
+      String service = words.replace("OTHER", node("a").id().value()) + DATA;
+
+      assertThat(failToDeploy(service, "web:1 on=a", "--prune"))
+          .contains("which is gone", "files-from-a-kept-disk", "No service has changed");
+
+      deploy(service, "web:1 on=a", "--prune", FLAG);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db:2", "db:3", "db:3 constraint=node.id==OTHER"})
+    void itIsDeployedOnceTheRunbookHasMovedItsPin(String words) {
+      stack.engine.services.put(stack.spec("db").with(DataPin.to(node("a"))).json());
+      stack.pass(60);
+
+      deploy(words.replace("OTHER", node("a").id().value()) + DATA, "web:1 on=a");
+
+      assertThat(nodeOf("db")).isEqualTo("a");
+    }
+
     @Test
     void itHoldsNoOtherServiceBack() {
       var _ = stack.deploy(DB, "web:2 on=a");

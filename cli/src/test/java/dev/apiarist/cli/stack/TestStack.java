@@ -20,6 +20,7 @@ import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.DeploymentPlanner;
 import dev.apiarist.cli.stack.plan.Step;
+import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.FunctionKilledError;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -62,6 +64,9 @@ public final class TestStack {
 
   public ServiceDefaults scaling = ServiceDefaults.STANDARD;
   public KnownLabels labels = KnownLabels.ALL;
+
+  /** Returns empty if the cluster cannot be asked. */
+  public Supplier<Optional<List<KeptDisk>>> keptDisks = () -> Optional.of(List.of());
 
   /** Gets each question of a command. By default, the user agrees. */
   public Consumer<String> confirmation = _ -> {};
@@ -295,6 +300,11 @@ public final class TestStack {
     @Override
     public KnownLabels labels(List<Node> nodes) {
       return labels;
+    }
+
+    @Override
+    public Optional<List<KeptDisk>> keptDisks() {
+      return keptDisks.get();
     }
 
     @Override

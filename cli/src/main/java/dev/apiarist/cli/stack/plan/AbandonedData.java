@@ -6,12 +6,16 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cluster.Disposable;
 import dev.apiarist.cluster.Mount;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.data.DataNote;
 import dev.apiarist.data.NodeData;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Finds the volumes and folders that a new version would no longer use.
@@ -41,6 +45,39 @@ record AbandonedData(Situation situation, Collection<Spec> stack) {
         .filter(it -> mounts(next.service(), it) || !isWrittenByServer(it))
         .flatMap(it -> loss(pruned, it, next).stream())
         .toList();
+  }
+
+  /**
+   * Returns the refusals for a new service whose name is in the notes of files that nothing mounts.
+   * Only the files that it used last count, because it has given up the others before its removal.
+   */
+  List<String> findAfterRemoval(Service next) {
+    if (situation.allowsEmptyVolumes()) {
+      return List.of();
+    }
+    NodeData data = new DataHomes(situation.state()).nodeData();
+    TreeMap<Instant, List<String>> byLastUse = new TreeMap<>();
+    for (Node node : situation.state().nodes()) {
+      for (DataNote note : data.on(node)) {
+        if (note.service().equals(next.name()) && note.unusedSince().isPresent()) {
+          List<String> refusals =
+              byLastUse.computeIfAbsent(note.unusedSince().get(), _ -> new ArrayList<>());
+          if (!isMounted(note.source()) && !Disposable.covers(next, note.source())) {
+            refusals.add(
+                "it would leave %s behind on %s, and start without its files. Mount it as before the service was removed%s"
+                    .formatted(
+                        note.describe(), situation.volumes().names(List.of(node)), LAST_RESORT));
+          }
+        }
+      }
+    }
+    return byLastUse.isEmpty() ? List.of() : byLastUse.lastEntry().getValue();
+  }
+
+  private boolean isMounted(String source) {
+    return stack.stream()
+        .flatMap(it -> it.service().mounts().stream())
+        .anyMatch(it -> it.source().equals(source));
   }
 
   private List<Mount> dataOf(LiveService live) {

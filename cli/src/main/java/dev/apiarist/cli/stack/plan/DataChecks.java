@@ -55,7 +55,7 @@ final class DataChecks {
         && situation.live(spec).filter(it -> situation.merger().runs(it, spec)).isEmpty();
   }
 
-  void run(ImageVolumes images, Consumer<Failure> refused, Consumer<String> warned) {
+  void run(ImageVolumes images, KeptData kept, Consumer<Failure> refused, Consumer<String> warned) {
     Set<String> names = changed.stream().map(WantedService::name).collect(Collectors.toSet());
     AbandonedData abandoned = new AbandonedData(situation, stack.values());
     DataTraps traps = new DataTraps(situation, stack.values(), names);
@@ -70,13 +70,17 @@ final class DataChecks {
           .live(next)
           .ifPresentOrElse(
               live -> reasons.addAll(abandoned.find(live, next)),
-              () -> pruned.forEach(old -> reasons.addAll(abandoned.findAfterRename(old, next))));
+              () -> {
+                pruned.forEach(old -> reasons.addAll(abandoned.findAfterRename(old, next)));
+                reasons.addAll(abandoned.findAfterRemoval(next.service()));
+              });
       if (servers.contains(service)) {
         lostFiles(next, volumes.getOrDefault(next.image(), Set.of())).ifPresent(reasons::add);
       }
       traps.find(next.service()).ifPresent(reasons::add);
       reasons.forEach(it -> refused.accept(new Failure(next.name(), it)));
     }
+    kept.check(changed.stream().map(it -> it.spec().service()).toList(), refused, warned);
     String unread =
         servers.stream()
             .map(it -> it.spec().image())

@@ -59,6 +59,10 @@ public record DataHomes(StackState state) {
   }
 
   List<Node> noted(Service service) {
+    return nodeData().nodesOf(service);
+  }
+
+  NodeData nodeData() {
     Collection<LiveService> services = state.services().values();
     SwarmState swarm =
         new SwarmState(
@@ -67,7 +71,7 @@ public record DataHomes(StackState state) {
             services.stream().flatMap(it -> it.tasks().stream()).toList(),
             List.of(),
             List.of());
-    return new NodeData(swarm, state.now()).nodesOf(service);
+    return new NodeData(swarm, state.now());
   }
 
   /** Whether a service writes files to its nodes that the other one mounts. */

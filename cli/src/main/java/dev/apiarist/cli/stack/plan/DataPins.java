@@ -7,6 +7,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.data.NodeData;
 import dev.apiarist.scheduler.Constraint;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,11 @@ import java.util.Optional;
 
 /** Chooses the {@link DataPin} that a deployment or a rollback writes with a specification. */
 record DataPins(Situation situation) {
+  /** What the user can do about data whose node is gone. */
+  static final String WAYS_OUT =
+      "Get the files back: docs/runbook.md#files-from-a-kept-disk. Or add %s to start without them"
+          .formatted(LocalVolumes.FLAG);
+
   /**
    * Returns the specification with the pin to write. The merger keeps a present pin.
    *
@@ -76,17 +82,20 @@ record DataPins(Situation situation) {
     return DataHomes.pinnedNode(service).isPresent() && pinnedNode(service).isEmpty();
   }
 
-  /** Says why a new task could not start on the node of its pin. */
+  /** Says why a new task could not start on the node of its pin, or of a pin that it drops. */
   Optional<String> obstacle(Service next, boolean needsNewTask) {
     Optional<NodeId> id = DataHomes.pinnedNode(next);
-    if (id.isEmpty() || next.replicas().orElse(0) == 0) {
+    if (id.isEmpty()) {
+      return NodeData.isWrittenBy(next)
+          ? lostPin(next).flatMap(DataPin::node).map(DataPins::describeLoss)
+          : Optional.empty();
+    }
+    if (next.replicas().orElse(0) == 0) {
       return Optional.empty();
     }
     Optional<Node> node = pinnedNode(next);
     if (node.isEmpty()) {
-      return Optional.of(
-          "its data was on the node %s, which is gone. Get the files back: docs/runbook.md#files-from-a-kept-disk. Or add %s to start without them"
-              .formatted(id.get(), LocalVolumes.FLAG));
+      return id.map(DataPins::describeLoss);
     }
     if (node.get().isSchedulable() || !needsNewTask) {
       return Optional.empty();
@@ -97,6 +106,10 @@ record DataPins(Situation situation) {
                 situation.volumes().names(List.of(node.get())),
                 DataHomes.describeState(node.get()),
                 LocalVolumes.FLAG));
+  }
+
+  private static String describeLoss(NodeId node) {
+    return "its data was on the node %s, which is gone. %s".formatted(node, WAYS_OUT);
   }
 
   private boolean mayStartEmpty(Service service) {

@@ -6,6 +6,7 @@ import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.Step.Remove.Purpose;
 import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Plans a deployment: what migrations need, the migrations, the other services, and the rest. */
@@ -49,14 +51,20 @@ public final class DeploymentPlanner {
   /**
    * Returns the plan.
    *
+   * @param keptDisks asks the cluster for its kept disks; empty if it cannot be asked
    * @throws CommandException with all faults that can be known beforehand
    */
   public static Plan plan(
-      WantedStack wanted, Situation situation, Options options, ImageVolumes images) {
-    return new DeploymentPlanner(situation, options).plan(wanted, images);
+      WantedStack wanted,
+      Situation situation,
+      Options options,
+      ImageVolumes images,
+      Supplier<Optional<List<KeptDisk>>> keptDisks) {
+    return new DeploymentPlanner(situation, options)
+        .plan(wanted, images, new KeptData(situation, keptDisks));
   }
 
-  private Plan plan(WantedStack wanted, ImageVolumes images) {
+  private Plan plan(WantedStack wanted, ImageVolumes images, KeptData kept) {
     Digests digests = new Digests(situation, refusals::add);
     wanted.services().values().stream()
         .map(it -> Digests.likeItsServers(it, wanted))
@@ -82,7 +90,7 @@ public final class DeploymentPlanner {
             .toList(),
         false);
     new DataChecks(situation, stages.stream().flatMap(it -> it.steps().stream()).toList())
-        .run(images, refusals::add, warnings::add);
+        .run(images, kept, refusals::add, warnings::add);
     if (!refusals.isEmpty()) {
       throw new CommandException(
           refusals.stream()

@@ -1,0 +1,72 @@
+package dev.apiarist.cli.stack.plan;
+
+import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.data.NodeData;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Refuses a new service whose files are only on the disk of a former node. The swarm has no trace
+ * of them, because the pin went with the service, and the notes with the node.
+ *
+ * @param disks asks the cluster for its kept disks; empty if it cannot be asked
+ */
+record KeptData(Situation situation, Supplier<Optional<List<KeptDisk>>> disks) {
+  void check(List<Service> changed, Consumer<Failure> refused, Consumer<String> warned) {
+    List<Service> homeless = changed.stream().filter(this::isNewWithoutHome).toList();
+    if (homeless.isEmpty() || situation.allowsEmptyVolumes() || !hasApiarist()) {
+      return;
+    }
+    Optional<List<KeptDisk>> kept = disks.get();
+    if (kept.isEmpty()) {
+      warned.accept(
+          "cannot list the cluster's kept disks, so %s may start without files that one of them has. To check, run ./apiarist volumes"
+              .formatted(homeless.stream().map(Service::name).collect(Collectors.joining(", "))));
+      return;
+    }
+    for (Service service : homeless) {
+      String ids =
+          kept.get().stream()
+              .filter(it -> hasLostItsNode(it) && hasFilesOf(it.contents(), service))
+              .map(KeptDisk::id)
+              .sorted()
+              .collect(Collectors.joining(" or "));
+      if (!ids.isEmpty()) {
+        String reason = "its data is on the kept disk %s, whose node is gone. %s";
+        refused.accept(new Failure(service.name(), reason.formatted(ids, DataPins.WAYS_OUT)));
+      }
+    }
+  }
+
+  private boolean isNewWithoutHome(Service service) {
+    DataHomes homes = new DataHomes(situation.state());
+    return situation.state().find(service.name()).isEmpty()
+        && NodeData.isWrittenBy(service)
+        && !DataPin.startsEmptyWithoutNode(service)
+        && homes.owners(service).isEmpty()
+        && homes.noted(service).isEmpty();
+  }
+
+  private boolean hasApiarist() {
+    return situation.state().nodes().stream()
+        .anyMatch(it -> it.nodeLabels().containsKey(LabelKeys.GROUP));
+  }
+
+  private boolean hasLostItsNode(KeptDisk disk) {
+    return situation.state().nodes().stream()
+        .noneMatch(it -> it.id().value().equals(disk.contents().node()));
+  }
+
+  /** The service's name also finds a volume that is renamed, or cut off from a long list. */
+  private static boolean hasFilesOf(KeptDisk.Contents disk, Service service) {
+    return disk.services().mayInclude(service.name())
+        || service.localData().stream().anyMatch(it -> disk.sources().list().contains(it.source()));
+  }
+}
