@@ -21,7 +21,7 @@ class UpdateWithDataTest extends UpdateScenario {
   private static final String SNAPSHOT =
       """
       {"takenAt": "2026-11-28T12:00:00Z",
-       "nodes": [{"ID": "n1", "Spec": {"Role": "worker", "Availability": "active", "Labels": %s},
+       "nodes": [{"ID": "n1", "Spec": {"Role": "worker", "Availability": "active", "Labels": LABELS},
          "Description": {"Hostname": "ip-10-0-0-2", "Engine": {"Labels": {"apiarist.instance": "i-22222222"}}},
          "Status": {"State": "ready"}}],
        "services": [
@@ -45,7 +45,7 @@ class UpdateWithDataTest extends UpdateScenario {
   }
 
   private static String snapshot(String note) {
-    return SNAPSHOT.formatted(Json.write(Map.of("apiarist.data", note)));
+    return SNAPSHOT.replace("LABELS", Json.write(Map.of("apiarist.data", note)));
   }
 
   private void answerWith(String snapshot) {
@@ -181,6 +181,23 @@ class UpdateWithDataTest extends UpdateScenario {
     answerWith(snapshot("").replace(part, replacement));
 
     assertRefusal("--yes", "cannot be checked for data", reason);
+  }
+
+  @Test
+  void printsTheCommandForAServiceWhosePinCouldRestartIt() throws IOException {
+    String written =
+        "{\"ID\": \"s1\", \"UpdatedAt\": \"2026-11-28T11:00:00Z\", \"PreviousSpec\": {}, ";
+    String task =
+        """
+        "tasks": [{"ID": "t1", "ServiceID": "s1", "Slot": 1, "NodeID": "n1", "CreatedAt": "2026-11-28T10:00:00Z",
+          "DesiredState": "running", "Status": {"State": "running"}}]\
+        """;
+    answerWith(
+        snapshot(NOTE_OF_07).replace("{\"ID\": \"s1\", ", written).replace("\"tasks\": []", task));
+
+    assertThat(run(BEES, "deploy"))
+        .contains("--constraint-add node.id==n1 --label-add apiarist.dataPin=node.id==n1 shop_db")
+        .doesNotContain("will now wait");
   }
 
   @Test
