@@ -77,6 +77,7 @@ const RELEASE = [
   ...pushAndPull('shop'),
   ['cloudformation:DescribeStacks', STACK],
   ['autoscaling:DescribeAutoScalingGroups'],
+  ['ec2:DescribeVolumes'],
   ...CONNECT,
   ['ssm:StartSession', `arn:aws:ssm:${REGION}::document/AWS-StartSSHSession`],
   ['sqs:GetQueueUrl', arn('sqs', 'shop-jobs')],

@@ -109,7 +109,15 @@ class DataOfRemovedServicesTest extends StackScenario {
     }
 
     @Test
-    void theClusterIsAskedOnlyForANewServiceWhoseDataNoNodeHas() {
+    void aStoppedServiceWithoutAPinIsRefusedToo() {
+      deploy(DB + " replicas=0");
+      keep("shop_db", "shop_data");
+
+      assertThat(failToDeploy(DB + " replicas=2")).contains("vol-1", REFUSED);
+    }
+
+    @Test
+    void theClusterIsAskedOnlyForAServiceWhoseDataNoNodeHas() {
       deploy("files:1 volume=files");
       note("b", unused("shop_data", 1));
       stack.keptDisks =

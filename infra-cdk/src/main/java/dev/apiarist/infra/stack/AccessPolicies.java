@@ -22,7 +22,7 @@ final class AccessPolicies {
         ManagedPolicy.Builder.create(scope, "DeployPolicy")
             .managedPolicyName(resourceNames.prefixed("deploy"))
             .description("docker commands on the managers of " + resourceNames.cluster())
-            .statements(List.of(findManagers()))
+            .statements(List.of(findManagers(), findKeptDisks()))
             .build();
     NagExemptions.deployPolicy(policy);
     allowSsh(policy, Node.Role.MANAGER, resourceNames);
@@ -95,6 +95,11 @@ final class AccessPolicies {
   private static PolicyStatement findManagers() {
     return PolicyStatements.allow(
         "FindManagers", List.of("autoscaling:DescribeAutoScalingGroups"), List.of("*"));
+  }
+
+  /** Lets a deployment refuse to start a service whose files are on a kept disk. */
+  private static PolicyStatement findKeptDisks() {
+    return PolicyStatements.allow("FindKeptDisks", List.of("ec2:DescribeVolumes"), List.of("*"));
   }
 
   /**

@@ -146,7 +146,7 @@ final class NagExemptions {
         policy,
         wildcard(
             "/^Resource::\\*$/g",
-            "DescribeAutoScalingGroups does not support resource-level permissions."));
+            "These Describe actions do not support resource-level permissions."));
   }
 
   static void onCallPolicy(Construct policy) {

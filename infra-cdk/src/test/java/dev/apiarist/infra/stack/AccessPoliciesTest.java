@@ -17,11 +17,12 @@ class AccessPoliciesTest {
   private final Resource policy = output("DeployPolicyArn");
 
   @Test
-  void allowsExactlyWhatAnSshConnectionToAManagerTakes() {
+  void allowsExactlyWhatADeploymentTakes() {
     assertThat(policy.at("ManagedPolicyName")).isEqualTo("apiarist-demo-deploy");
     assertThat(policy.statements().stream().map(AccessPoliciesTest::describe))
         .containsExactly(
             "autoscaling:DescribeAutoScalingGroups on * if null",
+            "ec2:DescribeVolumes on * if null",
             "ec2-instance-connect:SendSSHPublicKey on"
                 + " arn:AWS::Partition:ec2:AWS::Region:AWS::AccountId:instance/* if"
                 + " {\"StringEquals\":{"

@@ -7,6 +7,7 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Disposable;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.snapshot.MountReader;
 import java.util.ArrayList;
@@ -32,12 +33,18 @@ final class DataChecks {
   private final List<LiveService> pruned = new ArrayList<>();
   private final List<WantedService> changed = new ArrayList<>();
 
+  /** The services that get new tasks: the changed ones, and those that start from 0 replicas. */
+  private final List<Service> starting = new ArrayList<>();
+
   DataChecks(Situation situation, List<Step> steps) {
     this.situation = situation;
     situation.state().services().forEach((name, live) -> stack.put(name, live.spec()));
     for (Step step : steps) {
       if (step instanceof Step.Write write) {
         stack.put(write.subject(), situation.complete(write.spec()));
+        if (isChanged(write.spec()) || startsAgain(write.spec())) {
+          starting.add(situation.complete(write.spec()).service());
+        }
         if (isChanged(write.spec())) {
           changed.add(new WantedService(situation.complete(write.spec()), write.login(), Set.of()));
         }
@@ -53,6 +60,11 @@ final class DataChecks {
   private boolean isChanged(Spec spec) {
     return !Workload.isMigration(spec.service())
         && situation.live(spec).filter(it -> situation.merger().runs(it, spec)).isEmpty();
+  }
+
+  private boolean startsAgain(Spec spec) {
+    return situation.complete(spec).service().replicas().orElse(0) > 0
+        && situation.live(spec).filter(it -> it.service().replicas().orElse(1) == 0).isPresent();
   }
 
   void run(ImageVolumes images, KeptData kept, Consumer<Failure> refused, Consumer<String> warned) {
@@ -80,7 +92,7 @@ final class DataChecks {
       traps.find(next.service()).ifPresent(reasons::add);
       reasons.forEach(it -> refused.accept(new Failure(next.name(), it)));
     }
-    kept.check(changed.stream().map(it -> it.spec().service()).toList(), refused, warned);
+    kept.check(starting, refused, warned);
     String unread =
         servers.stream()
             .map(it -> it.spec().image())

@@ -13,14 +13,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Refuses a new service whose files are only on the disk of a former node. The swarm has no trace
- * of them, because the pin went with the service, and the notes with the node.
+ * Refuses a service without a pin whose files are only on the disk of a former node. The swarm has
+ * no trace of them, because the notes went with the node.
  *
  * @param disks asks the cluster for its kept disks; empty if it cannot be asked
  */
 record KeptData(Situation situation, Supplier<Optional<List<KeptDisk>>> disks) {
-  void check(List<Service> changed, Consumer<Failure> refused, Consumer<String> warned) {
-    List<Service> homeless = changed.stream().filter(this::isNewWithoutHome).toList();
+  void check(List<Service> starting, Consumer<Failure> refused, Consumer<String> warned) {
+    List<Service> homeless = starting.stream().filter(this::hasNoHome).toList();
     if (homeless.isEmpty() || situation.allowsEmptyVolumes() || !hasApiarist()) {
       return;
     }
@@ -45,12 +45,13 @@ record KeptData(Situation situation, Supplier<Optional<List<KeptDisk>>> disks) {
     }
   }
 
-  private boolean isNewWithoutHome(Service service) {
+  private boolean hasNoHome(Service service) {
     DataHomes homes = new DataHomes(situation.state());
-    return situation.state().find(service.name()).isEmpty()
-        && NodeData.isWrittenBy(service)
+    return NodeData.isWrittenBy(service)
         && !DataPin.startsEmptyWithoutNode(service)
-        && homes.owners(service).isEmpty()
+        && homes.owners(service).stream()
+            .allMatch(it -> DataHomes.pinnedNode(it.service()).isEmpty())
+        && homes.of(service).isEmpty()
         && homes.noted(service).isEmpty();
   }
 
@@ -66,7 +67,7 @@ record KeptData(Situation situation, Supplier<Optional<List<KeptDisk>>> disks) {
 
   /** The service's name also finds a volume that is renamed, or cut off from a long list. */
   private static boolean hasFilesOf(KeptDisk.Contents disk, Service service) {
-    return disk.services().mayInclude(service.name())
+    return disk.services().list().contains(service.name())
         || service.localData().stream().anyMatch(it -> disk.sources().list().contains(it.source()));
   }
 }
