@@ -39,8 +39,10 @@ record KeptData(Situation situation, Supplier<Optional<List<KeptDisk>>> disks) {
               .sorted()
               .collect(Collectors.joining(" or "));
       if (!ids.isEmpty()) {
-        String reason = "its data is on the kept disk %s, whose node is gone. %s";
-        refused.accept(new Failure(service.name(), reason.formatted(ids, DataPins.WAYS_OUT)));
+        String reason =
+            "its data is on the kept disk %s, whose node is gone. %s"
+                .formatted(ids, DataPins.WAYS_OUT);
+        refused.accept(new Failure(service.name(), reason));
       }
     }
   }
