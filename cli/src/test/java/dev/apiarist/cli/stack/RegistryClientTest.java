@@ -41,7 +41,8 @@ class RegistryClientTest {
 
   @Test
   void followsATokenAnIndexAndARedirect() throws Exception {
-    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     String base = "http://127.0.0.1:" + server.getAddress().getPort();
     server.createContext("/", it -> answer(it, base));
     server.start();
