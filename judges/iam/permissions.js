@@ -89,7 +89,7 @@ async function ofCall(call, account) {
   /** @type {Keys} */
   const keys = {
     ...(tagging && { ...prefixed('aws:RequestTag', tags), 'aws:TagKeys': Object.keys(tags) }),
-    ...(operation === 'ModifyInstanceAttribute' && { 'ec2:Attribute': input.BlockDeviceMappings ? 'blockDeviceMapping' : 'other' }),
+    ...(operation === 'ModifyInstanceAttribute' && !input.BlockDeviceMappings && { 'ec2:Attribute': 'other' }),
     ...(service === 'dynamodb' && operation !== 'Scan' && { 'dynamodb:LeadingKeys': [leadingKey(call, account)] }),
     ...(service === 'dynamodb' && operation === 'PutItem' && { 'aws:userid': userId(call.caller) }),
   };

@@ -38,6 +38,7 @@ test('the controller marks, keeps and deletes the disks of its nodes', () =>
     ['CreateTags', ROOT, naming(MARK)],
     ['CreateTags', { ...ROOT, ...MARK }, naming({ 'apiarist:keep': 'attached' })],
     ['DeleteTags', { ...ROOT, ...MARK }, naming(MARK)],
+    ['ModifyInstanceAttribute', ROOT, {}, 'instance/i-1'],
     ['ModifyInstanceAttribute', ROOT, { 'ec2:Attribute': 'blockDeviceMapping' }, 'instance/i-1'],
     ['ModifyInstanceAttribute', ROOT, { 'ec2:Attribute': 'BlockDeviceMapping' }, 'instance/i-1'],
     ['DeleteVolume', { ...ROOT, ...MARK }],

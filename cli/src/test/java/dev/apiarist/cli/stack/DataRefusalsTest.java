@@ -22,6 +22,8 @@ class DataRefusalsTest extends StackScenario {
       "volume=data,             volume=pgdata:/data,              volume shop_data behind",
       "volume=data,             volume=files:/data:ebs-a,         volume shop_data behind",
       "volume=data:/data:ebs-a, volume=files:/data:ebs-a,         volume shop_data behind",
+      "volume=data,             volume=data:/other,               another path",
+      "volume=data,             volume=data volume=logs:/data/log, would hide the files",
       "folder=/srv/db,          folder=/srv/pg,                   folder /srv/db behind",
       "volume=data,             volume=data:/data:local:type=nfs, other options",
       "volume=data,             volume=data:/data:ebs-a,          other options",
@@ -37,7 +39,6 @@ class DataRefusalsTest extends StackScenario {
 
     @ParameterizedTest
     @CsvSource({
-      "volume=data,                                 volume=data:/other",
       "volume=data,                                 volume=data:/data:local",
       "volume=data,                                 volume=data volume=more",
       "volume=data label=apiarist.disposable=/data, volume=cache:/data",

@@ -48,15 +48,16 @@ record DiskPermissions(PolicyStatements policyStatements) {
   }
 
   /**
-   * The same action could change an instance's user data or security groups. The API spells the
-   * attribute with a small and with a capital letter
-   * (https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_ModifyInstanceAttribute.html,
-   * https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/iam-policies-for-amazon-ec2.html).
+   * The same action could change an instance's user data, which the condition denies. EC2 may omit
+   * the key for a complex attribute such as the block devices, so it cannot be required
+   * (https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/iam-policies-for-amazon-ec2.html).
    */
   private PolicyStatement keep() {
     PolicyStatement statement =
         allow("KeepDisksOfInstances", "ec2:ModifyInstanceAttribute", "instance");
-    statement.addCondition("StringEqualsIgnoreCase", Map.of("ec2:Attribute", "blockDeviceMapping"));
+    statement.addCondition(
+        "StringEqualsIgnoreCaseIfExists",
+        Map.of("ec2:Attribute", List.of("blockDeviceMapping", "blockDeviceMappings")));
     return statement;
   }
 

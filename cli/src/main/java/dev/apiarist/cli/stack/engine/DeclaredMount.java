@@ -16,6 +16,7 @@ public record DeclaredMount(
     String type,
     String source,
     String target,
+    String subpath,
     String driver,
     Map<String, @Nullable Object> options) {
   private static final String LOCAL = "local";
@@ -27,6 +28,7 @@ public record DeclaredMount(
         Json.textAt(json, "", "Type"),
         Json.textAt(json, "", "Source"),
         Json.textAt(json, "", "Target"),
+        Json.textAt(json, "", "VolumeOptions", "Subpath"),
         name.isEmpty() ? LOCAL : name,
         Json.objectAt(driver, "Options"));
   }
@@ -38,6 +40,11 @@ public record DeclaredMount(
 
   public boolean isAt(String path) {
     return plainPath(target).equals(plainPath(path));
+  }
+
+  /** Whether it is mounted inside this folder of the container. */
+  public boolean isBelow(String path) {
+    return plainPath(target).startsWith(plainPath(path) + "/");
   }
 
   public boolean isAnonymousVolume() {

@@ -94,12 +94,14 @@ record AbandonedData(Situation situation, Collection<Spec> stack) {
 
   private Optional<String> loss(LiveService live, Mount mount, Spec next) {
     DeclaredMount old = declared(live.spec(), mount);
-    Optional<DeclaredMount> sameName =
+    List<DeclaredMount> sameName =
         next.mounts().stream()
             .filter(it -> it.type().equals(old.type()) && it.source().equals(old.source()))
-            .findFirst();
-    if (sameName.isPresent()) {
-      return changedVolume(old, sameName.get());
+            .toList();
+    if (!sameName.isEmpty()) {
+      return changedVolume(old, sameName.getFirst())
+          .or(() -> movedFiles(old, sameName))
+          .or(() -> hiddenFiles(live.spec(), old, next));
     }
     boolean isKept =
         mounts(next.service(), mount)
@@ -134,6 +136,31 @@ record AbandonedData(Situation situation, Collection<Spec> stack) {
               + LAST_RESORT);
     }
     return Optional.empty();
+  }
+
+  /** Finds files that the containers would get at another path, as after a typing error. */
+  private static Optional<String> movedFiles(DeclaredMount old, List<DeclaredMount> sameName) {
+    if (sameName.stream()
+        .anyMatch(it -> it.isAt(old.target()) && it.subpath().equals(old.subpath()))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "it would no longer find the files of %s in %s, because that mount gets another path or subpath. The files stay. If the new version looks for them there, add %s"
+            .formatted(old.source(), old.target(), LocalVolumes.FLAG));
+  }
+
+  /** Finds a new mount that covers a part of the old one. */
+  private static Optional<String> hiddenFiles(Spec present, DeclaredMount old, Spec next) {
+    return next.service().mounts().stream()
+        .filter(it -> !it.isReadOnly() && !Disposable.covers(next.service(), it.target()))
+        .filter(
+            it ->
+                declared(next, it).isBelow(old.target()) && present.mountAt(it.target()).isEmpty())
+        .findFirst()
+        .map(
+            it ->
+                "its new mount at %s would hide the files that %s has there. If there are none, or you have copied them, add %s"
+                    .formatted(it.target(), old.source(), LocalVolumes.FLAG));
   }
 
   /** The manual's steps for a copy to a block volume begin by switching the service off. */

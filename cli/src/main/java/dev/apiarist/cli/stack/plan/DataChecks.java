@@ -132,6 +132,15 @@ final class DataChecks {
                                 : " (a VOLUME of its image)"))
                 .collect(Collectors.joining(", ")));
     for (String path : paths) {
+      Optional<DeclaredMount> inside =
+          next.mounts().stream()
+              .filter(it -> it.isBelow(path) && !it.source().isEmpty())
+              .findFirst();
+      if (inside.isPresent()) {
+        lines.add(
+            "It mounts only %s. If the image has moved its data folder, as PostgreSQL 18 has, first follow the image's steps for that upgrade"
+                .formatted(inside.get().target()));
+      }
       lines.add(
           "To keep them, add to its volumes: \"%1$s:%2$s\", and to the file's volumes: %1$s: {}"
               .formatted(volumeName(next, path), path));
