@@ -50,7 +50,7 @@ class AccessPoliciesTest {
     assertThat(exec.statements().stream().map(AccessPoliciesTest::describe))
         .containsExactlyElementsOf(
             policy.statements().stream()
-                .filter(it -> !it.sid().equals("FindManagers"))
+                .filter(it -> !it.sid().startsWith("Find"))
                 .map(it -> describe(it).replace("manager", "worker"))
                 .toList());
   }
