@@ -163,6 +163,7 @@ class ArchitectureTest {
             "cluster",
             "controller",
             "convert",
+            "data",
             "docker",
             "handler",
             "http",

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.apiarist.ManualPage;
-import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.program.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -197,8 +197,7 @@ class LocalDatabaseTest {
     on(target, "set -- %s %s\n%s".formatted(disk, VOLUME, runbook.file("copy-volume.sh")));
     ec2("DetachVolume", Map.of("VolumeId", disk));
     shell.succeed(
-        "aws() { :; }; set -- %s %s %s\n%s"
-            .formatted(disk, DATABASE, target.id(), runbook.file("move-service.sh")));
+        "set -- %s %s\n%s".formatted(DATABASE, target.id(), runbook.file("move-service.sh")));
     cloud.awaitReplicas(DATABASE, 1);
     home = target;
   }

@@ -3,7 +3,7 @@ package dev.apiarist.aws;
 import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.cluster.port.NodeDisks;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.apiarist.cluster;
 
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;

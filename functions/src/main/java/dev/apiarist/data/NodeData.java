@@ -1,11 +1,11 @@
 package dev.apiarist.data;
 
 import dev.apiarist.cluster.Disposable;
-import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.scheduler.Constraint;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.apiarist.node;
 
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.KeptDisk.Contents;
-import dev.apiarist.cluster.KeptDisk.Names;
-import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskTemplate.Mount;
+import dev.apiarist.cluster.group.KeptDisk.Contents;
+import dev.apiarist.cluster.group.KeptDisk.Names;
 import dev.apiarist.data.DataNote;
 import dev.apiarist.data.NodeData;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.apiarist.snapshot;
 
-import dev.apiarist.cluster.Mount;
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package dev.apiarist.snapshot;
 
 import dev.apiarist.cluster.Hash;
-import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.Mode;
 import dev.apiarist.cluster.Service.RestartPolicy;
@@ -10,6 +9,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.ServiceRole;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.cluster.port.NodeDisks.RootDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

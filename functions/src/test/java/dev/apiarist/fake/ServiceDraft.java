@@ -1,12 +1,12 @@
 package dev.apiarist.fake;
 
-import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.SpecHistory;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.cluster.TaskTemplate;
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.cluster.UpdateConfig;
 import java.time.Duration;
 import java.time.Instant;

@@ -116,6 +116,7 @@ class DataPinnerTest {
 
       assertPinAfterSomeMinutes(DataPin.to(home));
       assertThat(cluster.swarm.serving(service)).isZero();
+      assertThat(alarms(LostNodeAlarm.TOPIC)).singleElement().asString().contains("kept disk vol-");
     }
 
     @Test

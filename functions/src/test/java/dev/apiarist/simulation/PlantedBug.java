@@ -343,8 +343,8 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
         plant(
             Invariant.EMPTY_START,
             "a pin is not written",
-            "cluster managers=1; group name=web min=2; service name=db local; terminate at=0;"
-                + " terminate at=0; end at=600",
+            "cluster managers=1; group name=web min=2; service name=db local; crash at=0;"
+                + " crash at=0 node=3; end at=600",
             on("changeDataPin", _ -> false)),
         plant(
             Invariant.VOLUME_TAKEN,

@@ -2,7 +2,7 @@ package dev.apiarist.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cluster.Mount;
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.json.Json;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

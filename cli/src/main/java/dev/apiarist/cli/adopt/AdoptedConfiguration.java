@@ -3,10 +3,10 @@ package dev.apiarist.cli.adopt;
 import static java.util.stream.Collectors.joining;
 
 import dev.apiarist.cli.access.AwsAccess;
-import dev.apiarist.cluster.EngineVersion;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.port.EngineCompatibility;
+import dev.apiarist.cluster.port.EngineVersion;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.pass.Quorum;

@@ -4,7 +4,7 @@ import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Excerpt;
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.apiarist.cli.report;
 
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.controller.disk.DiskNote;
 import dev.apiarist.json.Json;
 import java.time.Instant;

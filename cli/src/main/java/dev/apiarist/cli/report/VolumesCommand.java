@@ -9,7 +9,7 @@ import dev.apiarist.cluster.BlockVolumes.Snapshot;
 import dev.apiarist.cluster.BlockVolumes.State;
 import dev.apiarist.cluster.BlockVolumes.Volume;
 import dev.apiarist.cluster.DependencyException;
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;

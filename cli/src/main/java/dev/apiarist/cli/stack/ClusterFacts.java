@@ -1,8 +1,8 @@
 package dev.apiarist.cli.stack;
 
 import dev.apiarist.cli.access.KnownLabels;
-import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
 import java.util.List;
 import java.util.Optional;

@@ -119,7 +119,7 @@ record KeptDiskCheck(TrialCluster cluster) {
     services.probe(
         READER,
         on(node)
-            + "--mount type=volume,target=/disk,readonly,volume-nocopy,volume-driver=local,volume-opt=device=%s,volume-opt=type=%s"
+            + "--mount type=volume,target=/disk,volume-nocopy,volume-driver=local,volume-opt=device=%s,volume-opt=type=%s"
                 .formatted(device, type),
         "cat /disk/var/lib/docker/volumes/diary/_data/page");
     cluster.until("another node reads the file", () -> services.prints(READER, text::equals));

@@ -2,8 +2,8 @@ package dev.apiarist.cli.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cluster.KeptDisk;
-import dev.apiarist.cluster.KeptDisk.Names;
+import dev.apiarist.cluster.group.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk.Names;
 import dev.apiarist.json.Json;
 import java.io.IOException;
 import java.util.List;

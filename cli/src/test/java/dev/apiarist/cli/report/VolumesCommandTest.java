@@ -10,7 +10,7 @@ import dev.apiarist.cluster.BlockVolumes.Volume;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.controller.disk.DiskNote;
 import dev.apiarist.json.Json;
 import java.io.ByteArrayOutputStream;

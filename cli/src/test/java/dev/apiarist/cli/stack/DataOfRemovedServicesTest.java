@@ -2,12 +2,12 @@ package dev.apiarist.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cluster.KeptDisk;
-import dev.apiarist.cluster.KeptDisk.Names;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.group.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk.Names;
 import dev.apiarist.data.DataNote;
 import java.time.Duration;
 import java.util.List;

@@ -58,6 +58,16 @@ class DataRefusalsTest extends StackScenario {
       assertThat(deploy("db:1 " + after, "--detach")).contains("Mounts");
     }
 
+    @Test
+    void aRenamedServiceDoesNotRunBesideItsFormerSelf() {
+      deploy("db:1 volume=data");
+
+      assertThat(failToDeploy("store:1 volume=data"))
+          .contains("shop_db would keep writing", "--prune", REFUSED);
+
+      deploy("store:1 volume=data", "--prune");
+    }
+
     /** Waits for no task, because the fake nodes lack the driver for block volumes. */
     private void start(String service) {
       stack.deployByHand(service);

@@ -12,6 +12,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.scheduler.Constraint;
@@ -136,12 +137,23 @@ public record NodeObstacles(PlanningContext context, TaskSpecRevision revision) 
 
   private String usualRemedy(String constraint) {
     boolean isLabel = constraint.contains(".labels.");
+    if (hasLostNode()) {
+      return "the node with its data is gone. Get the files back: docs/runbook.md#files-from-a-kept-disk. Or remove this constraint to start empty";
+    }
     if (keepsData()) {
       return (isLabel ? "label" : "change the constraint to match") + " the node that has its data";
     }
     return isLabel
         ? "remove the constraint or " + addLabel(isForeignSwarm())
         : "remove the constraint";
+  }
+
+  private boolean hasLostNode() {
+    return context
+        .service(revision.service())
+        .flatMap(DataPin::byAnyone)
+        .filter(pin -> !isForeignSwarm() && pin.nodeAmong(context.swarm.nodes()).isEmpty())
+        .isPresent();
   }
 
   /** A cluster's new nodes get their labels from the group, so a label set by hand is lost. */

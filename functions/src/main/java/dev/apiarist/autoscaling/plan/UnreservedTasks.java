@@ -5,6 +5,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.settings.UsePolicy;
 import java.util.Comparator;
@@ -63,6 +64,7 @@ public record UnreservedTasks(
     List<String> withData =
         swarm.services().stream()
             .filter(it -> counts.containsKey(it.id()) && it.keepsFiles())
+            .filter(it -> DataPin.byAnyone(it).isEmpty())
             .map(Service::name)
             .sorted()
             .toList();

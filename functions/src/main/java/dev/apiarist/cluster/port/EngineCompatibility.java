@@ -1,6 +1,5 @@
 package dev.apiarist.cluster.port;
 
-import dev.apiarist.cluster.EngineVersion;
 import dev.apiarist.cluster.Node;
 import java.util.Collection;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package dev.apiarist.cluster.port;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

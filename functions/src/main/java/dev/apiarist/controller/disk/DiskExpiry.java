@@ -1,12 +1,12 @@
 package dev.apiarist.controller.disk;
 
-import dev.apiarist.cluster.KeptDisk;
-import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.data.DataNote;
 import dev.apiarist.data.NodeData;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.apiarist.controller.disk;
 
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.json.Json;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;

@@ -3,7 +3,7 @@ package dev.apiarist.controller.disk;
 import static dev.apiarist.store.ControllerMemory.CLUSTER;
 
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.controller.disk.DiskExpiry.Expires;
 import dev.apiarist.controller.disk.DiskExpiry.Fate;
 import dev.apiarist.node.DiskKeeper;

@@ -1,9 +1,9 @@
 package dev.apiarist.controller.disk;
 
-import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.store.Alarms;
 import dev.apiarist.store.JournalWriter;

@@ -1,9 +1,9 @@
 package dev.apiarist.controller.disk;
 
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.fake.FakeNodeDisks;
 import dev.apiarist.store.Alarms;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.fake.FakeNode;
 import dev.apiarist.fake.FakeNodeDisks;
 import dev.apiarist.fake.FunctionKilledError;

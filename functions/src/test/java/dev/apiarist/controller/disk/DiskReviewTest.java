@@ -3,9 +3,9 @@ package dev.apiarist.controller.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.fake.FakeNodeDisks;
 import java.time.Duration;
 import java.util.List;

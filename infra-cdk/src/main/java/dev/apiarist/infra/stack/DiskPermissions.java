@@ -1,7 +1,7 @@
 package dev.apiarist.infra.stack;
 
 import dev.apiarist.cluster.BlockVolumes;
-import dev.apiarist.cluster.KeptDisk;
+import dev.apiarist.cluster.group.KeptDisk;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

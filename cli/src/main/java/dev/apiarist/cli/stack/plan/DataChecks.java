@@ -9,7 +9,9 @@ import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Disposable;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Workload;
+import dev.apiarist.data.NodeData;
 import dev.apiarist.snapshot.MountReader;
+import dev.apiarist.status.checklist.DataTrap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,10 @@ final class DataChecks {
   private final Situation situation;
   private final Map<String, Spec> stack = new TreeMap<>();
   private final List<LiveService> pruned = new ArrayList<>();
+
+  /** The services that keep running although the file lacks them. */
+  private final List<LiveService> leftOver = new ArrayList<>();
+
   private final List<WantedService> changed = new ArrayList<>();
 
   /** The services that get new tasks: the changed ones, and those that start from 0 replicas. */
@@ -53,6 +59,14 @@ final class DataChecks {
         situation.state().find(step.subject()).ifPresent(pruned::add);
       }
     }
+    Set<String> planned =
+        steps.stream()
+            .filter(it -> !(it instanceof Step.Skip))
+            .map(Step::subject)
+            .collect(Collectors.toSet());
+    situation.state().services().values().stream()
+        .filter(it -> !planned.contains(it.name()))
+        .forEach(leftOver::add);
     pruned.removeIf(it -> Workload.isMigration(it.service()));
   }
 
@@ -85,6 +99,8 @@ final class DataChecks {
               () -> {
                 pruned.forEach(old -> reasons.addAll(abandoned.findAfterRename(old, next)));
                 reasons.addAll(abandoned.findAfterRemoval(next.service()));
+                leftOver.forEach(
+                    old -> secondWriter(old.service(), next.service()).ifPresent(reasons::add));
               });
       if (servers.contains(service)) {
         lostFiles(next, volumes.getOrDefault(next.image(), Set.of())).ifPresent(reasons::add);
@@ -105,6 +121,21 @@ final class DataChecks {
           "cannot read %s. If an image has a VOLUME that nothing mounts, each new task loses its files"
               .formatted(unread));
     }
+  }
+
+  /** Finds a service that was renamed without {@code --prune}, so that it would run twice. */
+  private static Optional<String> secondWriter(Service old, Service next) {
+    if (old.runsToCompletion()
+        || next.runsToCompletion()
+        || old.replicas().orElse(1) == 0
+        || !NodeData.isWrittenBy(next)
+        || !DataHomes.hasDataOf(old, next)
+        || DataTrap.TWO_WRITERS.isAcceptedBy(next)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s would keep writing to the same files, although the stack file lacks it. To replace it, add --prune. If both may write, add under deploy.labels: apiarist.accept: %s"
+            .formatted(old.name(), DataTrap.TWO_WRITERS.id()));
   }
 
   /** Each task gets a new anonymous volume, and so does a VOLUME (moby/moby#33080). */

@@ -1,10 +1,10 @@
 package dev.apiarist.cli.stack.plan;
 
 import dev.apiarist.cli.stack.watch.Failure;
-import dev.apiarist.cluster.KeptDisk;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.data.NodeData;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.apiarist.cli.stack.plan;
 
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cluster.Disposable;
-import dev.apiarist.cluster.Mount;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.MountReader;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.apiarist.cluster;
+package dev.apiarist.cluster.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cluster.KeptDisk.Names;
+import dev.apiarist.cluster.group.KeptDisk.Names;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
-package dev.apiarist.cluster;
+package dev.apiarist.cluster.group;
 
+import dev.apiarist.cluster.InstanceId;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;

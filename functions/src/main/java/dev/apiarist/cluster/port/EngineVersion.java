@@ -1,5 +1,6 @@
-package dev.apiarist.cluster;
+package dev.apiarist.cluster.port;
 
+import dev.apiarist.cluster.Node;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
