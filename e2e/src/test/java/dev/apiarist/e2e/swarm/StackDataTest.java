@@ -71,7 +71,7 @@ class StackDataTest {
         web: {<<: *base, volumes: [uploads:/data], deploy: {placement: {constraints: [node.role==manager]}}}
         thumbnails: {<<: *base, volumes: [uploads:/data], deploy: {placement: {constraints: [node.role==worker]}}}
         overlap: {<<: *base, volumes: [files:/data], deploy: {update_config: {order: start-first}}}
-        pulled: {image: "%s:5000/cache@%s"}
+        pulled: {image: "HOST:5000/cache@DIGEST"}
         present: {image: 127.0.0.1:9/cache}
       volumes:
         ledger: {driver_opts: {type: nfs, o: "addr=127.0.0.1,hard", device: ":/ledger"}}
@@ -101,7 +101,7 @@ class StackDataTest {
     deploy(manager, 0, GOOD.formatted("one", "node.role==worker"));
     deploy(manager, 0, GOOD.formatted("two", ""));
     String before = versions();
-    String refusal = deploy(manager, 1, BAD.formatted(manager, digest));
+    String refusal = deploy(manager, 1, BAD.replace("HOST", manager).replace("DIGEST", digest));
 
     assertThat(swarm.on(MANAGER, "docker service inspect shop_db")).contains("node.id==" + worker);
     assertThat(swarm.on(WORKER, "cat /var/lib/docker/volumes/shop_ledger/_data/rows").lines())
