@@ -46,6 +46,8 @@ final class FakeAwsResponses {
         {"sk": {"S": "LAST_SEEN#cluster"}, "note": {"S": "{\\"since\\":\\"NOW\\"}"}},
         {"sk": {"S": "EVENTS_CHECKED#cluster"}, "note": {"S": "{}"}},
         {"sk": {"S": "INCOMPLETE#cluster"}, "note": {"S": "{}"}},
+        {"sk": {"S": "NO_KEPT_DISKS#cluster"}, "note": {"S": "{}"}},
+        {"sk": {"S": "WITHOUT_DATA#cluster"}, "note": {"S": "{}"}},
         {"sk": {"S": "WORKER_TOKEN#join-token"}, "note": {"S": "{}"}},
         {"sk": {"S": "MANAGER_TOKEN#join-token"},
          "note": {"S": "{\\"managers\\":\\"manager1,manager2,manager3\\"}"}}]

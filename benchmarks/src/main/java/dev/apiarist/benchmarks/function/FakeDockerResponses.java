@@ -2,6 +2,7 @@ package dev.apiarist.benchmarks.function;
 
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.json.Json;
+import dev.apiarist.node.OutOfDateNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,7 +103,7 @@ final class FakeDockerResponses {
     return """
     {"ID": "%s", "Version": {"Index": 9}, "Spec": {"Role": "%s", "Availability": "%s",
       "Labels": %s}, "Description": {"Hostname": "%s", "Engine": {"Labels":
-      {"apiarist.instance": "%s", "docker.role": "web"}}},
+      {"apiarist.instance": "%s", "apiarist.node-script": "%d", "docker.role": "web"}}},
      "Status": {"State": "ready", "Addr": "%s"}%s}
     """
         .formatted(
@@ -112,6 +113,7 @@ final class FakeDockerResponses {
             labels(id, instance),
             id,
             instance,
+            OutOfDateNodes.SCRIPT_VERSION,
             address,
             manager);
   }
