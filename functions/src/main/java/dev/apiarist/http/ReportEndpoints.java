@@ -5,7 +5,6 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.StrictCliSnapshot;
-import dev.apiarist.controller.disk.DiskNote;
 import dev.apiarist.controller.job.RunLog;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
@@ -23,10 +22,8 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /** The read-only endpoints: status, checklist, decisions, plan, and the log of a failed run. */
 record ReportEndpoints(ClusterClients clients, ClusterObserver observer, RequestSettings settings) {
@@ -148,23 +145,12 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
    */
   HttpResponse status() {
     ClusterStatus cluster = ClusterStatus.read(clients, observer, settings.roles());
-    Map<String, @Nullable Object> report =
-        new StatusReport(settings.cluster(), settings.ingressAddress(), settings.ingressPorts())
-            .write(cluster, clients.now());
-    List<DiskNote> disks = keptDisks();
-    if (!disks.isEmpty()) {
-      report.put("keptDisks", disks.stream().map(DiskNote::report).toList());
-    }
-    return HttpResponse.json(named(Json.write(report)));
-  }
-
-  /** Empty while the table cannot be read, which the status has as a problem. */
-  private List<DiskNote> keptDisks() {
-    try {
-      return DiskNote.all(clients.memory());
-    } catch (DependencyException unreadable) {
-      return List.of();
-    }
+    return HttpResponse.json(
+        named(
+            Json.write(
+                new StatusReport(
+                        settings.cluster(), settings.ingressAddress(), settings.ingressPorts())
+                    .write(cluster, clients.now()))));
   }
 
   /** {@code GET /v1/checklist}: what {@code doctor --production} finds in the swarm. */

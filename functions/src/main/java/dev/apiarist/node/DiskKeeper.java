@@ -90,11 +90,7 @@ public final class DiskKeeper {
 
   /** Keeps the disks of instances that this pass is about to terminate, if they have data. */
   public void keepBeforeForcedTerminations(Guard guard) {
-    if (!memory.has(ClusterState.MINUTE_DONE, CLUSTER)) {
-      // Services may have been deployed while the controller did not run.
-      memory.forget(WITHOUT_DATA, CLUSTER);
-    }
-    if (memory.has(WITHOUT_DATA, CLUSTER)) {
+    if (isClusterWithoutData()) {
       return;
     }
     for (Group group : state.groups()) {
@@ -140,11 +136,16 @@ public final class DiskKeeper {
     }
   }
 
+  /** Whether that is known. Services may have been deployed while the controller did not run. */
+  private boolean isClusterWithoutData() {
+    return memory.has(ClusterState.MINUTE_DONE, CLUSTER) && memory.has(WITHOUT_DATA, CLUSTER);
+  }
+
   private boolean mayHaveUnknownData(InstanceId instance) {
     if (memory.has(MARKED, instance.value())) {
       return memory.get(MARKED, instance.value()).orElse("").isEmpty();
     }
-    return !memory.has(WITHOUT_DATA, CLUSTER)
+    return !isClusterWithoutData()
         && !memory.has(WITHOUT_DATA, instance.value())
         && clients.directory().hasKnownManagers();
   }

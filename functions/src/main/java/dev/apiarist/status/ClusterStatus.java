@@ -22,6 +22,7 @@ import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
 import dev.apiarist.controller.capacity.MemoryUse;
+import dev.apiarist.controller.disk.DiskNote;
 import dev.apiarist.controller.health.HealthAlarms;
 import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.controller.ingress.PublishedPorts;
@@ -97,6 +98,7 @@ public record ClusterStatus(
     List<String> fallbackGroups,
     Map<String, List<String>> lookups,
     AlarmNotes alarmNotes,
+    List<DiskNote> keptDisks,
     Map<ServiceId, String> scaling,
     Map<ServiceId, JobRecord> jobs,
     Map<String, String> operations,
@@ -195,6 +197,7 @@ public record ClusterStatus(
     List<String> fallbackGroups = List.of();
     Map<String, List<String>> lookups = Map.of();
     AlarmNotes alarmNotes = AlarmNotes.NONE;
+    List<DiskNote> keptDisks = List.of();
     Map<ServiceId, String> scaling = Map.of();
     Map<ServiceId, JobRecord> jobs = new HashMap<>();
     Map<String, String> operations = new TreeMap<>();
@@ -231,6 +234,7 @@ public record ClusterStatus(
         spotOnly = SpotOnlyServices.find(state, observation.snapshot().groups());
         fallbackGroups = FallbackGroups.find(observation.snapshot());
         alarmNotes = AlarmNotes.read(facts.memory(), observation.snapshot().restrictions());
+        keptDisks = DiskNote.all(facts.memory());
         Gate gate = observation.snapshot().gate();
         autoUpgrades =
             new AutoUpgrade(clients, groups, state.nodes(), facts.memory(), gate).describe();
@@ -297,6 +301,7 @@ public record ClusterStatus(
         fallbackGroups,
         lookups,
         alarmNotes,
+        keptDisks,
         scaling,
         jobs,
         operations,
@@ -379,6 +384,7 @@ public record ClusterStatus(
         List.of(),
         TaskLookups.find(snapshot.swarm(), NetworkNames.in(snapshot.swarm()), Optional.empty()),
         AlarmNotes.NONE,
+        List.of(),
         Map.of(),
         Map.of(),
         Map.of(),

@@ -25,6 +25,7 @@ import dev.apiarist.cluster.load.CronLabel;
 import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.controller.capacity.GroupCost;
 import dev.apiarist.controller.capacity.GroupCost.InstanceCost;
+import dev.apiarist.controller.disk.DiskNote;
 import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.OutOfDateNodes;
@@ -94,6 +95,9 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
       report.put("fallbackGroups", cluster.fallbackGroups());
     }
     report.putAll(cluster.alarmNotes().write());
+    if (!cluster.keptDisks().isEmpty()) {
+      report.put("keptDisks", cluster.keptDisks().stream().map(DiskNote::report).toList());
+    }
     if (!cluster.spotOnly().isEmpty()) {
       report.put("spotOnly", cluster.spotOnly());
     }

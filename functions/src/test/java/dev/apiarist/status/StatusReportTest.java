@@ -100,6 +100,7 @@ class StatusReportTest {
             List.of(),
             Map.of(),
             AlarmNotes.NONE,
+            List.of(),
             Map.of(),
             Map.of(),
             Map.of(),

@@ -34,6 +34,9 @@ public record DiskNote(KeptDisk disk, Optional<Instant> deletedAt, String reason
   }
 
   public static List<DiskNote> all(ControllerMemory memory) {
+    if (memory.has(NO_DISKS, ControllerMemory.CLUSTER)) {
+      return List.of();
+    }
     return memory.subjects(DISK).stream()
         .sorted()
         .flatMap(id -> memory.get(DISK, id).stream())

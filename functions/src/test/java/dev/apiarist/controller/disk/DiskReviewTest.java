@@ -6,7 +6,10 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.group.KeptDisk;
+import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.fake.FakeNodeDisks;
+import dev.apiarist.settings.CapacitySettings;
+import dev.apiarist.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -137,6 +140,17 @@ class DiskReviewTest extends DiskCluster {
     after(MONTH);
 
     assertThat(cluster.disks.exists(home)).isTrue();
+  }
+
+  @Test
+  void theStatusListsTheDisk() {
+    ClusterObserver observer =
+        new ClusterObserver(
+            cluster.cluster(), CapacitySettings.DEFAULT, cluster.policy.tagLabels());
+
+    assertThat(ClusterStatus.read(cluster.cluster(), observer, List.of()).keptDisks())
+        .extracting(it -> it.disk().id())
+        .containsExactly(disk);
   }
 
   @Test
