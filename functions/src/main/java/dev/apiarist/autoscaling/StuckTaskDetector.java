@@ -15,6 +15,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
 import dev.apiarist.scheduler.SimulationResult.TaskGroupResult;
@@ -112,7 +113,7 @@ final class StuckTaskDetector {
       return;
     }
     Optional<String> harm = context.service(service).flatMap(Service::surgeRefusal);
-    if (harm.isPresent()) {
+    if (harm.isPresent() && !waitsForItsNode(service)) {
       // A forced update may move replicas away from their data. A new constraint replaces only the
       // tasks without a node that meets it (moby/swarmkit manager/orchestrator/task.go).
       String change =
@@ -133,6 +134,13 @@ final class StuckTaskDetector {
                     one ? "has" : "have",
                     Collections.min(pendingSince).truncatedTo(ChronoUnit.SECONDS),
                     one ? "it" : "them")));
+  }
+
+  private boolean waitsForItsNode(ServiceId id) {
+    return context
+        .service(id)
+        .filter(it -> DataPin.holdsBack(it, context.observed.tasksOf(id)))
+        .isPresent();
   }
 
   private void refuse(ServiceId service, String why, String action) {

@@ -1,5 +1,6 @@
 package dev.apiarist.cluster;
 
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.settings.Quantities;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ public final class Disposable {
 
   /** Whether the files at this path of the service's containers are a cache. */
   public static boolean covers(Service service, String target) {
-    String path = withoutLastSlash(target);
+    String path = Mount.plainPath(target);
     return path.equals(BUNDLED.get(service.name()))
         || Quantities.readSwitch(value(service)).orElseGet(() -> paths(service).contains(path));
   }
@@ -42,11 +43,7 @@ public final class Disposable {
     }
     return Stream.of(value(service).split("[,\\s]+", -1))
         .filter(path -> !path.isEmpty())
-        .map(Disposable::withoutLastSlash)
+        .map(Mount::plainPath)
         .toList();
-  }
-
-  private static String withoutLastSlash(String path) {
-    return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 }

@@ -140,11 +140,22 @@ public record Service(
     return !currentRevision.template().preferences().isEmpty();
   }
 
+  /** Returns the mounts of any kind to which its tasks can write, without caches. */
+  public List<Mount> dataMounts() {
+    return mounts.stream()
+        .filter(it -> !it.isReadOnly() && !Disposable.covers(this, it.target()))
+        .toList();
+  }
+
+  /** Whether it mounts this volume or folder, and declares the files {@link Disposable}. */
+  public boolean usesAsCache(String source) {
+    return mounts.stream()
+        .anyMatch(it -> it.source().equals(source) && Disposable.covers(this, it.target()));
+  }
+
   /** Returns the mounts through which its tasks write to their nodes, without caches. */
   public List<Mount> localData() {
-    return mounts.stream()
-        .filter(it -> it.writesToNode() && !Disposable.covers(this, it.target()))
-        .toList();
+    return dataMounts().stream().filter(Mount::writesToNode).toList();
   }
 
   /** Whether it has {@link #localData}. */
@@ -154,10 +165,9 @@ public record Service(
 
   /** Returns the paths in its containers whose files each new task loses, without caches. */
   public List<String> anonymousData() {
-    return mounts.stream()
-        .filter(it -> it.kind() == Mount.Kind.ANONYMOUS_VOLUME && !it.isReadOnly())
+    return dataMounts().stream()
+        .filter(it -> it.kind() == Mount.Kind.ANONYMOUS_VOLUME)
         .map(Mount::target)
-        .filter(target -> !Disposable.covers(this, target))
         .toList();
   }
 
@@ -245,10 +255,7 @@ public record Service(
    * out.
    */
   public boolean allowsAdditionalTasks() {
-    boolean overlapsAnyway =
-        startsFirst
-            && mounts.stream()
-                .allMatch(it -> it.isReadOnly() || Disposable.covers(this, it.target()));
+    boolean overlapsAnyway = startsFirst && dataMounts().isEmpty();
     return mode == Mode.REPLICATED
         && surgeRefusal().isEmpty()
         && isOn("evacuate", replicas.orElse(0) > 1 || overlapsAnyway);

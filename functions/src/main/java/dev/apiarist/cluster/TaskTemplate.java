@@ -200,6 +200,11 @@ public record TaskTemplate(
       FOLDER
     }
 
+    /** Returns a path without the slashes at its end, which Docker ignores. */
+    public static String plainPath(String path) {
+      return path.replaceFirst("(?<=.)/+$", "");
+    }
+
     /** Whether a task can store files on its node's disk that outlive the task. */
     public boolean writesToNode() {
       return (kind == Kind.LOCAL_VOLUME || kind == Kind.FOLDER) && !isReadOnly;

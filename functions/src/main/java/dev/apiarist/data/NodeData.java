@@ -66,7 +66,7 @@ public record NodeData(SwarmState swarm, Function<Service, List<Task>> history, 
 
   /** Whether a node's disk has data, used or not, or gets some from a task that is starting. */
   public boolean holdsData(Node node) {
-    return !on(node).isEmpty() || activeServices(node).anyMatch(NodeData::isWrittenBy);
+    return !on(node).isEmpty() || activeWriters(node).findAny().isPresent();
   }
 
   /** Returns the data that keeps a node from being removed. */
@@ -74,7 +74,10 @@ public record NodeData(SwarmState swarm, Function<Service, List<Task>> history, 
     return on(node).stream().filter(note -> note.keepsNode(now)).toList();
   }
 
-  /** Returns the nodes with a volume or folder that the service mounts, whoever has written it. */
+  /**
+   * Returns the nodes with a volume or folder that the service mounts, also if another service has
+   * written it.
+   */
   public List<Node> nodesOf(Service service) {
     Set<String> sources =
         service.localData().stream().map(Mount::source).collect(Collectors.toSet());
@@ -135,12 +138,7 @@ public record NodeData(SwarmState swarm, Function<Service, List<Task>> history, 
 
   private boolean isCache(DataNote note) {
     return swarm.services().stream()
-        .filter(service -> service.name().equals(note.service()))
-        .anyMatch(
-            service ->
-                service.mounts().stream()
-                    .filter(mount -> mount.source().equals(note.source()))
-                    .anyMatch(mount -> Disposable.covers(service, mount.target())));
+        .anyMatch(it -> it.name().equals(note.service()) && it.usesAsCache(note.source()));
   }
 
   /**
@@ -230,8 +228,12 @@ public record NodeData(SwarmState swarm, Function<Service, List<Task>> history, 
     return service.mounts().stream().anyMatch(mount -> mount.source().equals(note.source()));
   }
 
-  private Stream<Service> activeServices(Node node) {
-    return servicesOf(swarm.tasksOn(node.id()).stream().filter(Task::holdsResources).toList());
+  /**
+   * Returns the services with data that run or start on a node. One that starts has no note yet.
+   */
+  public Stream<Service> activeWriters(Node node) {
+    return servicesOf(swarm.tasksOn(node.id()).stream().filter(Task::holdsResources).toList())
+        .filter(NodeData::isWrittenBy);
   }
 
   private Stream<Service> servicesOf(List<Task> tasks) {

@@ -35,11 +35,20 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
     List<Service> unpinned =
         state.services().stream()
             .filter(it -> DataPin.isMissingFrom(it) && !DataPin.startsEmptyWithoutNode(it))
+            .filter(it -> !it.isScheduled())
             .filter(it -> node.instance().isPresent() && Constraint.areMet(node, it.constraints()))
             .filter(it -> runsOn(state, it, node))
             .toList();
     unpinned.forEach(it -> write(state, it, DataPin.to(node), staysOn(node)));
     return !unpinned.isEmpty();
+  }
+
+  /**
+   * Pins a scheduled job whose next run is due, because a job that runs each minute is never idle
+   * when {@link #run} looks. Returns whether it has written the pin.
+   */
+  public boolean pinBeforeRun(ClusterState state, Service job) {
+    return DataPin.isMissingFrom(job) && pin(state, job);
   }
 
   private static boolean runsOn(ClusterState state, Service service, Node node) {
@@ -65,13 +74,15 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
     }
   }
 
-  private void pin(ClusterState state, Service service) {
+  private boolean pin(ClusterState state, Service service) {
     Optional<Node> home = home(state, service);
-    if (home.isPresent()
-        && Constraint.areMet(home.get(), service.constraints())
-        && mayWrite(state, service)) {
-      write(state, service, DataPin.to(home.get()), staysOn(home.get()));
+    if (home.isEmpty()
+        || !Constraint.areMet(home.get(), service.constraints())
+        || !mayWrite(state, service)) {
+      return false;
     }
+    write(state, service, DataPin.to(home.get()), staysOn(home.get()));
+    return true;
   }
 
   /**
@@ -91,7 +102,7 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
         .findFirst();
   }
 
-  /** Several replicas with a pin would share their files, which is worse than a restart. */
+  /** Further replicas cannot start while the pin stays, so they do not wait for a quiet time. */
   private static boolean mayLift(ClusterState state, Service service) {
     return service.replicas().orElse(0) > 1
         ? state.writes().allow(service, Write.DATA_PIN)

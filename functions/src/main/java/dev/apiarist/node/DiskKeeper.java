@@ -63,7 +63,7 @@ public final class DiskKeeper {
     this.memory = state.memory();
   }
 
-  /** Keeps the disks of all nodes with data, and gives up those whose notes are gone. */
+  /** Keeps the disks of all nodes with data, and gives up those whose files have become caches. */
   public void reconcile(Guard guard) {
     List<Change> changes = new ArrayList<>();
     for (Group group : state.groups()) {

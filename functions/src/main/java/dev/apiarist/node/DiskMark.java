@@ -3,7 +3,6 @@ package dev.apiarist.node;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.cluster.group.KeptDisk.Contents;
 import dev.apiarist.cluster.group.KeptDisk.Names;
@@ -18,12 +17,15 @@ import java.util.stream.Stream;
  *
  * @param nodes the IDs of the instance's nodes; empty if it has none, or the swarm is unknown
  * @param wanted the mark that these nodes call for
+ * @param services all services, which may declare the disk's files a cache
  */
-record DiskMark(List<String> nodes, Optional<Contents> wanted) {
+record DiskMark(List<String> nodes, Optional<Contents> wanted, List<Service> services) {
   /** Returns the mark for an instance that leaves while the managers do not answer. */
   static DiskMark unknown(InstanceId instance) {
     return new DiskMark(
-        List.of(), Optional.of(new Contents(instance.value(), "", Names.NONE, Names.NONE, true)));
+        List.of(),
+        Optional.of(new Contents(instance.value(), "", Names.NONE, Names.NONE, true)),
+        List.of());
   }
 
   /**
@@ -36,10 +38,10 @@ record DiskMark(List<String> nodes, Optional<Contents> wanted) {
     List<Node> holding = nodes.stream().filter(data::holdsData).toList();
     boolean isOld = role == Node.Role.WORKER && nodes.stream().anyMatch(NodeData::isOlderThanNotes);
     if (holding.isEmpty() && !isOld) {
-      return new DiskMark(ids, Optional.empty());
+      return new DiskMark(ids, Optional.empty(), data.swarm().services());
     }
     List<DataNote> notes = holding.stream().flatMap(node -> data.on(node).stream()).toList();
-    List<Service> writers = holding.stream().flatMap(node -> writersOn(node, data)).toList();
+    List<Service> writers = holding.stream().flatMap(data::activeWriters).toList();
     Stream<String> mounted =
         writers.stream().flatMap(it -> it.localData().stream()).map(Mount::source);
     return new DiskMark(
@@ -53,15 +55,8 @@ record DiskMark(List<String> nodes, Optional<Contents> wanted) {
                         notes.stream().map(DataNote::service),
                         writers.stream().map(Service::name))),
                 Names.of(Stream.concat(notes.stream().map(DataNote::source), mounted)),
-                isOld)));
-  }
-
-  /** A task that is starting has no note yet, and its instance may end before the next pass. */
-  private static Stream<Service> writersOn(Node node, NodeData data) {
-    return data.swarm().tasksOn(node.id()).stream()
-        .filter(Task::holdsResources)
-        .flatMap(task -> data.swarm().service(task.service()).stream())
-        .filter(NodeData::isWrittenBy);
+                isOld)),
+        data.swarm().services());
   }
 
   boolean hasNotedData() {
@@ -71,25 +66,35 @@ record DiskMark(List<String> nodes, Optional<Contents> wanted) {
   /**
    * Returns the next mark of a disk that has one; empty if it need not be kept any longer.
    *
-   * <p>Only the node that a mark was made for can take it back. An engine that has joined again is
-   * another node, without the notes. A worker that reboots gets the present node script, which
-   * hides its age.
+   * <p>Files leave a mark only when their service declares them a cache. A missing note proves
+   * nothing: a restored swarm lacks the notes that are younger than its backup, and an engine that
+   * has joined again lacks all. A worker that reboots gets the present node script, which hides its
+   * age.
    */
   Optional<Contents> replace(Contents old) {
     if (nodes.isEmpty()) {
       return Optional.of(old);
     }
-    if (old.node().isEmpty() || (nodes.contains(old.node()) && !old.isUnnoted())) {
+    if (old.node().isEmpty()) {
       return wanted;
     }
-    Contents next = wanted.orElse(old);
+    Names files = old.sources().without(it -> isCache(it, old));
+    boolean isUnnoted = old.isUnnoted() || !nodes.contains(old.node());
+    if (files.equals(Names.NONE) && !isUnnoted) {
+      return wanted;
+    }
     return Optional.of(
         new Contents(
             old.instance(),
-            next.node(),
-            old.services().plus(next.services()),
-            old.sources().plus(next.sources()),
-            true));
+            wanted.orElse(old).node(),
+            old.services().plus(wanted.map(Contents::services).orElse(Names.NONE)),
+            files.plus(wanted.map(Contents::sources).orElse(Names.NONE)),
+            isUnnoted));
+  }
+
+  private boolean isCache(String source, Contents disk) {
+    return services.stream()
+        .anyMatch(it -> disk.services().list().contains(it.name()) && it.usesAsCache(source));
   }
 
   /** Returns a text that changes when the disk may need another mark. */

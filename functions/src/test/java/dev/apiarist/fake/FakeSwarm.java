@@ -474,7 +474,9 @@ public final class FakeSwarm implements SwarmClient, SwarmClient.Factory {
     if (service(seen.id()).version() == seen.version()) {
       Map<String, String> labels = new LinkedHashMap<>(seen.labels());
       labels.put(DataPin.LABEL, pin.constraint());
-      edit(seen.id(), it -> it.labels(labels).constraints(pin.replaceIn(seen)));
+      labels.compute(DataPin.LIMIT_LABEL, (_, _) -> pin.addsLimit(seen) ? "1" : null);
+      long limit = pin.addsLimit(seen) ? 1 : DataPin.usersLimit(seen);
+      edit(seen.id(), it -> it.labels(labels).constraints(pin.replaceIn(seen)).maxReplicas(limit));
     }
     return DataPin.of(service(seen.id())).equals(Optional.of(pin));
   }

@@ -258,6 +258,22 @@ public final class ServiceDraft {
                 template.limit()));
   }
 
+  public ServiceDraft maxReplicas(long limit) {
+    return template(withMaxReplicas(template, limit));
+  }
+
+  private static TaskTemplate withMaxReplicas(TaskTemplate template, long limit) {
+    return new TaskTemplate(
+        template.reservation(),
+        template.requirements(),
+        template.hostPorts(),
+        limit,
+        template.preferences(),
+        template.clusterMounts(),
+        template.blockMounts(),
+        template.limit());
+  }
+
   public ServiceDraft template(TaskTemplate value) {
     template = value;
     return this;
@@ -320,7 +336,9 @@ public final class ServiceDraft {
     TaskTemplate template = one.template();
     return one.number() - template.hashCode() == other.number() - other.template().hashCode()
         && !template.equals(other.template())
-        && template.withRequirements(other.template().requirements()).equals(other.template());
+        && withMaxReplicas(template, other.template().maxReplicas())
+            .withRequirements(other.template().requirements())
+            .equals(other.template());
   }
 
   public Service service() {

@@ -179,6 +179,19 @@ class DataPinnerTest {
     }
 
     @Test
+    void getsNoSecondWriterFromDockersScaleCommand() {
+      Node home = node();
+      assertPinAfterSomeMinutes(DataPin.to(home));
+
+      cluster.swarm.scale(service, 2);
+      cluster.swarm.settle();
+
+      assertThat(cluster.swarm.serving(service)).isEqualTo(1);
+      assertPinAfterSomeMinutes(DataPin.NONE);
+      assertThat(cluster.swarm.serving(service)).isEqualTo(2);
+    }
+
+    @Test
     void thatMayScaleGetsNoPin() {
       cluster.swarm.edit(service, it -> it.labels(Map.of("apiarist.scaleMax", "3")));
 

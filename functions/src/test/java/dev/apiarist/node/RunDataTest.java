@@ -6,6 +6,7 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.data.DataNote;
 import dev.apiarist.fake.Interruptions;
@@ -68,6 +69,24 @@ class RunDataTest {
     cluster.swarm.state(cluster.node(host).id(), Node.State.READY);
 
     assertIsNotedAndDeleted();
+  }
+
+  @Test
+  void pinsTheJobWithoutRepeatingTheRun() {
+    cluster.run(Duration.ofMinutes(3));
+
+    assertThat(DataPin.of(cluster.swarm.service(JOB))).contains(DataPin.to(cluster.node(host)));
+    assertThat(cluster.swarm.tasksOf(JOB)).isEmpty();
+  }
+
+  @Test
+  void pinsAJobThatIsDueEachMinuteBeforeItsNextRun() {
+    cluster.swarm.edit(JOB, it -> it.labels(Map.of("apiarist.cron", "* * * * *")));
+
+    cluster.run(Duration.ofMinutes(2));
+
+    assertThat(DataPin.of(cluster.swarm.service(JOB))).contains(DataPin.to(cluster.node(host)));
+    assertThat(cluster.swarm.serving(JOB)).isEqualTo(1);
   }
 
   @Test

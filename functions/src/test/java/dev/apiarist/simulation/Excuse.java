@@ -47,8 +47,6 @@ enum Excuse {
   NOT_PINNED_YET("limits.md#data"),
   /** Swarm replaces one of several replicas on any node. Only if Apiarist has not drained it. */
   SEVERAL_REPLICAS("limits.md#data"),
-  /** Swarm starts each run of a job on any node. */
-  RUN_ANYWHERE("limits.md#data"),
   /** A disk is kept only after a pass has seen a task with data on its node. */
   DATA_NOT_SEEN("limits.md#data"),
   /** CloudFormation cannot wait, so the nodes of a deleted group leave. */

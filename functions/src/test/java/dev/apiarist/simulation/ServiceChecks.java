@@ -254,7 +254,8 @@ final class ServiceChecks {
         Excuse.STUCK.when(
             task.isPending()
                 && !needsNode
-                && (workload.line.has("block") || workload.staysWithItsData())),
+                && (workload.line.has("block") || workload.staysWithItsData())
+                && workload.ties.home().isEmpty()),
         Excuse.STUCK_IN_UPDATE.when(
             task.isPending()
                 && workload.service().isUpdating()

@@ -117,7 +117,6 @@ final class StartChecks {
         workload.isSingle() ? "" : "replicas",
         "%s starts on %s, but its data is on %s"
             .formatted(workload, machine, withData.stream().map(String::valueOf).sorted().toList()),
-        Excuse.RUN_ANYWHERE.when(workload.line.has("job")),
         Excuse.SEVERAL_REPLICAS.when(!workload.isSingle() && !isDrained),
         Excuse.DOCKER_COMMAND.when(isFree && Math.abs(createdAt(task) - history.commandAt) <= 1),
         Excuse.FOREIGN.when(isFree && before != null && !before.isOwn()),

@@ -27,7 +27,7 @@ public final class KnownLabels {
           0.5 errorAlarm kind migration resumed runTimeout runUntil
           0.6 accept dataPin protocol redirectStatus repeatRequests reuseConnections
           0.7 sleepAfter
-          0.8 disposable
+          0.8 dataPinLimit disposable
           """);
 
   /** For a swarm without Apiarist, where no label costs a route. */

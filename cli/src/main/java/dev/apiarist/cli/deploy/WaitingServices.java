@@ -45,7 +45,9 @@ final class WaitingServices {
     List<String> commands = new ArrayList<>();
     for (Service service : affected) {
       List<Task> tasks = swarm.get().tasksOf(service.id());
-      if (!DataPin.isMissingFrom(service) || DataPin.restartsNothing(service, tasks)) {
+      if (!DataPin.isMissingFrom(service)
+          || service.isScheduled()
+          || DataPin.restartsNothing(service, tasks)) {
         waiting.add(Excerpt.printable(service.name()));
       } else {
         nodesOf(service, swarm.get()).stream()

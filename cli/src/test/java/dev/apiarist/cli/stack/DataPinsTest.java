@@ -48,6 +48,18 @@ class DataPinsTest extends StackScenario {
   }
 
   @Test
+  void aNewLoginRestartsNoTaskThatHasGotItsPinWhileItRan() {
+    stack.engine.registry.requireLogin("first");
+    deploy("db:1" + DATA, "--with-registry-auth");
+    pinAsTheControllerDoes();
+    stack.engine.registry.requireLogin("second");
+
+    deploy("db:1 label=team=shop" + DATA, "--with-registry-auth");
+
+    assertThat(stack.started()).containsExactly("db:1");
+  }
+
+  @Test
   void theControllersPinIsNoChange() {
     deploy("db:1" + DATA, "web:1");
     DataPin pin = pinAsTheControllerDoes();
@@ -86,7 +98,8 @@ class DataPinsTest extends StackScenario {
     deploy(service);
 
     assertThat(service("db").constraints()).isEmpty();
-    assertThat(service("db").labels()).doesNotContainKey(DataPin.LABEL);
+    assertThat(service("db").labels()).doesNotContainKeys(DataPin.LABEL, DataPin.LIMIT_LABEL);
+    assertThat(service("db").currentRevision().template().maxReplicas()).isZero();
   }
 
   @Test

@@ -5,21 +5,29 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.json.Json;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The constraint that makes a single replica wait for the node with its data. Without it, Swarm
  * starts the task on any node, and the engine creates an empty volume there.
  *
- * <p>A label repeats the constraint, which tells it from those of the user.
+ * <p>A pin also limits the service to one task on a node. Otherwise {@code docker service scale}
+ * would start a second writer on the same files. Labels repeat the constraint and the limit, which
+ * tells them from those of the user.
  */
 public record DataPin(String constraint) {
   public static final String LABEL = LabelKeys.PREFIX + "dataPin";
+
+  public static final String LIMIT_LABEL = LABEL + "Limit";
 
   /** A stack file cannot leave a constraint out, so this one admits every node. */
   public static final DataPin NONE = new DataPin("node.id!=unpinned");
@@ -60,7 +68,7 @@ public record DataPin(String constraint) {
   public static boolean isNeededBy(Service service) {
     return service.keepsFiles()
         && service.mode() == Service.Mode.REPLICATED
-        && !service.runsToCompletion()
+        && !service.isOneOff()
         && service.replicas().orElse(0) <= 1
         && service.label("scaleMax").orElse("").strip().matches("[01]?")
         && usersConstraints(service).stream().noneMatch(ONE_NODE.asMatchPredicate());
@@ -71,9 +79,17 @@ public record DataPin(String constraint) {
     return isNeededBy(service) && of(service).flatMap(DataPin::node).isEmpty();
   }
 
-  /** Whether Swarm keeps these tasks of a service when it gets a pin that their nodes meet. */
+  /**
+   * Whether Swarm keeps these tasks of a service when it gets a pin that their nodes meet. A
+   * scheduled job gets its pin between two runs, because a write could repeat a run that has ended.
+   */
   public static boolean restartsNothing(Service service, List<Task> tasks) {
-    return placed(tasks).stream().allMatch(service::hasPresentLogin);
+    return !service.hasScheduledRun() && placed(tasks).stream().allMatch(service::hasPresentLogin);
+  }
+
+  /** Whether a service has a pin, and no task on any node. Then an update stops and moves none. */
+  public static boolean holdsBack(Service service, List<Task> tasks) {
+    return byAnyone(service).isPresent() && !service.runsToCompletion() && placed(tasks).isEmpty();
   }
 
   /** Returns the tasks that run or start on a node. */
@@ -106,8 +122,63 @@ public record DataPin(String constraint) {
   /** Returns the command with which a user gives a service this pin. */
   public String command(Service service) {
     String old = of(service).map(it -> " --constraint-rm '" + it.constraint + "'").orElse("");
-    return "docker service update%s --constraint-add %s --label-add %s=%s %s"
-        .formatted(old, constraint, LABEL, constraint, service.name());
+    String limit =
+        addsLimit(service) ? " --replicas-max-per-node 1 --label-add " + LIMIT_LABEL + "=1" : "";
+    return "docker service update%s%s --constraint-add %s --label-add %s=%s %s"
+        .formatted(old, limit, constraint, LABEL, constraint, service.name());
+  }
+
+  /** Writes this pin into the specification of a service, in the place of its present one. */
+  public void writeTo(Map<String, @Nullable Object> spec, Service service) {
+    removeFrom(spec, service);
+    Map<String, @Nullable Object> labels = member(spec, "Labels");
+    labels.put(LABEL, constraint);
+    placement(spec).put("Constraints", replaceIn(service));
+    if (addsLimit(service)) {
+      labels.put(LIMIT_LABEL, "1");
+      placement(spec).put("MaxReplicas", 1L);
+    }
+  }
+
+  /** Removes all parts of a pin from the specification of a service. */
+  public static void removeFrom(Map<String, @Nullable Object> spec, Service service) {
+    if (hasLimit(service)) {
+      placement(spec).remove("MaxReplicas");
+    }
+    if (of(service).isPresent()) {
+      placement(spec).put("Constraints", usersConstraints(service));
+    }
+    member(spec, "Labels").keySet().removeAll(Set.of(LABEL, LIMIT_LABEL));
+  }
+
+  /**
+   * Whether this pin brings its limit. The user's own limit stays, and an update with {@code
+   * start-first} would wait for ever (moby/swarmkit {@code manager/scheduler/filter.go}).
+   */
+  public boolean addsLimit(Service service) {
+    return node().isPresent() && !service.startsFirst() && usersLimit(service) == 0;
+  }
+
+  /** Returns how many tasks of a service its user allows on one node; 0 for any number. */
+  public static long usersLimit(Service service) {
+    return hasLimit(service) ? 0 : service.currentRevision().template().maxReplicas();
+  }
+
+  private static boolean hasLimit(Service service) {
+    return service.labels().containsKey(LIMIT_LABEL)
+        && service.currentRevision().template().maxReplicas() == 1;
+  }
+
+  private static Map<String, @Nullable Object> placement(Map<String, @Nullable Object> spec) {
+    return member(member(spec, "TaskTemplate"), "Placement");
+  }
+
+  /** Returns a member to edit. The engine leaves one out while it is empty. */
+  private static Map<String, @Nullable Object> member(
+      Map<String, @Nullable Object> parent, String name) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>(Json.objectAt(parent, name));
+    parent.put(name, fields);
+    return fields;
   }
 
   /** Returns the constraints of a service with this pin, in the place of its present one. */

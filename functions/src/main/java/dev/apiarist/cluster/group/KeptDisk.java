@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -159,6 +160,10 @@ public record KeptDisk(
         return known;
       }
       return cut(known.text.isEmpty() ? "" : known.text + ",");
+    }
+
+    public Names without(Predicate<String> isDropped) {
+      return new Names(String.join(",", list().stream().filter(isDropped.negate()).toList()));
     }
 
     public List<String> list() {

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.load.CronLabel;
 import dev.apiarist.cluster.port.EngineCompatibility;
 import dev.apiarist.cluster.port.SwarmClient;
+import dev.apiarist.node.DataPinner;
 import dev.apiarist.node.LocalDataRecorder;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
 
 /** Starts and ends the runs of scheduled jobs. A job that is not due costs no call. */
 public record JobScheduler(
-    JournalWriter journal, InstantSource clock, RegistryLoginRenewer logins) {
+    JournalWriter journal, InstantSource clock, RegistryLoginRenewer logins, DataPinner pins) {
   /** The topic of the alarm that a job has from a failure until a run completes. */
   public static final String TOPIC = "job";
 
@@ -107,8 +108,9 @@ public record JobScheduler(
 
   private void apply(ClusterState state, Service service, JobStep.Result step) {
     String id = service.id().value();
-    if (step.action() == JobStep.Action.START && logins.renewBeforeRun(state.swarm(), service)) {
-      // The renewal has changed the service, so the next pass starts the run.
+    if (step.action() == JobStep.Action.START
+        && (pins.pinBeforeRun(state, service) || logins.renewBeforeRun(state.swarm(), service))) {
+      // The pin or the renewal has changed the service, so the next pass starts the run.
       state.memory().put(JOB, id, step.record().unstarted());
     } else {
       state.memory().put(JOB, id, step.record());

@@ -504,6 +504,20 @@ public abstract class SwarmClientContract {
     }
 
     @Test
+    void haveOneTaskOnANodeWhileTheyArePinned() {
+      createService("limited", 1, Map.of(), List.of("node.labels.no==where"));
+
+      swarm().changeDataPin(swarm().service("limited"), new DataPin("node.id==home"));
+      Service pinned = swarm().service("limited");
+      swarm().changeDataPin(pinned, DataPin.NONE);
+
+      assertThat(pinned.currentRevision().template().maxReplicas()).isEqualTo(1);
+      Service lifted = swarm().service("limited");
+      assertThat(lifted.currentRevision().template().maxReplicas()).isZero();
+      assertThat(lifted.labels()).containsOnlyKeys(DataPin.LABEL);
+    }
+
+    @Test
     void cannotStartOrEndASurgeWhenTheyDoNotExist() {
       createService("short-lived", 1, Map.of(), List.of("node.id==x"));
       Service seen = swarm().service("short-lived");

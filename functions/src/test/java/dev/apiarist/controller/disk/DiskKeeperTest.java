@@ -50,7 +50,7 @@ class DiskKeeperTest extends DiskCluster {
 
   @ParameterizedTest(name = "the table is lost: {0}")
   @ValueSource(booleans = {false, true})
-  void givesTheDiskUpWhenTheUserRemovesTheNote(boolean isTableLost) {
+  void keepsTheDiskWhenARestoreLosesTheServiceAndItsNote(boolean isTableLost) {
     InstanceId home = removedDatabase();
     assertThat(cluster.disks.isKept(home)).isTrue();
 
@@ -60,8 +60,8 @@ class DiskKeeperTest extends DiskCluster {
     }
     cluster.run(Duration.ofMinutes(3));
 
-    assertThat(cluster.disks.isKept(home)).isFalse();
-    assertThat(cluster.disks.view()).isEmpty();
+    assertThat(cluster.disks.isKept(home)).isTrue();
+    assertThat(diskOf(home).contents().services().list()).containsExactly("db");
   }
 
   @Test
@@ -159,9 +159,7 @@ class DiskKeeperTest extends DiskCluster {
     cluster.run(Duration.ofMinutes(1));
     assertThat(cluster.disks.isKept(home)).isTrue();
 
-    cluster.swarm.removeService(service);
-    cluster.swarm.settle();
-    removeNote(home);
+    cluster.swarm.edit(service, it -> it.labels(Map.of("apiarist.disposable", "true")));
     killOnceBefore(call);
     cluster.run(Duration.ofMinutes(1));
 

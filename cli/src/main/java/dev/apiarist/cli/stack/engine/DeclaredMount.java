@@ -1,6 +1,7 @@
 package dev.apiarist.cli.stack.engine;
 
 import dev.apiarist.cluster.BlockVolumes;
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -33,22 +34,13 @@ public record DeclaredMount(
         Json.objectAt(driver, "Options"));
   }
 
-  /** Returns a path as the engine mounts it, without a slash at its end. */
-  public static String plainPath(String path) {
-    return path.replaceFirst("(?<=.)/+$", "");
-  }
-
   public boolean isAt(String path) {
-    return plainPath(target).equals(plainPath(path));
+    return Mount.plainPath(target).equals(Mount.plainPath(path));
   }
 
   /** Whether it is mounted inside this folder of the container. */
   public boolean isBelow(String path) {
-    return plainPath(target).startsWith(plainPath(path) + "/");
-  }
-
-  public boolean isAnonymousVolume() {
-    return type.equals("volume") && source.isEmpty() && !isInMemory();
+    return Mount.plainPath(target).startsWith(Mount.plainPath(path) + "/");
   }
 
   public boolean isInMemory() {

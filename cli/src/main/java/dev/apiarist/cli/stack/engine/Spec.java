@@ -251,16 +251,14 @@ public final class Spec {
   }
 
   public Spec with(DataPin pin) {
-    return withConstraints(pin.replaceIn(service()))
-        .edit(it -> Json.objectAt(it, "Labels").put(DataPin.LABEL, pin.constraint()));
+    return edit(it -> pin.writeTo(it, service()));
   }
 
   public Spec withoutPin() {
     if (!Json.objectAt(json, "Labels").containsKey(DataPin.LABEL)) {
       return this;
     }
-    return withConstraints(DataPin.usersConstraints(service()))
-        .edit(it -> Json.objectAt(it, "Labels").remove(DataPin.LABEL));
+    return edit(it -> DataPin.removeFrom(it, service()));
   }
 
   /**

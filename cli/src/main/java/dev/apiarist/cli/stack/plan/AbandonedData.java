@@ -85,8 +85,7 @@ record AbandonedData(Situation situation, Collection<Spec> stack) {
     if (situation.allowsEmptyVolumes()) {
       return List.of();
     }
-    return service.mounts().stream()
-        .filter(it -> !it.isReadOnly() && !Disposable.covers(service, it.target()))
+    return service.dataMounts().stream()
         .filter(it -> !(it.writesToNode() && NodeData.isAgent(service)))
         .filter(it -> !declared(live.spec(), it).isInMemory() && !wasNeverUsed(live, it))
         .toList();
@@ -151,8 +150,7 @@ record AbandonedData(Situation situation, Collection<Spec> stack) {
 
   /** Finds a new mount that covers a part of the old one. */
   private static Optional<String> hiddenFiles(Spec present, DeclaredMount old, Spec next) {
-    return next.service().mounts().stream()
-        .filter(it -> !it.isReadOnly() && !Disposable.covers(next.service(), it.target()))
+    return next.service().dataMounts().stream()
         .filter(
             it ->
                 declared(next, it).isBelow(old.target()) && present.mountAt(it.target()).isEmpty())

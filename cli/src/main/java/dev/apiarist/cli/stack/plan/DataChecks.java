@@ -8,6 +8,7 @@ import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Disposable;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.data.NodeData;
 import dev.apiarist.snapshot.MountReader;
@@ -141,12 +142,10 @@ final class DataChecks {
   /** Each task gets a new anonymous volume, and so does a VOLUME (moby/moby#33080). */
   private Optional<String> lostFiles(Spec next, Set<String> volumesOfImage) {
     Set<String> paths = new TreeSet<>();
-    next.mounts().stream()
-        .filter(DeclaredMount::isAnonymousVolume)
-        .forEach(it -> paths.add(DeclaredMount.plainPath(it.target())));
+    next.service().anonymousData().forEach(it -> paths.add(Mount.plainPath(it)));
     volumesOfImage.stream()
         .filter(it -> next.mountAt(it).isEmpty())
-        .forEach(it -> paths.add(DeclaredMount.plainPath(it)));
+        .forEach(it -> paths.add(Mount.plainPath(it)));
     paths.removeIf(it -> MountReader.isSystemPath(it) || Disposable.covers(next.service(), it));
     if (paths.isEmpty()) {
       return Optional.empty();

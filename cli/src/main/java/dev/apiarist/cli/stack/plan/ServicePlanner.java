@@ -13,6 +13,7 @@ import dev.apiarist.cli.stack.watch.Progress;
 import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.load.Sleep;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -104,12 +105,18 @@ record ServicePlanner(
             .or(() -> situation.volumes().risk(next, live, restarts))
             .or(() -> situation.volumes().riskOfReturn(next)));
     Change change = withPin.affectsTasks() ? Change.UPDATE : Change.START;
+    // Otherwise the write would restart a task that has got its pin while it ran.
+    boolean keepsLogin = !restarts && isPinnedSinceItsStart(live);
     return new Step.Write(
         spec,
-        wanted.login(),
+        keepsLogin ? "" : wanted.login(),
         isForced,
         expect(wanted, kind, change, !keepsOldFault(wanted, live)),
         describeUpdate(live, next, restarts));
+  }
+
+  private static boolean isPinnedSinceItsStart(LiveService live) {
+    return DataPin.of(live.service()).isPresent() && live.hasTaskOfEarlierPlacement();
   }
 
   /** Swarm keeps a task whose constraints change, unless its login differs too. */

@@ -1,7 +1,6 @@
 package dev.apiarist.cli.stack.plan;
 
 import dev.apiarist.cli.stack.engine.LiveService;
-import dev.apiarist.cluster.Disposable;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.json.Json;
@@ -20,10 +19,10 @@ final class SideBySide {
     return live.service().startsFirst() || (updatesInSteps(live) && sharesFiles(live));
   }
 
-  /** Returns the mounts to which a version may write, without caches. */
+  /** Returns the mounts in which a version may leave files for the next one. */
   static List<Mount> data(Service version) {
-    return version.mounts().stream()
-        .filter(it -> !it.isReadOnly() && !Disposable.covers(version, it.target()))
+    return version.dataMounts().stream()
+        .filter(it -> it.kind() != Mount.Kind.ANONYMOUS_VOLUME)
         .toList();
   }
 
