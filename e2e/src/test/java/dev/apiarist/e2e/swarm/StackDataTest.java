@@ -41,6 +41,15 @@ class StackDataTest {
       docker tag 127.0.0.1:5000/cache 127.0.0.1:9/cache
       """;
 
+  /** Prints why the second replica waits, as soon as Swarm has tried to place it. */
+  private static final String SECOND_REPLICA =
+      """
+      for _ in $(seq 60); do
+        docker service ps --no-trunc --format '{{.Error}}' --filter name=shop_db.2 shop_db | grep . && break
+        sleep 1
+      done
+      """;
+
   private static final String BASE =
       """
       x-base: &base
@@ -117,6 +126,9 @@ class StackDataTest {
             "shop_present: each new task would lose the files in /cache")
         .containsOnlyOnce("No service has changed");
     assertThat(versions()).isEqualTo(before);
+
+    swarm.on(MANAGER, "docker service scale --detach shop_db=2");
+    assertThat(swarm.on(MANAGER, SECOND_REPLICA)).contains("max replicas per node");
   }
 
   private String versions() {
