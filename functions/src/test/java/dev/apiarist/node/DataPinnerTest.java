@@ -175,7 +175,8 @@ class DataPinnerTest {
       assertThat(alarms(DataAlarms.LEFT_BEHIND))
           .singleElement()
           .asString()
-          .contains("has left the volume db_data on " + home.name());
+          .contains("has left the volume db_data on " + home.name())
+          .contains("--constraint-rm '" + DataPin.to(node()).constraint() + "'");
     }
 
     @Test

@@ -60,6 +60,16 @@ class DataPinsTest extends StackScenario {
   }
 
   @Test
+  void replicasWithFilesOfTheirOwnAreUpdatedOnlyWhereTheyCannotSwapNodes() {
+    String own = " volume=data{{.Task.Slot}} replicas=";
+    deploy("db:1" + own + 2);
+
+    assertThat(failToDeploy("db:2 parallelism=2" + own + 2)).contains("{parallelism: 1}");
+    assertThat(failToDeploy("db:2" + own + 3)).contains("a service of its own");
+    deploy("db:2" + own + 2);
+  }
+
+  @Test
   void theControllersPinIsNoChange() {
     deploy("db:1" + DATA, "web:1");
     DataPin pin = pinAsTheControllerDoes();

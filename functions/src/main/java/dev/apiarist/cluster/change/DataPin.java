@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +123,24 @@ public record DataPin(String constraint) {
 
   /** Returns the command with which a user gives a service this pin. */
   public String command(Service service) {
-    String old = of(service).map(it -> " --constraint-rm '" + it.constraint + "'").orElse("");
+    return command(service, of(service).stream());
+  }
+
+  /**
+   * Returns the command that moves a service here from its present node. It also removes a pin to
+   * that node, which the controller may write before the user reads the command.
+   */
+  public String commandToLeave(Node present, Service service) {
+    return command(service, Stream.concat(of(service).stream(), Stream.of(to(present))));
+  }
+
+  private String command(Service service, Stream<DataPin> replaced) {
+    String old =
+        replaced
+            .filter(it -> !it.equals(this))
+            .distinct()
+            .map(it -> " --constraint-rm '" + it.constraint + "'")
+            .collect(Collectors.joining());
     String limit =
         addsLimit(service) ? " --replicas-max-per-node 1 --label-add " + LIMIT_LABEL + "=1" : "";
     return "docker service update%s%s --constraint-add %s --label-add %s=%s %s"

@@ -71,7 +71,7 @@ public record DataAlarms(JournalWriter.Factory journals, ClusterState state, Ins
                     present.name(),
                     files,
                     former.name(),
-                    DataPin.to(former).command(service),
+                    DataPin.to(former).commandToLeave(present, service),
                     LabelKeys.DATA,
                     former.id()));
       }

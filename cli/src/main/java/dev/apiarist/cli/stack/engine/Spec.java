@@ -250,6 +250,14 @@ public final class Spec {
         });
   }
 
+  /**
+   * Returns how many tasks an update replaces at a time; 0 for all
+   * (https://docs.docker.com/reference/cli/docker/service/update/#options).
+   */
+  public long parallelism() {
+    return Json.longAt(json, 1, "UpdateConfig", "Parallelism");
+  }
+
   public Spec with(DataPin pin) {
     return edit(it -> pin.writeTo(it, service()));
   }

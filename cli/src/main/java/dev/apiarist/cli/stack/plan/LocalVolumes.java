@@ -45,7 +45,33 @@ public record LocalVolumes(StackState state, boolean mayBeEmpty) {
     }
     boolean mustLeave = homes.stream().anyMatch(it -> !admits(service, it));
     boolean mayLeave = restarts && !service.isGlobal() && !homes.containsAll(candidates(service));
-    return mustLeave || mayLeave ? Optional.of(describe(service, homes)) : Optional.empty();
+    if (mustLeave || mayLeave) {
+      return Optional.of(describe(service, homes));
+    }
+    return restarts ? riskOfSwap(next, homes) : Optional.empty();
+  }
+
+  /**
+   * Says why replicas whose files are named by their slots could change places. Swarm prefers the
+   * node with the fewest tasks of the service, which is the old one only if it alone is empty
+   * (moby/swarmkit {@code manager/scheduler/scheduler.go}: {@code scheduleTaskGroup}).
+   */
+  private static Optional<String> riskOfSwap(Spec next, List<Node> homes) {
+    Service service = next.service();
+    boolean sharesNodes = service.replicas().orElse(0) > homes.size();
+    if (homes.size() == 1
+        || service.isGlobal()
+        || service.localData().stream().noneMatch(it -> it.source().contains(".Task.Slot"))
+        || (next.parallelism() == 1 && !sharesNodes)) {
+      return Optional.empty();
+    }
+    String remedy =
+        sharesNodes
+            ? "Give each replica a service of its own, or a block volume"
+            : "Add under deploy: update_config: {parallelism: 1}";
+    return Optional.of(
+        "its replicas could swap their nodes, and each has its files only on its present one. %s. If the data is not needed, add %s"
+            .formatted(remedy, FLAG));
   }
 
   private boolean getsPin(Service service) {

@@ -26,12 +26,8 @@ final class SideBySide {
         .toList();
   }
 
-  /**
-   * A parallelism of 0 replaces all tasks at once
-   * (https://docs.docker.com/reference/cli/docker/service/update/#options).
-   */
   private static boolean updatesInSteps(LiveService live) {
-    long parallelism = Json.longAt(live.spec().json(), 1, "UpdateConfig", "Parallelism");
+    long parallelism = live.spec().parallelism();
     return parallelism > 0 && parallelism < live.replicasWhenAwake().orElse(0);
   }
 

@@ -69,6 +69,7 @@ public record ServiceLine(String name, String tag, Words words) {
       case "delay" -> set(spec, RESTARTS + "Delay", nanos(value));
       case "attempts" -> set(spec, RESTARTS + "MaxAttempts", Integer.parseInt(value));
       case "monitor" -> set(spec, "UpdateConfig/Monitor", nanos(value));
+      case "parallelism" -> set(spec, "UpdateConfig/Parallelism", Integer.parseInt(value));
       case "failure_action" -> set(spec, "UpdateConfig/FailureAction", value);
       case "start-first" -> set(spec, "UpdateConfig/Order", word);
       case "constraint" -> add(spec, "TaskTemplate/Placement/Constraints", value);
