@@ -1,6 +1,7 @@
 package dev.apiarist.cluster;
 
 import dev.apiarist.cluster.TaskTemplate.Mount;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
@@ -276,7 +277,7 @@ public record Service(
     if (!currentRevision.template().blockMounts().isEmpty()) {
       return Optional.of("a block volume can have only one task");
     }
-    if (isOn("evacuate", false)) {
+    if (isOn("evacuate", false) && DataPin.of(this).flatMap(DataPin::node).isEmpty()) {
       return Optional.empty();
     }
     if (keepsFiles()) {
@@ -406,7 +407,7 @@ public record Service(
     DATA
   }
 
-  /** What the checklist for production asks about the settings of its containers. */
+  /** Facts about its settings that few decisions need. */
   public enum Trait {
     DATABASE,
     DROPS_NET_RAW,
@@ -417,6 +418,7 @@ public record Service(
      */
     OLD_NETWORKS_FIELD,
     PASSWORD_IN_VARIABLE,
+    ROLLBACK_STARTS_FIRST,
     /** It writes to a volume of any driver that is not known to be shared. */
     OWN_VOLUME
   }

@@ -45,7 +45,7 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
 
   /**
    * Pins a scheduled job whose next run is due, because a job that runs each minute is never idle
-   * when {@link #run} looks. Returns whether it has written the pin.
+   * when {@link #run} looks. Returns whether it has tried to write the pin.
    */
   public boolean pinBeforeRun(ClusterState state, Service job) {
     return DataPin.isMissingFrom(job) && pin(state, job);

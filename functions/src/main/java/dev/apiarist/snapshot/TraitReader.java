@@ -26,6 +26,9 @@ final class TraitReader {
         && Json.listAt(spec, "TaskTemplate", "Networks").isEmpty()) {
       traits.add(Trait.OLD_NETWORKS_FIELD);
     }
+    if (Json.textAt(spec, "", "RollbackConfig", "Order").equals("start-first")) {
+      traits.add(Trait.ROLLBACK_STARTS_FIRST);
+    }
     if (IdleConnectionReader.isDatabase(container)) {
       traits.add(Trait.DATABASE);
     }

@@ -190,6 +190,10 @@ class DataPinnerTest {
       assertThat(cluster.swarm.serving(service)).isEqualTo(1);
       assertPinAfterSomeMinutes(DataPin.NONE);
       assertThat(cluster.swarm.serving(service)).isEqualTo(2);
+
+      cluster.swarm.scale(service, 3);
+      cluster.run(Duration.ofMinutes(2));
+      assertThat(cluster.swarm.serving(service)).as("on two workers").isEqualTo(2);
     }
 
     @Test

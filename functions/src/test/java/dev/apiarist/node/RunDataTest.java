@@ -3,17 +3,22 @@ package dev.apiarist.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.data.DataNote;
 import dev.apiarist.fake.Interruptions;
 import dev.apiarist.fake.ServiceDraft;
+import dev.apiarist.store.Alarms;
+import dev.apiarist.store.ControllerMemory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -23,10 +28,10 @@ class RunDataTest {
   private static final ServiceId JOB = new ServiceId("dump");
 
   private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
+  private final List<InstanceId> workers = cluster.workers(2);
   private final InstanceId host;
 
   RunDataTest() {
-    cluster.workers(2);
     cluster.swarm.put(
         new ServiceDraft(JOB, "dump")
             .replicas(0)
@@ -87,6 +92,21 @@ class RunDataTest {
 
     assertThat(DataPin.of(cluster.swarm.service(JOB))).contains(DataPin.to(cluster.node(host)));
     assertThat(cluster.swarm.serving(JOB)).isEqualTo(1);
+  }
+
+  @Test
+  void asksTheUserToChooseBetweenTwoCopies() {
+    DataNote note = new DataNote("dump_data", "dump", 1, Optional.empty());
+    Map<String, String> label =
+        Map.of(LabelKeys.DATA, DataNote.labelValue(List.of(note)).orElseThrow());
+    workers.forEach(
+        it -> cluster.swarm.changeNode(cluster.node(it).id(), NodeChange.labels(label)));
+
+    cluster.run(Duration.ofMinutes(33));
+
+    assertThat(DataPin.of(cluster.swarm.service(JOB))).isEmpty();
+    assertThat(Alarms.raised(new ControllerMemory(cluster.leases, cluster.clock.instant())))
+        .anyMatch(it -> it.cause().contains("its runs have left different files"));
   }
 
   @Test

@@ -67,9 +67,8 @@ record DeployedService(Optional<LiveService> live) {
     live.map(LiveService::service)
         .ifPresent(
             service -> {
-              constraints.addAll(service.constraints());
+              constraints.addAll(DataPin.usersConstraints(service));
               constraints.remove(EvacuationConstraints.EVERYWHERE);
-              DataPin.of(service).ifPresent(it -> constraints.remove(it.constraint()));
             });
     return constraints;
   }

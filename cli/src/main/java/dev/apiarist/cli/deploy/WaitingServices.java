@@ -7,6 +7,8 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.data.NodeData;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,16 +43,19 @@ final class WaitingServices {
             .filter(it -> !runsOnlyOnUsersNodes(it, swarm.get()))
             .sorted(Comparator.comparing(Service::name))
             .toList();
+    NodeData data = new NodeData(swarm.get(), Instant.now());
     List<String> waiting = new ArrayList<>();
     List<String> commands = new ArrayList<>();
     for (Service service : affected) {
       List<Task> tasks = swarm.get().tasksOf(service.id());
-      if (!DataPin.isMissingFrom(service)
-          || service.isScheduled()
-          || DataPin.restartsNothing(service, tasks)) {
+      List<Node> nodes =
+          service.isScheduled() ? data.nodesOf(service) : nodesOf(service, swarm.get());
+      boolean getsPin =
+          service.isScheduled() ? nodes.size() < 2 : DataPin.restartsNothing(service, tasks);
+      if (!DataPin.isMissingFrom(service) || getsPin) {
         waiting.add(Excerpt.printable(service.name()));
       } else {
-        nodesOf(service, swarm.get()).stream()
+        nodes.stream()
             .findFirst()
             .ifPresent(
                 it -> commands.add("  " + Excerpt.printable(DataPin.to(it).command(service))));

@@ -2,6 +2,7 @@ package dev.apiarist.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
@@ -9,10 +10,12 @@ import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.data.DataNote;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -67,6 +70,29 @@ class DataPinsTest extends StackScenario {
     assertThat(failToDeploy("db:2 parallelism=2" + own + 2)).contains("{parallelism: 1}");
     assertThat(failToDeploy("db:2" + own + 3)).contains("a service of its own");
     deploy("db:2" + own + 2);
+  }
+
+  @Test
+  void refusesAConstraintUnderWhichAPinnedJobWouldNeverRun() {
+    deploy("dump:1 cron" + DATA);
+    stack.engine.services.put(stack.spec("dump").with(DataPin.to(node("b"))).json());
+
+    assertThat(failToDeploy("dump:1 cron on=a" + DATA)).contains("its constraints exclude", FLAG);
+    deploy("dump:1 cron on=a" + DATA, FLAG);
+
+    assertThat(pinOf("dump")).contains(DataPin.NONE);
+  }
+
+  @Test
+  void aPinSetsNoLimitThatWouldBlockARollback() {
+    deploy("db:1" + DATA);
+    Map<String, Object> rollback = Map.of("Order", "start-first");
+    Map<String, @Nullable Object> json = new HashMap<>(stack.spec("db").json());
+    json.put("RollbackConfig", rollback);
+    DataPin pin = DataPin.to(node("b"));
+
+    assertThat(pin.addsLimit(service("db"))).isTrue();
+    assertThat(pin.addsLimit(new Spec(json).service())).isFalse();
   }
 
   @Test

@@ -161,21 +161,32 @@ public record DataPin(String constraint) {
 
   /** Removes all parts of a pin from the specification of a service. */
   public static void removeFrom(Map<String, @Nullable Object> spec, Service service) {
-    if (hasLimit(service)) {
-      placement(spec).remove("MaxReplicas");
-    }
+    removeLimit(spec, service);
     if (of(service).isPresent()) {
       placement(spec).put("Constraints", usersConstraints(service));
     }
-    member(spec, "Labels").keySet().removeAll(Set.of(LABEL, LIMIT_LABEL));
+    member(spec, "Labels").remove(LABEL);
+  }
+
+  public static void removeLimit(Map<String, @Nullable Object> spec, Service service) {
+    if (hasLimit(service)) {
+      placement(spec).remove("MaxReplicas");
+    }
+    member(spec, "Labels").remove(LIMIT_LABEL);
   }
 
   /**
-   * Whether this pin brings its limit. The user's own limit stays, and an update with {@code
-   * start-first} would wait for ever (moby/swarmkit {@code manager/scheduler/filter.go}).
+   * Whether a service has the limit with this pin. Its further replicas keep it when their pin is
+   * lifted. The user's own limit stays, and an update or rollback with {@code start-first} would
+   * wait for ever (moby/swarmkit {@code manager/scheduler/filter.go}).
    */
   public boolean addsLimit(Service service) {
-    return node().isPresent() && !service.startsFirst() && usersLimit(service) == 0;
+    boolean hasFurtherWriters =
+        hasLimit(service) && service.keepsFiles() && service.replicas().orElse(0) > 1;
+    return (node().isPresent() || hasFurtherWriters)
+        && !service.startsFirst()
+        && !service.traits().contains(Service.Trait.ROLLBACK_STARTS_FIRST)
+        && usersLimit(service) == 0;
   }
 
   /** Returns how many tasks of a service its user allows on one node; 0 for any number. */
@@ -183,7 +194,7 @@ public record DataPin(String constraint) {
     return hasLimit(service) ? 0 : service.currentRevision().template().maxReplicas();
   }
 
-  private static boolean hasLimit(Service service) {
+  public static boolean hasLimit(Service service) {
     return service.labels().containsKey(LIMIT_LABEL)
         && service.currentRevision().template().maxReplicas() == 1;
   }

@@ -33,7 +33,9 @@ public record DataAlarms(JournalWriter.Factory journals, ClusterState state, Ins
     Map<Subject, String> leftBehind = new HashMap<>();
     Map<Subject, String> unpinned = new HashMap<>();
     for (Service service : state.services()) {
-      if (service.keepsFiles()
+      if (service.isScheduled()) {
+        scatteredData(data, service).ifPresent(it -> unpinned.put(Subject.of(service), it));
+      } else if (service.keepsFiles()
           && service.replicas().orElse(0) == 1
           && !service.runsToCompletion()) {
         Subject subject = Subject.of(service);
@@ -77,6 +79,21 @@ public record DataAlarms(JournalWriter.Factory journals, ClusterState state, Ins
       }
     }
     return Optional.empty();
+  }
+
+  /** Only the user knows which copy of a job's files is the right one. */
+  private static Optional<String> scatteredData(NodeData data, Service job) {
+    List<Node> nodes = DataPin.isMissingFrom(job) ? data.nodesOf(job) : List.of();
+    if (nodes.size() < 2) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("its runs have left different files on %s, and each run starts on any node."
+                + " To keep those on %s, run between two runs: %s")
+            .formatted(
+                nodes.stream().map(Node::name).collect(joining(" and ")),
+                nodes.getFirst().name(),
+                DataPin.to(nodes.getFirst()).command(job)));
   }
 
   private static Optional<String> missingPin(Service service, Node node) {

@@ -73,13 +73,6 @@ public final class LiveService {
     return version.changesToTask(Json.objectAt(tasksById, task.id(), "Spec"));
   }
 
-  /** Whether a task runs with earlier constraints. A new login would then restart it. */
-  public boolean hasTaskOfEarlierPlacement() {
-    return currentTasks()
-        .filter(Task::isRunning)
-        .anyMatch(it -> changes(spec, it).affectsPlacement());
-  }
-
   private boolean isMisplaced(Task task) {
     return nodeOf(task).filter(it -> !Constraint.areMet(it, service.constraints())).isPresent();
   }

@@ -262,6 +262,10 @@ public final class Spec {
     return edit(it -> pin.writeTo(it, service()));
   }
 
+  Spec withoutPinLimit() {
+    return edit(it -> DataPin.removeLimit(it, service()));
+  }
+
   public Spec withoutPin() {
     if (!Json.objectAt(json, "Labels").containsKey(DataPin.LABEL)) {
       return this;

@@ -77,7 +77,8 @@ public record SpecMerger(ServiceDefaults scaling) {
         || !(pin.get().equals(DataPin.NONE) || DataPin.isNeededBy(next.service()))) {
       return next;
     }
-    Spec pinned = next.with(pin.get());
+    Spec pinned =
+        DataPin.hasLimit(live) ? next.with(pin.get()) : next.with(pin.get()).withoutPinLimit();
     return next.service().constraints().equals(DataPin.usersConstraints(live))
         ? pinned.withConstraints(live.constraints())
         : pinned;

@@ -90,10 +90,16 @@ record DataPins(Situation situation) {
           ? lostPin(next).flatMap(DataPin::node).map(DataPins::describeLoss)
           : Optional.empty();
     }
+    Optional<Node> node = pinnedNode(next);
+    if (next.isScheduled()
+        && node.filter(it -> !Constraint.areMet(it, next.constraints())).isPresent()) {
+      return Optional.of(
+          "its data is on %s, which its constraints exclude. To run without the data, add %s"
+              .formatted(situation.volumes().names(List.of(node.get())), LocalVolumes.FLAG));
+    }
     if (next.replicas().orElse(0) == 0) {
       return Optional.empty();
     }
-    Optional<Node> node = pinnedNode(next);
     if (node.isEmpty()) {
       return id.map(DataPins::describeLoss);
     }

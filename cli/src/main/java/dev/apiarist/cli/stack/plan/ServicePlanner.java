@@ -105,8 +105,7 @@ record ServicePlanner(
             .or(() -> situation.volumes().risk(next, live, restarts))
             .or(() -> situation.volumes().riskOfReturn(next)));
     Change change = withPin.affectsTasks() ? Change.UPDATE : Change.START;
-    // Otherwise the write would restart a task that has got its pin while it ran.
-    boolean keepsLogin = !restarts && isPinnedSinceItsStart(live);
+    boolean keepsLogin = !restarts && !withPin.affectsTasks() && mustKeepLogin(live);
     return new Step.Write(
         spec,
         keepsLogin ? "" : wanted.login(),
@@ -115,8 +114,11 @@ record ServicePlanner(
         describeUpdate(live, next, restarts));
   }
 
-  private static boolean isPinnedSinceItsStart(LiveService live) {
-    return DataPin.of(live.service()).isPresent() && live.hasTaskOfEarlierPlacement();
+  /** Whether a new login alone could restart a task, as one that has got its pin while it ran. */
+  private static boolean mustKeepLogin(LiveService live) {
+    return DataPin.of(live.service()).isPresent()
+        && live.hasContainerAtWork()
+        && !live.survivesNewLogin();
   }
 
   /** Swarm keeps a task whose constraints change, unless its login differs too. */
