@@ -15,6 +15,7 @@ import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.pass.SwarmMemory;
 import dev.apiarist.store.Subject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,8 @@ import java.util.Optional;
 
 /** Writes the answer of {@link NodeData} into the labels of the cluster's nodes. */
 public final class LocalDataRecorder {
+  private static final Duration TIME_TO_START = Duration.ofMinutes(2);
+
   private final ClusterState state;
   private final NodeData data;
 
@@ -42,8 +45,22 @@ public final class LocalDataRecorder {
     for (Node node : state.nodes()) {
       if (node.instance().isPresent()) {
         guard.run(Subject.of(node), () -> write(node, forgottenWriters(node)));
+        awaitFirstWrite(node);
       }
     }
+  }
+
+  /**
+   * Keeps the controller running while a service that was just deployed starts on a node. Its note
+   * would otherwise come a minute later, and a removal of the service meanwhile would leave none.
+   */
+  private void awaitFirstWrite(Node node) {
+    Instant recently = data.now().minus(TIME_TO_START);
+    data.activeWriters(node)
+        .filter(it -> it.deployedAt().filter(recently::isBefore).isPresent())
+        .filter(it -> data.on(node).stream().noneMatch(note -> note.service().equals(it.name())))
+        .forEach(
+            it -> state.inProgress().put("data of " + it.name(), "it starts on " + node.name()));
   }
 
   /** Call it before a scheduled job is scaled to 0, which deletes these tasks. */

@@ -11,6 +11,7 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.controller.CapacityTestCluster;
 import dev.apiarist.data.DataNote;
 import dev.apiarist.fake.TestCluster;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,19 @@ class LocalDataRecorderTest {
     cluster.pass();
 
     assertThat(notes()).hasSize(1);
+  }
+
+  @ParameterizedTest(name = "deployed {0} seconds ago")
+  @CsvSource({"10, true", "600, false"})
+  void goesOnWhileANewServiceStartsWithoutItsNote(int age, boolean goesOn) {
+    Instant deployed = cluster.clock.instant().minusSeconds(age);
+    cluster.service("db", it -> it.replicas(1).localVolumes().deployedAt(deployed));
+    cluster.task("db", cluster.firstNode("web"), Task.State.PREPARING, Task.State.RUNNING);
+
+    cluster.pass();
+
+    assertThat(notes()).isEmpty();
+    assertThat(cluster.inProgress.containsKey("data of db")).isEqualTo(goesOn);
   }
 
   private List<DataNote> notes() {
