@@ -70,6 +70,9 @@ public final class LabelKeys {
   /** Node label: the volumes and folders on the node that have data of services. */
   public static final String DATA = "apiarist.data";
 
+  /** Service label: the limit of one task on a node belongs to the service's pin. */
+  public static final String DATA_PIN_LIMIT = "apiarist.dataPinLimit";
+
   /**
    * Label of a node, an engine or a service that protects nodes from scale-down. The value is
    * {@code true} or a duration such as {@code 2h}. The duration starts when the node joins or when

@@ -1,7 +1,6 @@
 package dev.apiarist.cluster;
 
 import dev.apiarist.cluster.TaskTemplate.Mount;
-import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
@@ -277,7 +276,8 @@ public record Service(
     if (!currentRevision.template().blockMounts().isEmpty()) {
       return Optional.of("a block volume can have only one task");
     }
-    if (isOn("evacuate", false) && DataPin.of(this).flatMap(DataPin::node).isEmpty()) {
+    boolean isPinned = replicas.orElse(0) <= 1 && labels.containsKey(LabelKeys.DATA_PIN_LIMIT);
+    if (isOn("evacuate", false) && !isPinned) {
       return Optional.empty();
     }
     if (keepsFiles()) {

@@ -13,7 +13,7 @@ record DataPinEdit(Service seen, DataPin pin) implements SpecEdit.Edit {
     if (Json.longAt(service, 0, "Version", "Index") != seen.version()) {
       return false;
     }
-    pin.writeTo(Json.objectAt(service, "Spec"), seen);
+    new DataPinFields(Json.objectAt(service, "Spec"), seen).write(pin);
     return true;
   }
 }

@@ -5,18 +5,14 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.json.Json;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The constraint that makes a single replica wait for the node with its data. Without it, Swarm
@@ -29,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record DataPin(String constraint) {
   public static final String LABEL = LabelKeys.PREFIX + "dataPin";
 
-  public static final String LIMIT_LABEL = LABEL + "Limit";
+  public static final String LIMIT_LABEL = LabelKeys.DATA_PIN_LIMIT;
 
   /** A stack file cannot leave a constraint out, so this one admits every node. */
   public static final DataPin NONE = new DataPin("node.id!=unpinned");
@@ -147,34 +143,6 @@ public record DataPin(String constraint) {
         .formatted(old, limit, constraint, LABEL, constraint, service.name());
   }
 
-  /** Writes this pin into the specification of a service, in the place of its present one. */
-  public void writeTo(Map<String, @Nullable Object> spec, Service service) {
-    removeFrom(spec, service);
-    Map<String, @Nullable Object> labels = member(spec, "Labels");
-    labels.put(LABEL, constraint);
-    placement(spec).put("Constraints", replaceIn(service));
-    if (addsLimit(service)) {
-      labels.put(LIMIT_LABEL, "1");
-      placement(spec).put("MaxReplicas", 1L);
-    }
-  }
-
-  /** Removes all parts of a pin from the specification of a service. */
-  public static void removeFrom(Map<String, @Nullable Object> spec, Service service) {
-    removeLimit(spec, service);
-    if (of(service).isPresent()) {
-      placement(spec).put("Constraints", usersConstraints(service));
-    }
-    member(spec, "Labels").remove(LABEL);
-  }
-
-  public static void removeLimit(Map<String, @Nullable Object> spec, Service service) {
-    if (hasLimit(service)) {
-      placement(spec).remove("MaxReplicas");
-    }
-    member(spec, "Labels").remove(LIMIT_LABEL);
-  }
-
   /**
    * Whether a service has the limit with this pin. Its further replicas keep it when their pin is
    * lifted. The user's own limit stays, and an update or rollback with {@code start-first} would
@@ -197,18 +165,6 @@ public record DataPin(String constraint) {
   public static boolean hasLimit(Service service) {
     return service.labels().containsKey(LIMIT_LABEL)
         && service.currentRevision().template().maxReplicas() == 1;
-  }
-
-  private static Map<String, @Nullable Object> placement(Map<String, @Nullable Object> spec) {
-    return member(member(spec, "TaskTemplate"), "Placement");
-  }
-
-  /** Returns a member to edit. The engine leaves one out while it is empty. */
-  private static Map<String, @Nullable Object> member(
-      Map<String, @Nullable Object> parent, String name) {
-    Map<String, @Nullable Object> fields = new LinkedHashMap<>(Json.objectAt(parent, name));
-    parent.put(name, fields);
-    return fields;
   }
 
   /** Returns the constraints of a service with this pin, in the place of its present one. */

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.load.Sleep;
+import dev.apiarist.docker.DataPinFields;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.util.ArrayList;
@@ -259,18 +260,18 @@ public final class Spec {
   }
 
   public Spec with(DataPin pin) {
-    return edit(it -> pin.writeTo(it, service()));
+    return edit(it -> new DataPinFields(it, service()).write(pin));
   }
 
   Spec withoutPinLimit() {
-    return edit(it -> DataPin.removeLimit(it, service()));
+    return edit(it -> new DataPinFields(it, service()).removeLimit());
   }
 
   public Spec withoutPin() {
     if (!Json.objectAt(json, "Labels").containsKey(DataPin.LABEL)) {
       return this;
     }
-    return edit(it -> DataPin.removeFrom(it, service()));
+    return edit(it -> new DataPinFields(it, service()).remove());
   }
 
   /**
