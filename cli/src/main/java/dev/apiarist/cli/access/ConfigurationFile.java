@@ -2,8 +2,8 @@ package dev.apiarist.cli.access;
 
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ConfigReader;
+import dev.apiarist.infra.config.InputFile;
 import dev.apiarist.local.checkout.Checkout;
-import dev.apiarist.settings.SettingsFile;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ public record ConfigurationFile(Path path, String text, ClusterConfig config, bo
     if (Files.notExists(file)) {
       throw new CommandException("there is no configuration " + file);
     }
-    String text = SettingsFile.read(file);
+    String text = InputFile.CONFIGURATION.text(file);
     ClusterConfig config = ConfigReader.parse(String.valueOf(file.getFileName()), text);
     return new ConfigurationFile(file.toAbsolutePath(), text, config, isFallback);
   }

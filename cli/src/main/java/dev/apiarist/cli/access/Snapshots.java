@@ -3,6 +3,7 @@ package dev.apiarist.cli.access;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.cluster.use.Usage;
+import dev.apiarist.infra.config.InputFile;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
 import dev.apiarist.snapshot.ClusterSnapshot;

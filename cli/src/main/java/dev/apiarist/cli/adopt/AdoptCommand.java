@@ -9,9 +9,9 @@ import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.docker.DockerSwarmClient;
+import dev.apiarist.infra.config.InputFile;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.pass.Quorum;
-import dev.apiarist.settings.SettingsFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ public final class AdoptCommand implements Callable<Integer> {
       AdoptedConfiguration configuration = AdoptedConfiguration.of(cluster, state, dataPort, aws);
       write(file, configuration.yaml());
       remarks = configuration.remarks();
-    } else if (!managers.stream().allMatch(SettingsFile.read(file)::contains)) {
+    } else if (!managers.stream().allMatch(InputFile.CONFIGURATION.text(file)::contains)) {
       remarks = "Your managers have changed. Write in %s: join: %s%n".formatted(file, managers);
     }
     parameters.putSecret(ExistingSwarm.TOKEN, swarm.joinToken(Node.Role.MANAGER));

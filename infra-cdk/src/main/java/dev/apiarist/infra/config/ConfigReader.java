@@ -2,7 +2,6 @@ package dev.apiarist.infra.config;
 
 import dev.apiarist.settings.Section;
 import dev.apiarist.settings.SettingException;
-import dev.apiarist.settings.SettingsFile;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -19,13 +18,7 @@ public final class ConfigReader {
    *     an invalid value; the message has a line for each error, with the file, line, key and value
    */
   public static ClusterConfig read(Path file) {
-    String yaml;
-    try {
-      yaml = SettingsFile.read(file);
-    } catch (IllegalArgumentException unreadable) {
-      throw new ConfigException(String.valueOf(unreadable.getMessage()), unreadable);
-    }
-    return parse(file.getFileName().toString(), yaml);
+    return parse(file.getFileName().toString(), InputFile.CONFIGURATION.text(file));
   }
 
   /**

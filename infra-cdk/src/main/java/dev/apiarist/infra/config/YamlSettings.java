@@ -10,6 +10,15 @@ public final class YamlSettings {
   private YamlSettings() {}
 
   /**
+   * Returns all sections of a file, unchecked. Every scalar is a text.
+   *
+   * @throws ConfigException if it is not YAML, or has no sections
+   */
+  public static Map<String, @Nullable Object> tree(String file, String yaml) {
+    return new YamlFile(file, yaml).tree(_ -> true);
+  }
+
+  /**
    * Passes the file's sections to a reader, also those that begin with {@code x-}. Every scalar is
    * a text.
    *

@@ -447,6 +447,16 @@ class ConfigReaderTest {
       assertThat(read(yaml).groups().getFirst().max()).isEqualTo(4);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void mayHaveAByteOrderMarkAndWindowsLineEnds(String charset, @TempDir Path folder)
+        throws IOException {
+      String yaml = "\ufeffcluster: hive\r\n# Größe\r\ngroups:\r\n  web:\r\n    max: 4\r\n";
+      Path file = Files.writeString(folder.resolve("hive.yaml"), yaml, Charset.forName(charset));
+
+      assertThat(ConfigReader.read(file).groups().getFirst().max()).isEqualTo(4);
+    }
+
     @Test
     void mayHaveAPathPrefixThatIsAPathOfTheApi() {
       assertThat(
@@ -459,16 +469,14 @@ class ConfigReaderTest {
 
   @Nested
   class AnInvalidFile {
-    @ParameterizedTest
-    @CsvSource({"windows-1252, 2", "UTF-16, 1"})
-    void isRefusedWhenItIsNotUtf8(String charset, int line, @TempDir Path folder)
-        throws IOException {
+    @Test
+    void isRefusedWhenItIsNotUtf8(@TempDir Path folder) throws IOException {
       Path file = folder.resolve("hive.yaml");
-      Files.writeString(file, "cluster: hive\n# Größe\n", Charset.forName(charset));
+      Files.writeString(file, "cluster: hive\n# Größe\n", Charset.forName("windows-1252"));
 
       assertThatThrownBy(() -> ConfigReader.read(file))
           .isInstanceOf(ConfigException.class)
-          .hasMessage("hive.yaml:" + line + ": is not UTF-8: save the file as UTF-8");
+          .hasMessage(file + ": is not UTF-8: save the file as UTF-8");
     }
 
     @Test
@@ -516,7 +524,8 @@ class ConfigReaderTest {
     void isRefusedWhenItIsIndentedWithTabs() {
       assertThatThrownBy(() -> read("cluster: hive\ngroups:\n\tweb: {max: 1}\n"))
           .isInstanceOf(ConfigException.class)
-          .hasMessage("test.yaml:3: is not YAML: the line is indented with a tab: use spaces");
+          .hasMessageStartingWith("test.yaml:3: is not YAML")
+          .hasMessageContaining("(TAB)");
     }
 
     @Test

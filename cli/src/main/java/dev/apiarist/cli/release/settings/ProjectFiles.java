@@ -1,12 +1,10 @@
 package dev.apiarist.cli.release.settings;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.InputFile;
+import dev.apiarist.infra.config.InputFile;
 import dev.apiarist.infra.config.YamlSettings;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.Section;
-import dev.apiarist.settings.SettingsFile;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,11 +54,7 @@ public record ProjectFiles(
           "there is no file %s\n  Run the command in your project's folder, or name the stack file with -c. To start a project: ./apiarist init"
               .formatted(file));
     }
-    try {
-      return SettingsFile.decode(file, InputFile.STACK_FILE.read(file));
-    } catch (IOException unreadable) {
-      throw new CommandException("cannot read the stack file " + file, unreadable);
-    }
+    return InputFile.STACK_FILE.text(file);
   }
 
   private static ReleaseSettings readSettings(Map<String, @Nullable Object> tree, Path file) {

@@ -1,12 +1,8 @@
 package dev.apiarist.cli.stack.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.InputFile;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import dev.apiarist.infra.config.InputFile;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +39,7 @@ final class EnvFile {
   private EnvFile() {}
 
   static Map<String, Value> read(Path file) {
-    String text = text(file);
+    String text = InputFile.ENVIRONMENT_FILE.text(file).replace("\r\n", "\n");
     Map<String, Value> variables = new TreeMap<>();
     Matcher entry = ENTRY.matcher(text);
     for (int at = 0; at < text.length(); at = entry.end()) {
@@ -78,17 +74,5 @@ final class EnvFile {
         .matcher(value)
         .replaceAll(
             it -> Matcher.quoteReplacement(it.group().replace("\\$", "$").translateEscapes()));
-  }
-
-  private static String text(Path file) {
-    try {
-      ByteBuffer content = ByteBuffer.wrap(InputFile.ENVIRONMENT_FILE.read(file));
-      String text = UTF_8.newDecoder().decode(content).toString();
-      return text.replaceFirst("^\\x{FEFF}", "").replace("\r\n", "\n");
-    } catch (CharacterCodingException other) {
-      throw new CommandException(file + " is not in UTF-8", other);
-    } catch (IOException unreadable) {
-      throw new CommandException("cannot read the --env-file " + file, unreadable);
-    }
   }
 }

@@ -1,24 +1,17 @@
 package dev.apiarist.cli.stack.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.InputFile;
-import java.io.IOException;
+import dev.apiarist.infra.config.ConfigException;
+import dev.apiarist.infra.config.InputFile;
+import dev.apiarist.infra.config.YamlSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.scanner.ScannerImpl;
-import org.snakeyaml.engine.v2.scanner.StreamReader;
-import org.snakeyaml.engine.v2.tokens.KeyToken;
-import org.snakeyaml.engine.v2.tokens.ScalarToken;
-import org.snakeyaml.engine.v2.tokens.Token;
+import org.jspecify.annotations.Nullable;
 
 /** One stack file. Its text serves only for warnings and hints. */
 final class StackFile {
@@ -28,18 +21,15 @@ final class StackFile {
 
   private final String path;
   private final byte[] content;
+  private final String text;
 
   StackFile(String path) {
     this.path = path;
-    try {
-      content =
-          path.equals("-")
-              ? InputFile.STACK_FILE.read(name(), System.in)
-              : InputFile.STACK_FILE.read(Path.of(path));
-    } catch (IOException unreadable) {
-      String why = Files.exists(Path.of(path)) ? "" : ": no such file";
-      throw new CommandException("cannot read the stack file " + path + why, unreadable);
-    }
+    content =
+        path.equals("-")
+            ? InputFile.STACK_FILE.read(name(), System.in)
+            : InputFile.STACK_FILE.read(Path.of(path));
+    text = InputFile.decode(name(), content);
   }
 
   String name() {
@@ -61,12 +51,12 @@ final class StackFile {
   }
 
   String text() {
-    return new String(content, UTF_8).replaceFirst("^\\x{FEFF}", "");
+    return text;
   }
 
   /** Returns the variables that it uses without a default. */
   Stream<String> requiredVariables() {
-    return values().stream()
+    return values()
         .flatMap(it -> VARIABLE.matcher(it).results())
         .flatMap(
             it -> Stream.concat(Stream.ofNullable(it.group(1)), Stream.ofNullable(it.group(2))));
@@ -81,23 +71,21 @@ final class StackFile {
   }
 
   /** {@code docker stack config --skip-interpolation} would refuse {@code replicas: $COUNT}. */
-  private List<String> values() {
-    LoadSettings settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
-    List<String> values = new ArrayList<>();
+  private Stream<String> values() {
     try {
-      ScannerImpl tokens =
-          new ScannerImpl(settings, new StreamReader(settings, text().replace('\t', ' ')));
-      boolean isKey = false;
-      while (tokens.hasNext()) {
-        Token token = tokens.next();
-        if (token instanceof ScalarToken scalar && !isKey) {
-          values.add(scalar.getValue());
-        }
-        isKey = token instanceof KeyToken;
-      }
-    } catch (YamlEngineException invalid) {
+      return valuesIn(YamlSettings.tree(name(), text));
+    } catch (ConfigException invalid) {
       // Only Docker decides whether the file is valid.
+      return Stream.empty();
     }
-    return values;
+  }
+
+  private static Stream<String> valuesIn(@Nullable Object tree) {
+    return switch (tree) {
+      case String value -> Stream.of(value);
+      case Map<?, ?> section -> section.values().stream().flatMap(StackFile::valuesIn);
+      case List<?> list -> list.stream().flatMap(StackFile::valuesIn);
+      case null, default -> Stream.empty();
+    };
   }
 }

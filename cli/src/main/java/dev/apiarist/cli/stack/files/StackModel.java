@@ -1,22 +1,19 @@
 package dev.apiarist.cli.stack.files;
 
 import dev.apiarist.cli.stack.engine.Stored;
+import dev.apiarist.infra.config.YamlSyntax;
 import dev.apiarist.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The stack files as {@code docker stack config} has merged them. */
 record StackModel(Map<String, @Nullable Object> json) {
   static StackModel parse(String yaml) {
-    LoadSettings settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
     // Docker writes YAML 1.1, in which the separators of lines and paragraphs end a line.
-    return new StackModel(
-        Json.objectAt(
-            new Load(settings).loadFromString(yaml.replaceAll("[\\p{Zl}\\p{Zp}]", "\n"))));
+    String lines = yaml.replaceAll("[\\p{Zl}\\p{Zp}]", "\n");
+    return new StackModel(Json.objectAt(YamlSyntax.load("docker stack config", lines)));
   }
 
   /** Returns the version of the file format. */

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.stack.files;
 
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.infra.config.ConfigException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,7 +81,7 @@ public record Variables(
   private static boolean mayHave(Path file, Predicate<String> variable) {
     try {
       return EnvFile.read(file).keySet().stream().anyMatch(variable);
-    } catch (CommandException unreadable) {
+    } catch (CommandException | ConfigException unreadable) {
       return true;
     }
   }

@@ -32,6 +32,26 @@ class EnvFileTest {
         .isEqualTo(Map.of("A", "a#b=$c", "B", "x\n\\n #", "C", "\"\n$\\", "E", ""));
   }
 
+  @Test
+  void skipsAByteOrderMark() throws IOException {
+    assertThat(read("\ufeffA=ä\r\n")).isEqualTo(Map.of("A", "ä"));
+  }
+
+  @Test
+  void refusesBytesThatAreNoText() throws IOException {
+    Path file = Files.write(folder.resolve("env"), new byte[] {'A', '=', (byte) 0xE4});
+
+    assertThatThrownBy(() -> EnvFile.read(file)).hasMessageContaining("env: is not UTF-8");
+  }
+
+  @Test
+  void warnsOfUnsetVariablesInValuesAlone() throws IOException {
+    String yaml = "\ufeff$V_KEY:\t$V_A # $V_COMMENT\r\nb: &b [{c: $V_B}, null]\r\nd: *b\r\n";
+    Path stack = Files.writeString(folder.resolve("stack.yml"), yaml);
+
+    assertThat(new StackFile(stack.toString()).requiredVariables()).containsOnly("V_A", "V_B");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"B='hunter2", "B: hunter2", "B=\"a\"hunter2", "B=hunter2\0"})
   void namesAWrongLineWithoutItsValue(String line) {

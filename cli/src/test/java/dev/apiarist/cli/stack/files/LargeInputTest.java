@@ -31,7 +31,7 @@ class LargeInputTest {
 
     String large = file((16 << 20) + 1).toString();
     assertThatThrownBy(() -> new StackFile(large))
-        .hasMessage(large + " is too large: a stack file has at most 16 MiB");
+        .hasMessage(large + ": is too large: a stack file has at most 16 MiB");
     assertThatThrownBy(() -> ProjectFiles.read(List.of(large))).hasMessageContaining("16 MiB");
   }
 
