@@ -64,7 +64,7 @@ services:
         apiarist.scaleMin: "2"
         apiarist.scaleMax: "16"      # fits the `max` of the group web in apiarist.yaml
         apiarist.reschedule: "true"  # spreads the tasks again after a failure or a release
-        # apiarist.sleepAfter: ${SLEEP_AFTER:-}   # lets staging sleep until a request wakes it; needs a cluster of 0.7
+        apiarist.sleepAfter: ${SLEEP_AFTER:-}   # lets staging sleep until a request wakes it
 
   worker:
     <<: *app

@@ -50,11 +50,6 @@ public record ClusterContext(Optional<String> name, String host, Map<String, Str
         .or(() -> new Server(Checkout.here()).clusterAt(host));
   }
 
-  /** Returns the version of the cluster's functions; empty if it is unknown. */
-  public Optional<MinorVersion> version() {
-    return anyCluster().flatMap(MinorVersion::of);
-  }
-
   /** Returns the region of a context from {@code connect} for a cluster on AWS. */
   Optional<String> region() {
     return partOfHost("region");

@@ -1,7 +1,6 @@
 package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.KnownLabels;
 import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.bundled.ClusterTemplate;
 import dev.apiarist.cli.release.needs.ClusterGaps;
@@ -14,13 +13,12 @@ import dev.apiarist.cli.release.site.Proof;
 import dev.apiarist.cli.release.site.Site;
 import dev.apiarist.cli.release.site.StackRoutes;
 import dev.apiarist.cli.stack.DeployFlags;
-import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.files.StackOutline;
 import dev.apiarist.cli.stack.files.Variables;
+import dev.apiarist.cli.stack.plan.AddedLabels;
 import dev.apiarist.cli.stack.plan.Step;
-import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.group.Group;
 import java.net.URI;
@@ -45,8 +43,6 @@ record StackPreflight(
     StackOutline outline,
     StackRoutes routes,
     ClusterGaps gaps) {
-  private static final MinorVersion LAST_WITHOUT_BACKEND_HEADER = new MinorVersion(0, 6);
-
   static StackPreflight take(
       ProjectFiles project,
       ResolvedDestination target,
@@ -105,16 +101,10 @@ record StackPreflight(
     }
   }
 
-  /** Refuses a label that would cost a route on this cluster, before anything is built. */
+  /** Refuses a label that could cost a route on this cluster, before anything is built. */
   void requireKnownLabels() {
-    KnownLabels labels = KnownLabels.of(target.cluster());
-    List<Failure> refused = new ArrayList<>();
-    for (Spec spec : outline.services()) {
-      labels.refusal(spec.service()).ifPresent(it -> refused.add(new Failure(spec.name(), it)));
-    }
-    if (!refused.isEmpty()) {
-      throw new CommandException(Failure.list("the cluster does not know a label", refused));
-    }
+    AddedLabels.requireCurrentCluster(
+        outline.services(), swarm.allServices(), () -> MinorVersion.of(target.cluster()));
   }
 
   /** The nodes of an adopted swarm can have a group's label without being in a group. */
@@ -162,12 +152,7 @@ record StackPreflight(
   }
 
   private Proof proof(URI page) {
-    boolean namesBackend =
-        routes.useRouter()
-            && MinorVersion.of(target.cluster())
-                .filter(it -> it.isAfter(LAST_WITHOUT_BACKEND_HEADER))
-                .isPresent();
-    if (namesBackend) {
+    if (routes.useRouter()) {
       return Proof.BACKEND_HEADER;
     }
     return routes.keepPage(page) ? Proof.EXISTING_ROUTE : Proof.NEW_PAGE;

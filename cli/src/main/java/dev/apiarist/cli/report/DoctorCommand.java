@@ -1,19 +1,13 @@
 package dev.apiarist.cli.report;
 
 import dev.apiarist.cli.access.Cluster;
-import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.KnownLabels;
 import dev.apiarist.cli.access.MailSubscription;
-import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.access.StatsOption;
 import dev.apiarist.cli.access.UncheckedCluster;
-import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.Json;
-import dev.apiarist.json.JsonException;
-import dev.apiarist.program.ProgramException;
 import dev.apiarist.status.checklist.Point;
 import dev.apiarist.status.checklist.Verdict;
 import dev.apiarist.store.NodeNames;
@@ -99,27 +93,11 @@ public final class DoctorCommand implements Callable<Integer> {
       unchecked.ifPresent(it -> answer.put("unchecked", it.text()));
       System.out.println(Json.write(answer));
     } else {
-      System.out.print(new ProductionText(report, knownLabels(cluster)).text());
+      System.out.print(new ProductionText(report).text());
       unchecked.ifPresent(it -> System.out.println(it.text()));
     }
     boolean functionsFail = unchecked.filter(UncheckedCluster::isProblem).isPresent();
     return report.points(Verdict.FAILED).isEmpty() && !functionsFail ? 0 : 1;
-  }
-
-  private static KnownLabels knownLabels(Cluster cluster) {
-    if (cluster.isForeign()) {
-      return new KnownLabels(DoctorCommand::versionOfPresentContext);
-    }
-    return cluster.name().isEmpty() ? new KnownLabels(Optional::empty) : KnownLabels.of(cluster);
-  }
-
-  private static Optional<MinorVersion> versionOfPresentContext() {
-    try (DockerContext docker = new DockerContext("")) {
-      Optional<String> name = ClusterContext.clusterIn(docker.description());
-      return new ClusterContext(name, docker.host(), System.getenv()).version();
-    } catch (ProgramException | JsonException unknown) {
-      return Optional.empty();
-    }
   }
 
   private int showProblems() {

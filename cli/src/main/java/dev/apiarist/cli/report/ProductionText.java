@@ -1,15 +1,13 @@
 package dev.apiarist.cli.report;
 
 import dev.apiarist.autoscaling.plan.ResourceText;
-import dev.apiarist.cli.access.KnownLabels;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.status.checklist.Point;
 import dev.apiarist.status.checklist.Verdict;
 import java.util.List;
-import java.util.Optional;
 
 /** Shows each point of a {@link ProductionReport} once, however many services it concerns. */
-record ProductionText(ProductionReport report, KnownLabels labels) {
+record ProductionText(ProductionReport report) {
   String text() {
     StringBuilder text = new StringBuilder();
     for (Point point : Point.values()) {
@@ -36,11 +34,7 @@ record ProductionText(ProductionReport report, KnownLabels labels) {
         "  " + verdict.word() + ": ", isAll ? List.of("all " + names.size() + " services") : names);
   }
 
-  private String advice(Point point) {
-    Optional<String> unknown = labels.whyUnknown(point.line);
-    if (unknown.isPresent()) {
-      return "  -> " + unknown.get() + "\n";
-    }
+  private static String advice(Point point) {
     String file = point.isAboutCluster() ? "in apiarist.yaml, " : "";
     return "  -> " + file + point.line + "\n" + point.hint.indent(5);
   }
@@ -51,12 +45,8 @@ record ProductionText(ProductionReport report, KnownLabels labels) {
     if (failed.isEmpty()) {
       return checked + "no point has failed.\n";
     }
-    String label = "give a service the label apiarist.accept=POINT, or ";
-    return "%s%s failed. To accept one, %sadd --accept POINT.\n"
-        .formatted(
-            checked,
-            ResourceText.count(failed.size(), "point"),
-            labels.whyUnknown(label).isEmpty() ? label : "");
+    return "%s%s failed. To accept one, give a service the label apiarist.accept=POINT, or add --accept POINT.\n"
+        .formatted(checked, ResourceText.count(failed.size(), "point"));
   }
 
   private static List<String> ids(List<Point> points) {

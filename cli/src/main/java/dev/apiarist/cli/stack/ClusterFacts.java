@@ -1,7 +1,6 @@
 package dev.apiarist.cli.stack;
 
-import dev.apiarist.cli.access.KnownLabels;
-import dev.apiarist.cluster.Node;
+import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
 import java.util.List;
@@ -15,8 +14,8 @@ interface ClusterFacts {
   /** Whether a node is known to be on its way. */
   boolean isNodeLaunching();
 
-  /** Returns the labels that the functions know, if the swarm of these nodes has any. */
-  KnownLabels labels(List<Node> nodes);
+  /** Returns the version of the functions; empty if it is unknown, or the swarm has none. */
+  Optional<MinorVersion> version();
 
   /** Returns the disks that outlive their nodes; empty if they cannot be listed. */
   Optional<List<KeptDisk>> keptDisks();

@@ -3,7 +3,7 @@ package dev.apiarist.cli.stack;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.KnownLabels;
+import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.LabelKeys;
@@ -35,7 +35,6 @@ final class ContextFacts implements ClusterFacts {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private final Optional<Cluster> cluster;
-  private final Supplier<KnownLabels> labels;
   private final Supplier<Optional<Cluster>> anyCluster;
   private boolean hasReadKeys;
   private Optional<ServiceDefaults> configured = Optional.empty();
@@ -44,7 +43,6 @@ final class ContextFacts implements ClusterFacts {
 
   ContextFacts(Cluster known) {
     cluster = Optional.of(known);
-    labels = () -> KnownLabels.of(known);
     anyCluster = () -> Optional.of(known);
   }
 
@@ -52,16 +50,12 @@ final class ContextFacts implements ClusterFacts {
   ContextFacts(String description, String host, Map<String, String> shell) {
     ClusterContext context = new ClusterContext(ClusterContext.clusterIn(description), host, shell);
     cluster = context.cluster();
-    labels = () -> new KnownLabels(context::version);
     anyCluster = context::anyCluster;
   }
 
   @Override
-  public KnownLabels labels(List<Node> nodes) {
-    boolean hasFunctions =
-        cluster.isPresent()
-            || nodes.stream().anyMatch(it -> it.nodeLabels().containsKey(LabelKeys.GROUP));
-    return hasFunctions ? labels.get() : KnownLabels.ALL;
+  public Optional<MinorVersion> version() {
+    return anyCluster.get().flatMap(MinorVersion::of);
   }
 
   @Override

@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
+import dev.apiarist.cli.stack.plan.AddedLabels;
 import dev.apiarist.cli.stack.plan.DeploymentPlanner;
 import dev.apiarist.cli.stack.plan.Plan;
 import dev.apiarist.cli.stack.plan.Routes;
@@ -61,6 +63,10 @@ final class Deployment {
   private static void planAndRun(Session session, Request request) {
     WantedStack wanted = request.files().apply(session.swarm());
     Situation observed = session.decideKinds(session.observe());
+    AddedLabels.requireCurrentCluster(
+        wanted.services().values().stream().map(WantedService::spec).toList(),
+        observed.allServices(),
+        session.cluster()::version);
     Optional<Release> running =
         new RunningRelease(
                 observed.history(), observed.state(), observed.merger(), observed.watch())

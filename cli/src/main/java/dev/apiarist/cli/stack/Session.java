@@ -100,8 +100,7 @@ record Session(
         releases().read(),
         merger(),
         options.watch(),
-        options.allowsEmptyVolumes(),
-        cluster.labels(state.nodes()));
+        options.allowsEmptyVolumes());
   }
 
   /** Decides the kinds of the services from version 0.4, before a write replaces their tasks. */

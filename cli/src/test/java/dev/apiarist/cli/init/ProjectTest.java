@@ -145,16 +145,15 @@ class ProjectTest {
         .containsOnlyKeys(path.substring(1));
   }
 
-  /** The functions of 0.6 drop the route of a service with this label, even if it is empty. */
   @Test
-  void offersSleepForStagingOnlyInComments() {
+  void letsOnlyStagingSleep() {
     String file = Objects.requireNonNull(with(Map.of()).files().get("stack.yml"));
-    Object chosen = parse(file.replaceAll("# (staging|apiarist.sleepAfter):", "$1:"));
+    Object withStaging = parse(file.replace("# staging:", "staging:"));
 
-    assertThat(parse(file).toString()).doesNotContain("sleepAfter");
-    assertThat(Json.objectAt(chosen, "services", "web", "deploy", "labels"))
+    assertThat(Json.objectAt(parse(file), "services", "web", "deploy", "labels"))
         .containsEntry("apiarist.sleepAfter", "${SLEEP_AFTER:-}");
-    assertThat(Json.objectAt(chosen, "x-apiarist", "destinations", "staging", "variables"))
+    assertThat(Json.objectAt(parse(file), "x-apiarist").toString()).doesNotContain("SLEEP_AFTER");
+    assertThat(Json.objectAt(withStaging, "x-apiarist", "destinations", "staging", "variables"))
         .containsEntry("SLEEP_AFTER", "30m");
   }
 

@@ -2,8 +2,6 @@ package dev.apiarist.cli.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cli.access.KnownLabels;
-import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.json.Json;
 import dev.apiarist.status.checklist.Point;
 import dev.apiarist.status.checklist.Verdict;
@@ -23,23 +21,11 @@ class ProductionTextTest {
 
   @Test
   void givesTheServicesTheReasonAndTheLine() {
-    assertThat(new ProductionText(report, KnownLabels.ALL).text())
+    assertThat(new ProductionText(report).text())
         .contains(Point.START_FIRST.reason + "\n  failed: a, b\n  -> " + Point.START_FIRST.line)
         .contains("failed: all 3 services", "unknown: a\n", "Accepted: https\n", "2 points failed")
+        .contains("apiarist.accept=POINT")
         .doesNotContain("logs:");
-  }
-
-  @Test
-  void advisesNoLabelThatTheClusterDoesNotKnow() {
-    ProductionReport failed =
-        ProductionReport.read(
-            Json.parseObject("{\"points\": {\"error-alarm\": {\"a\": \"failed\"}}}"));
-
-    assertThat(new ProductionText(failed, KnownLabels.ALL).text())
-        .contains(Point.ERROR_ALARM.line, "apiarist.accept=POINT");
-    assertThat(new ProductionText(failed, new KnownLabels(() -> MinorVersion.read("0.4.0"))).text())
-        .contains("apiarist.errorAlarm needs Apiarist 0.5", "To accept one, add --accept POINT")
-        .doesNotContain(Point.ERROR_ALARM.line, "apiarist.accept");
   }
 
   @Test

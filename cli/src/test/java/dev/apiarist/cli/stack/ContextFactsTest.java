@@ -3,19 +3,15 @@ package dev.apiarist.cli.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.access.FakeAws;
-import dev.apiarist.cli.access.KnownLabels;
+import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.stack.files.StubEngine;
-import dev.apiarist.cluster.LabelKeys;
-import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.local.aws.HttpAnswer;
 import dev.apiarist.request.BoundKeys;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
 import dev.apiarist.settings.Section;
-import dev.apiarist.snapshot.SwarmReader;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -85,11 +81,8 @@ class ContextFactsTest {
     aws.on("DescribeAutoScalingGroups", _ -> HttpAnswer.text(200, "text/xml", group));
     String host = "ssh://bee.us-west-2.123456789012.apiarist";
 
-    assertThat(
-            new ContextFacts(description, host, aws.shell())
-                .labels(List.of(node(Map.of(LabelKeys.GROUP, "managers"))))
-                .whyUnknown("apiarist.accept"))
-        .hasValueSatisfying(it -> assertThat(it).contains("the cluster runs 0.5"));
+    assertThat(new ContextFacts(description, host, aws.shell()).version())
+        .hasValue(new MinorVersion(0, 5));
     assertThat(aws.signers()).containsExactly("shell/us-west-2/autoscaling");
   }
 
@@ -98,18 +91,18 @@ class ContextFactsTest {
     String group = group(Map.of("apiarist:cluster", "bee"));
     aws.on("DescribeAutoScalingGroups", _ -> HttpAnswer.text(200, "text/xml", group));
     aws.fail("DescribeStacks", "AccessDenied", "no");
-    assertThat(connected.labels(List.of()).whyUnknown("apiarist.accept")).isEmpty();
+    assertThat(connected.version()).isEmpty();
 
     aws.answer(
         "DescribeStacks",
         "{\"Stacks\": [{\"Outputs\": [{\"OutputKey\": \"Version\", \"OutputValue\": \"0.5.0\"}]}]}");
-    assertThat(connected.labels(List.of()).whyUnknown("apiarist.accept")).isPresent();
+    assertThat(connected.version()).hasValue(new MinorVersion(0, 5));
   }
 
   @Test
-  void noLabelCostsARouteOnAPlainSwarm() {
-    assertThat(new ContextFacts("", "ssh://pi", aws.shell()).labels(List.of(node(Map.of()))))
-        .isSameAs(KnownLabels.ALL);
+  void aPlainSwarmHasNoVersion() {
+    assertThat(new ContextFacts("", "ssh://pi", aws.shell()).version()).isEmpty();
+    assertThat(aws.signers()).isEmpty();
   }
 
   @ParameterizedTest
@@ -128,10 +121,6 @@ class ContextFactsTest {
         """);
     assertThat(facts.keptDisks().orElseThrow()).extracting(KeptDisk::id).containsExactly("vol-1");
     assertThat(aws.signers()).containsOnly("shell/us-west-2/ec2");
-  }
-
-  private static Node node(Map<String, String> labels) {
-    return SwarmReader.readNode(Map.of("ID", "n", "Spec", Map.of("Labels", labels)));
   }
 
   private static String group(Map<String, String> tags) {

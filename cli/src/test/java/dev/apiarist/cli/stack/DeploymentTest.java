@@ -2,8 +2,6 @@ package dev.apiarist.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cli.access.KnownLabels;
-import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.stack.engine.Stored;
 import dev.apiarist.cli.stack.release.StackLock;
 import dev.apiarist.cli.stack.watch.Waiter;
@@ -149,28 +147,6 @@ class DeploymentTest extends StackScenario {
 
     assertThat(failToDeploy(mistyped))
         .contains("would go offline", "httpsOnli", "No service has changed");
-  }
-
-  @Test
-  void refusesALabelThatWouldCostARouteOnAnOlderCluster() {
-    String route = " label=apiarist.port=80 label=apiarist.servicePath=/";
-    String label = " label=apiarist.protocol=h2";
-    stack.labels = new KnownLabels(() -> MinorVersion.read("0.5.1"));
-
-    assertThat(failToDeploy("web:1" + route + label))
-        .contains("apiarist.protocol needs Apiarist 0.6, and the cluster runs 0.5");
-    assertThat(stack.services()).isEmpty();
-    deploy("web:1" + route, "worker:1 label=apiarist.accept=https");
-  }
-
-  @Test
-  void aRollbackWarnsOfALabelThatTheClusterNoLongerKnows() {
-    String route = " label=apiarist.port=80 label=apiarist.servicePath=/";
-    deploy("web:1" + route + " label=apiarist.protocol=h2");
-    deploy("web:2" + route);
-    stack.labels = new KnownLabels(() -> MinorVersion.read("0.5.1"));
-
-    assertThat(stack.rollBack().output()).contains("warning: shop_web: it would have no route");
   }
 
   @Test

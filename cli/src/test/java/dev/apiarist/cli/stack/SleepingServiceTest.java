@@ -2,8 +2,6 @@ package dev.apiarist.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cli.access.KnownLabels;
-import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.release.Releases;
 import dev.apiarist.cluster.load.Sleep;
@@ -115,14 +113,5 @@ class SleepingServiceTest extends StackScenario {
 
     assertThat(failToRollBack("--service=web")).contains("will return to");
     assertWebRuns(1, "web:2");
-  }
-
-  @Test
-  void aClusterOf06RefusesTheLabelEvenIfItIsEmpty() {
-    stack.labels = new KnownLabels(() -> MinorVersion.read("0.6.0"));
-
-    assertThat(failToDeploy("web:1" + SLEEPS.replace("30m", "")))
-        .contains("apiarist.sleepAfter needs Apiarist 0.7, and the cluster runs 0.6");
-    assertThat(stack.services()).isEmpty();
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.KnownLabels;
+import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.engine.Engine;
 import dev.apiarist.cli.stack.engine.Image;
@@ -20,7 +20,6 @@ import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.DeploymentPlanner;
 import dev.apiarist.cli.stack.plan.Step;
-import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.fake.FunctionKilledError;
@@ -63,7 +62,9 @@ public final class TestStack {
   public Optional<Function<PrintStream, TaskLog>> migrationLog = Optional.empty();
 
   public ServiceDefaults scaling = ServiceDefaults.STANDARD;
-  public KnownLabels labels = KnownLabels.ALL;
+
+  /** Returns empty if the version of the cluster is unknown. */
+  public Supplier<Optional<MinorVersion>> version = Optional::empty;
 
   /** Returns empty if the cluster cannot be asked. */
   public Supplier<Optional<List<KeptDisk>>> keptDisks = () -> Optional.of(List.of());
@@ -298,8 +299,8 @@ public final class TestStack {
     }
 
     @Override
-    public KnownLabels labels(List<Node> nodes) {
-      return labels;
+    public Optional<MinorVersion> version() {
+      return version.get();
     }
 
     @Override

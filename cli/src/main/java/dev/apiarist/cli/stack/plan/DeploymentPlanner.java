@@ -104,7 +104,6 @@ public final class DeploymentPlanner {
   private void accept(WantedService wanted) {
     refuse(wanted, SpecChecks.refusalOfLabels(wanted.spec()));
     refuse(wanted, Routes.loss(wanted.spec(), situation));
-    refuse(wanted, situation.labels().refusal(wanted.spec().service()));
     new SpecChecks(situation).warnings(wanted.spec()).forEach(warnings::add);
     warnings.addAll(Routes.ignoredLabels(wanted.spec()));
     situation

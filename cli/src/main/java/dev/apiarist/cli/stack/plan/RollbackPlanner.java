@@ -205,10 +205,6 @@ public final class RollbackPlanner {
               }
             });
     new SpecChecks(situation).pausedNodes(spec).forEach(warnings::add);
-    situation
-        .labels()
-        .refusal(spec.service())
-        .ifPresent(it -> warnings.add(spec.name() + ": " + it));
     if (spec.isPutToSleep()) {
       warnings.add(spec.name() + ": in that release, it only runs sleep. Deploy its stack file");
     }

@@ -1,6 +1,5 @@
 package dev.apiarist.cli.stack.plan;
 
-import dev.apiarist.cli.access.KnownLabels;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.SpecMerger;
@@ -29,11 +28,9 @@ public record Situation(
     History history,
     SpecMerger merger,
     Duration watch,
-    boolean allowsEmptyVolumes,
-    KnownLabels labels) {
+    boolean allowsEmptyVolumes) {
   public Situation with(History other) {
-    return new Situation(
-        stack, state, allServices, other, merger, watch, allowsEmptyVolumes, labels);
+    return new Situation(stack, state, allServices, other, merger, watch, allowsEmptyVolumes);
   }
 
   Optional<LiveService> live(Spec spec) {
