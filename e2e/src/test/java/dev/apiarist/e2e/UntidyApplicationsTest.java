@@ -61,7 +61,7 @@ class UntidyApplicationsTest {
   private static final Duration LONGEST_START = Duration.ofMinutes(40);
 
   /** Lasts until the upgrade has launched a node and paused another, also on a busy machine. */
-  private static final Duration SLEEP = Duration.ofSeconds(100);
+  private static final Duration RESTART_DELAY = Duration.ofSeconds(100);
 
   private static final String CREATE =
       "docker service create --quiet --detach --network back --endpoint-mode dnsrr"
@@ -333,13 +333,19 @@ class UntidyApplicationsTest {
 
   @Test
   @Order(8)
-  void anUpgradeWaitsForTheNextRunOfASleepingJobAndForTheLongJob() {
+  void anUpgradeWaitsForTheNextRunOfARepeatingJobAndForTheLongJob() {
     String leaving = instance(busy);
     onlyOn(
         busy,
         () -> {
-          run(CREATE + "cron --restart-delay " + SLEEP.toSeconds() + "s" + shell("sleep 1"));
-          watched.await("its sleep", () -> !watched.tasks("cron", Task::isAsleep).isEmpty());
+          run(
+              CREATE
+                  + "cron --restart-delay "
+                  + RESTART_DELAY.toSeconds()
+                  + "s"
+                  + shell("sleep 1"));
+          watched.await(
+              "its restart delay", () -> !watched.tasks("cron", Task::awaitsNextRun).isEmpty());
         });
     Instant nextRun = Instant.parse(watched.statusOf("cron", "nextRun"));
 
@@ -355,7 +361,7 @@ class UntidyApplicationsTest {
         .contains("its node is drained");
     assertThat(watched.tasks("cron", it -> it.state() == Task.State.COMPLETE))
         .extracting(it -> it.statusUpdatedAt().orElseThrow())
-        .anySatisfy(ended -> assertThat(ended).isBetween(nextRun, nextRun.plus(SLEEP)));
+        .anySatisfy(ended -> assertThat(ended).isBetween(nextRun, nextRun.plus(RESTART_DELAY)));
     assertThat(watched.problems("cron")).isEmpty();
     assertThat(watched.statusOf(busy, "removal", "waits")).contains("job is finishing its work");
     assertThat(isJobRunning()).isTrue();

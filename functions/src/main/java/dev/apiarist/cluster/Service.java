@@ -206,9 +206,9 @@ public record Service(
     return !Workload.isDeclaredAs(Workload.Kind.SERVER, this);
   }
 
-  /** Whether it can run on a schedule: it ends by itself, and then sleeps in its restart delay. */
-  public boolean maySleep() {
-    return currentRevision.sleeps() && Workload.isDeclaredAs(Workload.Kind.SLEEPING_JOB, this);
+  /** Whether it can run on a schedule: it ends by itself, and then waits in its restart delay. */
+  public boolean mayRepeat() {
+    return currentRevision.repeats() && Workload.isDeclaredAs(Workload.Kind.REPEATING_JOB, this);
   }
 
   /**
@@ -216,8 +216,8 @@ public record Service(
    *
    * @param history also its tasks that have ended
    */
-  public boolean isSleepingJob(List<Task> history) {
-    return maySleep()
+  public boolean isRepeatingJob(List<Task> history) {
+    return mayRepeat()
         && history.stream().noneMatch(task -> task.isActive() && task.hasNoSuitableNode())
         && history.stream()
             .filter(task -> task.hasFailed() || task.state() == Task.State.COMPLETE)

@@ -114,10 +114,10 @@ public record Task(
   }
 
   /** Returns when a task starts that waits on its node for the end of a long restart delay. */
-  public Optional<Instant> wakesAt() {
+  public Optional<Instant> nextRunAt() {
     return createdAt
-        .filter(_ -> desiredState == State.READY && revision.sleeps() && holdsResources())
-        .map(it -> it.plus(revision.sleep()));
+        .filter(_ -> desiredState == State.READY && revision.repeats() && holdsResources())
+        .map(it -> it.plus(revision.repeatDelay()));
   }
 
   /** Like {@link #isRunning}, but also for the task of a job, whose desired state is Complete. */
@@ -125,8 +125,8 @@ public record Task(
     return state == State.RUNNING && isActive();
   }
 
-  public boolean isAsleep() {
-    return wakesAt().isPresent();
+  public boolean awaitsNextRun() {
+    return nextRunAt().isPresent();
   }
 
   public boolean isDesired() {

@@ -10,8 +10,8 @@ import java.util.Set;
  *
  * @param number distinguishes the revisions of a service; the numbers have no particular order
  * @param stopGracePeriod how long a task may take to stop before it is killed
- * @param sleep the restart delay after a task has exited with status 0; zero if Swarm does not
- *     restart such a task
+ * @param repeatDelay the restart delay after a task has exited with status 0; zero if Swarm does
+ *     not restart such a task
  * @param networks the IDs of the networks in its specification
  * @param image empty text if it is unknown
  */
@@ -20,7 +20,7 @@ public record TaskSpecRevision(
     long number,
     TaskTemplate template,
     Duration stopGracePeriod,
-    Duration sleep,
+    Duration repeatDelay,
     Set<String> networks,
     String image) {
   /** Swarm's default (moby/swarmkit {@code api/defaults/service.go}). */
@@ -36,13 +36,20 @@ public record TaskSpecRevision(
 
   public TaskSpecRevision withReservation(Resources other) {
     return new TaskSpecRevision(
-        service, number, template.withReservation(other), stopGracePeriod, sleep, networks, image);
+        service,
+        number,
+        template.withReservation(other),
+        stopGracePeriod,
+        repeatDelay,
+        networks,
+        image);
   }
 
   public TaskSpecRevision withMoreConstraints(List<String> more) {
     TaskTemplate other =
         template.withRequirements(template.requirements().withMoreConstraints(more));
-    return new TaskSpecRevision(service, number, other, stopGracePeriod, sleep, networks, image);
+    return new TaskSpecRevision(
+        service, number, other, stopGracePeriod, repeatDelay, networks, image);
   }
 
   /** Whether its tasks may finish a long job after they were asked to stop. */
@@ -51,8 +58,8 @@ public record TaskSpecRevision(
   }
 
   /** Whether its restart delay is long enough to be a schedule. */
-  public boolean sleeps() {
-    return sleep.compareTo(BRIEFLY) >= 0;
+  public boolean repeats() {
+    return repeatDelay.compareTo(BRIEFLY) >= 0;
   }
 
   @Override

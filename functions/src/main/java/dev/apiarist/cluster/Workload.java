@@ -35,7 +35,7 @@ public record Workload(Service service, List<Task> history) {
     /** They complete once. */
     JOB,
     /** They complete, and run again after a long restart delay. */
-    SLEEPING_JOB,
+    REPEATING_JOB,
     /** Apiarist starts them on a schedule. */
     SCHEDULED_JOB,
     /** They keep running, or complete once. Nothing has shown yet which. */
@@ -90,7 +90,7 @@ public record Workload(Service service, List<Task> history) {
   }
 
   private static Optional<Kind> impliedKind(Service service) {
-    if (!service.restartsTasks() || service.currentRevision().sleeps()) {
+    if (!service.restartsTasks() || service.currentRevision().repeats()) {
       return Optional.of(kindOfJob(service));
     }
     return service.hasHealthCheck() ? Optional.of(Kind.SERVER) : Optional.empty();
@@ -100,7 +100,7 @@ public record Workload(Service service, List<Task> history) {
     if (!service.restartsCompletedTasks()) {
       return Kind.JOB;
     }
-    return service.currentRevision().sleeps() ? Kind.SLEEPING_JOB : Kind.WORKER;
+    return service.currentRevision().repeats() ? Kind.REPEATING_JOB : Kind.WORKER;
   }
 
   /** Whether it publishes a port, or has a route. */
@@ -199,11 +199,11 @@ public record Workload(Service service, List<Task> history) {
         .anyMatch(it -> it.isRunning() && lifetime(it, now).compareTo(LONGEST_JOB) >= 0);
   }
 
-  /** Swarm also shuts down tasks that are pending or asleep. */
+  /** Swarm also shuts down tasks that are pending, or wait for their next run. */
   private boolean wasStopped(Task task) {
     return task.state() == Task.State.SHUTDOWN
         && task.container().isPresent()
-        && !service.currentRevision().sleeps();
+        && !service.currentRevision().repeats();
   }
 
   /** Without evidence, a task that exits again and again is a broken server. */

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells who has stopped a service that {@linkplain ScalingLabels#losesDataAtZero loses data at
  * zero}. Apiarist did, if the journal shows that it scaled the service to zero, and the service has
- * not run since. That happened in version 0.3, or while the service was pinned. Any other stop is
- * its user's, who may be copying its volume.
+ * not run since. That can happen while the service is pinned. Any other stop is its user's, who may
+ * be copying its volume.
  *
  * <p>The journal lasts 30 days, so a stop is remembered once it is found. If the swarm gets a new
  * leader before that, the stop may count as the user's.

@@ -56,7 +56,7 @@ public record LostScaleDown(JournalWriter.Factory journals) {
   private static boolean hasTooMany(Service service, List<Task> tasks) {
     List<Task> active = tasks.stream().filter(Task::isActive).toList();
     return active.size() > service.replicas().orElse(Integer.MAX_VALUE)
-        && active.stream().allMatch(it -> it.isRunning() || it.isAsleep() || it.isPending())
+        && active.stream().allMatch(it -> it.isRunning() || it.awaitsNextRun() || it.isPending())
         && active.stream().map(Task::slot).distinct().count() > service.replicas().getAsInt();
   }
 

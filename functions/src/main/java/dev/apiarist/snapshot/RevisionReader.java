@@ -64,7 +64,7 @@ final class RevisionReader {
                 nextNumbers.merge(service, 1L, Long::sum),
                 TaskTemplateReader.read(specs.get(spec), ports, networkDrivers),
                 stopGracePeriod(specs.get(spec)),
-                sleep(Json.objectAt(specs.get(spec), "RestartPolicy")),
+                repeatDelay(Json.objectAt(specs.get(spec), "RestartPolicy")),
                 Json.listAt(specs.get(spec), "Networks").stream()
                     .map(network -> Json.textAt(network, "", "Target"))
                     .collect(Collectors.toSet()),
@@ -76,7 +76,7 @@ final class RevisionReader {
     return Duration.ofNanos(Json.longAt(spec, byDefault, "ContainerSpec", "StopGracePeriod"));
   }
 
-  private static Duration sleep(Object restartPolicy) {
+  private static Duration repeatDelay(Object restartPolicy) {
     return Set.of("none", "on-failure").contains(Json.textAt(restartPolicy, "", "Condition"))
         ? Duration.ZERO
         : Duration.ofNanos(Json.longAt(restartPolicy, 0, "Delay"));

@@ -29,7 +29,7 @@ import dev.apiarist.controller.ingress.PublishedPorts;
 import dev.apiarist.controller.job.JobRecord;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.controller.load.ServiceAutoscaler;
-import dev.apiarist.controller.load.StoppedServices;
+import dev.apiarist.controller.load.StopMonitor;
 import dev.apiarist.controller.upgrade.AutoUpgrade;
 import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.controller.volume.VolumeSpaceCheck;
@@ -118,7 +118,7 @@ public record ClusterStatus(
 
   /**
    * Returns the services that run fewer tasks than they should. One for which Swarm starts no
-   * others has done its work, or sleeps, unless it is a problem.
+   * others has done its work, or waits for its next run, unless it is a problem.
    */
   public Set<ServiceId> incomplete() {
     return swarm.services().stream()
@@ -129,7 +129,8 @@ public record ClusterStatus(
                       < IncompleteServices.countDesired(service, own)
                   && (own.stream()
                           .anyMatch(
-                              task -> task.isDesired() && !task.isRunning() && !task.isAsleep())
+                              task ->
+                                  task.isDesired() && !task.isRunning() && !task.awaitsNextRun())
                       || hasProblemWithTasks(service));
             })
         .map(Service::id)
@@ -260,7 +261,7 @@ public record ClusterStatus(
         for (Service service : state.services()) {
           ServiceAutoscaler.unread(service, facts.memory(), clients.now())
               .ifPresent(why -> problems.add(unreadLoad(service, why)));
-          StoppedServices.waitingWork(service, facts.memory())
+          StopMonitor.waitingWork(service, facts.memory())
               .ifPresent(why -> problems.add(Problem.see(service.name(), why, "", "docs/data.md")));
           facts
               .memory()

@@ -224,7 +224,7 @@ record ServiceProblemDetector(
       return;
     }
     List<Task> all = swarm.managers().tasksOf(service.id());
-    if (service.isSleepingJob(all)) {
+    if (service.isRepeatingJob(all)) {
       return;
     }
     Optional<Duration> incomplete =

@@ -306,9 +306,9 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
     if (Sleep.of(service).isPresent()) {
       shown.put("asleep", true);
     }
-    List<Task> maySleep = service.maySleep() && !incomplete ? tasks : List.of();
-    maySleep.stream()
-        .flatMap(task -> task.wakesAt().stream())
+    List<Task> repeating = service.mayRepeat() && !incomplete ? tasks : List.of();
+    repeating.stream()
+        .flatMap(task -> task.nextRunAt().stream())
         .min(Instant::compareTo)
         .or(() -> CronLabel.read(service).flatMap(it -> it.after(now).findFirst()))
         .ifPresent(at -> shown.put("nextRun", at.truncatedTo(ChronoUnit.SECONDS).toString()));

@@ -317,11 +317,11 @@ class PlanByUseTest {
     assertThat(plan().scaleDown()).isEmpty();
   }
 
-  /** An hourly job sleeps on b. It reserves nothing, and no report has ever had it. */
-  private void sleepingJob() {
+  /** An hourly job waits on b. It reserves nothing, and no report has ever had it. */
+  private void repeatingJob() {
     reserve(0, 0);
     eachUses(100, 100);
-    cluster.service("cleanup", it -> it.sleep(Duration.ofHours(1)));
+    cluster.service("cleanup", it -> it.repeatDelay(Duration.ofHours(1)));
     cluster.task("cleanup", "b", Task.State.READY, Task.State.READY);
     overhead.put(new NodeId("b"), Resources.ofMilliAndMib(50, 400));
     reportsCpu("b", 150);
@@ -336,7 +336,7 @@ class PlanByUseTest {
 
   @Test
   void aTaskThatIsTooShortToMeasureNeedsWhatItsNodeUsesBesideTheOthers() {
-    sleepingJob();
+    repeatingJob();
     cluster.clock.advance(Duration.ofMinutes(61));
     assertThat(plan().scaleDown()).hasSize(1);
 
@@ -349,9 +349,9 @@ class PlanByUseTest {
 
   @Test
   void shortTasksShareWhatTheirNodeUses() {
-    sleepingJob();
+    repeatingJob();
     for (String job : List.of("mail", "report", "sync")) {
-      cluster.service(job, it -> it.sleep(Duration.ofHours(1)));
+      cluster.service(job, it -> it.repeatDelay(Duration.ofHours(1)));
       cluster.task(job, "b", Task.State.READY, Task.State.READY);
     }
     reportsCpu("b", 600);
@@ -362,7 +362,7 @@ class PlanByUseTest {
 
   @Test
   void aTaskThatRunsLongEnoughMustBeMeasured() {
-    sleepingJob();
+    repeatingJob();
     cluster.running("cleanup", "b");
     cluster.clock.advance(Duration.ofMinutes(61));
 
@@ -370,8 +370,8 @@ class PlanByUseTest {
   }
 
   @Test
-  void aNewJobThatSleepsIsUnknownAndGetsTheAdviceToReserve() {
-    sleepingJob();
+  void aNewRepeatingJobIsUnknownAndGetsTheAdviceToReserve() {
+    repeatingJob();
     use("cleanup", 10, 10, false);
     Instant created = cluster.swarm.view().services().getLast().createdAt();
     ClusterSnapshot now = cluster.snapshot();

@@ -72,7 +72,7 @@ class WorkloadTest {
     "delay traefik.enable=true,             SERVER",
     "none traefik.enable=false,             JOB",
     "none health,                           JOB",
-    "delay health,                          SLEEPING_JOB",
+    "delay health,                          REPEATING_JOB",
     "on-failure health,                     SERVER",
     "none apiarist.kind=server,             SERVER",
     "on-failure health apiarist.kind=Job,   JOB",

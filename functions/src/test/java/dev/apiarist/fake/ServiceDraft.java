@@ -38,7 +38,7 @@ public final class ServiceDraft {
   private Service.RestartPolicy restarts = Service.RestartPolicy.ALWAYS;
   private boolean startsFirst;
   private Duration stopGracePeriod = TaskSpecRevision.STOP_GRACE_PERIOD;
-  private Duration sleep = Duration.ZERO;
+  private Duration repeatDelay = Duration.ZERO;
   private Set<String> networks = Set.of();
   private Set<String> previousLocalVolumes = Set.of();
   private boolean memoryLimit;
@@ -80,7 +80,7 @@ public final class ServiceDraft {
     restarts = old.restartPolicy();
     startsFirst = old.startsFirst();
     stopGracePeriod = old.stopGracePeriod();
-    sleep = old.currentRevision().sleep();
+    repeatDelay = old.currentRevision().repeatDelay();
     networks = old.currentRevision().networks();
     updateConfig = old.updateConfig();
     previousLocalVolumes = old.previousLocalVolumes();
@@ -178,8 +178,8 @@ public final class ServiceDraft {
   }
 
   /** Sets the restart delay after an exit with status 0, as Apiarist reads it. */
-  public ServiceDraft sleep(Duration value) {
-    sleep = value;
+  public ServiceDraft repeatDelay(Duration value) {
+    repeatDelay = value;
     return this;
   }
 
@@ -368,7 +368,13 @@ public final class ServiceDraft {
         slotUse,
         published,
         new TaskSpecRevision(
-            id, template.hashCode() + releases, template, stopGracePeriod, sleep, networks, ""),
+            id,
+            template.hashCode() + releases,
+            template,
+            stopGracePeriod,
+            repeatDelay,
+            networks,
+            ""),
         Long.toHexString(template.hashCode() + releases),
         updateConfig,
         false,

@@ -47,7 +47,7 @@ enum Invariant {
    * No instance ends, and no foreign node is given up, while a container is in its grace period.
    */
   JOB_CUT_SHORT,
-  /** No voluntary removal stops a run of a sleeping job, or delays the next one. */
+  /** No voluntary removal stops a run of a repeating job, or delays the next one. */
   RUN_MISSED,
   /**
    * A due time starts one run of a scheduled job, unless a skip is reported. Runs do not overlap.

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks that containers get their grace period, and that sleeping jobs run on time. */
+/** Checks that containers get their grace period, and that repeating jobs run on time. */
 final class JobChecks {
   private static final int HOUR = 3600;
 
@@ -23,7 +23,7 @@ final class JobChecks {
 
   private record Slot(Workload workload, long number) {}
 
-  /** The next run of a slot, and the machines that were drained while it slept on them. */
+  /** The next run of a slot, and the machines that were drained while it waited on them. */
   private record Run(long dueAt, TaskSpecRevision revision, Set<Machine> drained) {}
 
   private final World world;
@@ -103,7 +103,7 @@ final class JobChecks {
 
   /** An engine reports the next state of a task. */
   void reported(Workload workload, Task task, Task.State state) {
-    if (workload.sleeps() && workload.isReplicated()) {
+    if (workload.repeats() && workload.isReplicated()) {
       Slot slot = new Slot(workload, task.slot());
       if (state == Task.State.COMPLETE) {
         nextRuns.put(
@@ -122,10 +122,10 @@ final class JobChecks {
         Invariant.RUN_MISSED,
         machine.leavesByChoice(world.now)
             && world.swarm.tasks().stream()
-                .anyMatch(it -> machine.has(it) && world.workloads.of(it.service()).sleeps()));
+                .anyMatch(it -> machine.has(it) && world.workloads.of(it.service()).repeats()));
     for (Task task : before.tasks()) {
       Workload workload = world.workloads.of(task.service());
-      if (!workload.sleeps()
+      if (!workload.repeats()
           || !workload.isReplicated()
           || !task.isActive()
           || !machine.has(task)

@@ -164,12 +164,12 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
                     it -> with(it, "currentRevision", awake(it.currentRevision()))))),
         plant(
             Invariant.RUN_MISSED,
-            "sleeping tasks count as ended",
+            "tasks in their restart delay count as ended",
             "cluster managers=1; group name=web min=1; service name=job completes=20 restartDelay=2400; upgrade at=0",
             misread(
                 Task.class,
                 it ->
-                    it.isAsleep()
+                    it.awaitsNextRun()
                         ? with(
                             with(it, "state", Task.State.SHUTDOWN),
                             "desiredState",
@@ -608,7 +608,7 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
   }
 
   private static TaskSpecRevision awake(TaskSpecRevision revision) {
-    return with(revision, "sleep", Duration.ZERO);
+    return with(revision, "repeatDelay", Duration.ZERO);
   }
 
   private static TaskSpecRevision unlimited(TaskSpecRevision revision) {

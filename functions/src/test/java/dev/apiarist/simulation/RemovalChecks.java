@@ -149,7 +149,7 @@ final class RemovalChecks {
         machine,
         _ ->
             world.workloads.list().stream()
-                .filter(it -> it.isReplicated() && !it.sleeps())
+                .filter(it -> it.isReplicated() && !it.repeats())
                 .flatMap(it -> count(it, machine, before).stream())
                 .toList());
   }

@@ -112,7 +112,7 @@ final class ServiceChecks {
                       && machine.filter(it -> updateWaited(workload, it, before)).isPresent()));
         }
       }
-      if (workload.sleeps()) {
+      if (workload.repeats()) {
         continue;
       }
       int running = after.running(workload).size();
@@ -214,7 +214,7 @@ final class ServiceChecks {
                 && !world.badDays.lacksImage(task)
                 && (task.hasNoSuitableNode() || !workload.keepsEnding());
         if (couldRun
-            && !(workload.sleeps() && task.desiredState() == Task.State.READY)
+            && !(workload.repeats() && task.desiredState() == Task.State.READY)
             && task.isActive()
             && task.state() != Task.State.RUNNING
             && !workload.line.has("global")

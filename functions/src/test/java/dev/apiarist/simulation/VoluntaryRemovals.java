@@ -106,7 +106,7 @@ final class VoluntaryRemovals {
     underWay.put(machine, progress);
     for (Workload workload : world.workloads.list()) {
       if (workload.isReplicated()
-          && !workload.sleeps()
+          && !workload.repeats()
           && workload.running().stream().anyMatch(machine::has)) {
         progress.ran.put(workload, workload.running().size());
         moves.begin(workload, machine);

@@ -140,7 +140,7 @@ final class Workload {
             .labels(labelsInStackFile())
             .template(template())
             .stopGracePeriod(Duration.ofSeconds(grace()))
-            .sleep(Duration.ofSeconds(line.has("onFailure") ? 0 : restartDelay()));
+            .repeatDelay(Duration.ofSeconds(line.has("onFailure") ? 0 : restartDelay()));
     if (line.has("maxAttempts")) {
       draft.restarts(
           line.has("window")
@@ -454,7 +454,7 @@ final class Workload {
   }
 
   /** Whether it is a job that Swarm starts again and again, after a long restart delay. */
-  boolean sleeps() {
+  boolean repeats() {
     return line.has("completes") && !line.has("onFailure") && restartDelay() >= 60;
   }
 

@@ -1,4 +1,4 @@
-# The automatic upgrade waits for a sleeping job of another group.
+# The automatic upgrade waits for a repeating job of another group.
 cluster seed=1 managers=1 autoUpgrade measured relieve
 group name=web min=1 max=10
 group name=jobs min=1 max=2

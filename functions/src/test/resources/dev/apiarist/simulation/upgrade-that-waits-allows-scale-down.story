@@ -1,4 +1,4 @@
-# An operator's upgrade waits for a sleeping job of another group, and buys no node meanwhile.
+# An operator's upgrade waits for a repeating job of another group, and buys no node meanwhile.
 cluster seed=1 managers=1
 group name=web min=1 max=10
 group name=jobs min=1 max=2

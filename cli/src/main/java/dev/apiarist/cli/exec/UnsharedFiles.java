@@ -28,16 +28,16 @@ public final class UnsharedFiles {
   public static String advice(Service service) {
     // The rollback would run a job again.
     if (!service.restartsCompletedTasks()
-        || service.maySleep()
+        || service.mayRepeat()
         || service.replicas().orElse(1) == 0) {
       return "to reach its files, see " + PAGE;
     }
     return """
-        to reach its files, let it sleep in place of its program (%2$s):
+        to reach its files, replace its program with a placeholder (%2$s):
                docker service update --entrypoint sleep --args %3$s --no-healthcheck --init %1$s
                ./apiarist exec %1$s -- sh
                docker service rollback --detach %1$s\
         """
-        .formatted(service.name(), PAGE, Spec.SLEEP_SECONDS);
+        .formatted(service.name(), PAGE, Spec.PLACEHOLDER_SECONDS);
   }
 }

@@ -286,7 +286,7 @@ public final class StatusText {
       } else if (Json.at(service, "nextRun") != null
           && Json.longAt(service, 0, "running") == 0
           && (Json.at(service, "lastRun") == null || Json.longAt(service, 0, "desired") == 0)) {
-        row.set(2, "sleeps until " + Json.textAt(service, "", "nextRun"));
+        row.set(2, "idle until " + Json.textAt(service, "", "nextRun"));
       }
       addIf(
           hasUse,

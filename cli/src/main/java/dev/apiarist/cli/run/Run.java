@@ -52,7 +52,7 @@ final class Run {
     }
   }
 
-  /** Returns the exit status of a session in a task that only sleeps. */
+  /** Returns the exit status of a session in a task that only waits. */
   int withSession(ToIntFunction<Task> session) {
     try {
       service.create(login);

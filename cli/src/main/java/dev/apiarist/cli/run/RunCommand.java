@@ -139,7 +139,7 @@ public final class RunCommand implements Callable<Integer> {
     return isInteractive || asksForTerminal;
   }
 
-  /** The task of a session only sleeps, so that a console's output stays out of the logs. */
+  /** The task of a session only waits, so that a console's output stays out of the logs. */
   private Spec spec(ServiceCopy copy, List<String> words, Instant until) {
     if (hasSession()) {
       return copy.running(List.of("sleep"), List.of(Long.toString(timeout.toSeconds())), until);

@@ -41,7 +41,7 @@ final class FailedJobs {
     for (LiveService job : find(waiter)) {
       // The rollback restores such a job.
       boolean isRestored =
-          job.service().maySleep() && good.flatMap(it -> it.find(job.name())).isPresent();
+          job.service().mayRepeat() && good.flatMap(it -> it.find(job.name())).isPresent();
       if (!job.hasContainerAtWork() && !isRestored) {
         var _ = remove(job, waiter);
       }
@@ -85,7 +85,7 @@ final class FailedJobs {
   private boolean isJob(LiveService live, Expectation expected) {
     return switch (expected.kind()) {
       case JOB -> true;
-      case SLEEPING_JOB -> !live.hasContainerAtWork();
+      case REPEATING_JOB -> !live.hasContainerAtWork();
       case SERVER_OR_JOB ->
           !live.hasContainerAtWork()
               && expected.change() == Change.CREATE

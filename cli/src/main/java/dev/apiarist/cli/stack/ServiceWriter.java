@@ -111,7 +111,7 @@ record ServiceWriter(Swarm swarm, SpecMerger merger, History history, Waiter wai
         || switch (kind) {
           case JOB -> mayFinish(live) && !service.restartsCompletedTasks();
           // A server can have a long restart delay too.
-          case SLEEPING_JOB -> service.isSleepingJob(live.tasks());
+          case REPEATING_JOB -> service.isRepeatingJob(live.tasks());
           case SERVER, WORKER, SERVER_OR_JOB, SCHEDULED_JOB -> false;
         };
   }

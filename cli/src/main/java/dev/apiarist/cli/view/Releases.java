@@ -51,7 +51,7 @@ final class Releases {
     Map<ServiceId, List<Task>> tasks =
         reports
             .tasks()
-            .filter(it -> it.holdsResources() && it.isActive() && !it.isAsleep())
+            .filter(it -> it.holdsResources() && it.isActive() && !it.awaitsNextRun())
             .collect(Collectors.groupingBy(Task::service));
     Map<String, JsonValue> updates = reports.status.index("updates", "service");
     return reports.services.values().stream()

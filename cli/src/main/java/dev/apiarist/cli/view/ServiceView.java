@@ -113,8 +113,8 @@ record ServiceView(
       tally = "waiting";
       rests = "Its run is waiting for a node.";
     } else if (running == 0 && status.has("nextRun") && !(status.has("lastRun") && desired > 0)) {
-      tally = "sleeps";
-      rests = "It sleeps until " + reports.plain(status.text("nextRun")) + ".";
+      tally = "idle";
+      rests = "It is idle until " + reports.plain(status.text("nextRun")) + ".";
     }
     String starts = when(starting > 0, " " + tasksAre(starting) + " starting.");
     Resources reserved =

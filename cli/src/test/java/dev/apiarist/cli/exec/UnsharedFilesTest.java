@@ -20,7 +20,7 @@ class UnsharedFilesTest {
   }
 
   @Test
-  void aCrashingServiceCanSleepInPlaceOfItsProgram() {
+  void aCrashingServiceCanRunAPlaceholder() {
     assertThat(adviceFor("db:1 volume=data crashes delay=50"))
         .containsSubsequence(
             "--entrypoint sleep", "./apiarist exec shop_db", "docker service rollback")

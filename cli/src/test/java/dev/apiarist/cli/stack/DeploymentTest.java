@@ -261,7 +261,7 @@ class DeploymentTest extends StackScenario {
   }
 
   @Test
-  void oneFailedRunOfASleepingJobHoldsNoDeploymentBack() {
+  void oneFailedRunOfARepeatingJobHoldsNoDeploymentBack() {
     String job = "report:1 delay=600 needs=db completes=3";
     deploy("db:1");
     deploy("db:1", job);

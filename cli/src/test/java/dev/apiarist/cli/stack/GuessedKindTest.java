@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.stack.engine.Stored;
+import dev.apiarist.cli.stack.release.ObservedKind;
 import dev.apiarist.cli.stack.release.Releases;
+import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,15 +38,29 @@ class GuessedKindTest extends StackScenario {
     stack.pass(40);
     Map<String, Object> specs = new TreeMap<>();
     swarm().state().services().forEach((name, it) -> specs.put(name, it.spec().json()));
+    String number = Long.toString(new Releases(swarm()).read().nextNumber());
+    store(number, Map.of("services", specs));
+  }
+
+  private void store(String label, Object content) {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream zip = new GZIPOutputStream(Base64.getEncoder().wrap(packed))) {
-      zip.write(Json.write(Map.of("services", specs)).getBytes(UTF_8));
+      zip.write(Json.write(content).getBytes(UTF_8));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    String number = Long.toString(new Releases(swarm()).read().nextNumber());
-    String name = swarm().configName("release") + "-" + number;
-    swarm().createConfig(name, Map.of("apiarist.release", number), packed.toString(UTF_8));
+    String name = swarm().configName("release") + "-" + label;
+    swarm().createConfig(name, Map.of("apiarist.release", label), packed.toString(UTF_8));
+  }
+
+  @Test
+  void readsTheStoredWordForARepeatingJob() {
+    store(
+        "kinds-1a2b3c4d", Map.of("shop_mailer", Map.of("kind", "SERVER", "guess", "SLEEPING_JOB")));
+
+    assertThat(new Releases(swarm()).read().observedKinds().values())
+        .map(ObservedKind::guess)
+        .containsExactly(Kind.REPEATING_JOB);
   }
 
   @Nested

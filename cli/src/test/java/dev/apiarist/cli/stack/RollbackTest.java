@@ -287,22 +287,22 @@ class RollbackTest extends StackScenario {
   }
 
   @Test
-  void aServiceThatWasPutToSleepIsNoTarget() {
+  void aServiceThatRunsAPlaceholderIsNoTarget() {
     deploy("db:1");
-    stack.deployByHand("db:1 asleep");
+    stack.deployByHand("db:1 placeholder");
     stack.pass(60);
 
     failToDeploy("db:2 crashes");
 
-    assertThat(stack.spec("db").isPutToSleep()).isFalse();
+    assertThat(stack.spec("db").runsPlaceholder()).isFalse();
   }
 
   @Test
-  void warnsIfTheOnlyTargetSleeps() {
-    stack.deployByHand("db:1 asleep");
+  void warnsIfTheOnlyTargetRunsAPlaceholder() {
+    stack.deployByHand("db:1 placeholder");
     stack.pass(60);
 
-    assertThat(failToDeploy("db:2 crashes")).contains("it only runs sleep");
+    assertThat(failToDeploy("db:2 crashes")).contains("it only runs a placeholder");
   }
 
   private String notesOfTheList() {

@@ -340,7 +340,7 @@ public final class PlanningContext {
     List<Task> tasks = new ArrayList<>();
     for (Task task : swarm.tasks()) {
       boolean waits =
-          (task.isRunning() || task.isAsleep())
+          (task.isRunning() || task.awaitsNextRun())
               && !isAwaitedRun(task)
               && task.node()
                   .filter(node -> !returning.contains(node))

@@ -80,9 +80,9 @@ public record UnreservedTasks(
         policy);
   }
 
-  /** Whether waiting helps. A job that sleeps between its runs may need weeks for an hour. */
+  /** Whether waiting helps. A repeating job may need weeks for an hour. */
   public static boolean isBeingMeasured(Service service, Usage usage) {
-    return usage.peak(service.id()).isPresent() && !service.maySleep();
+    return usage.peak(service.id()).isPresent() && !service.mayRepeat();
   }
 
   /** An update replaces the tasks, and Swarm may put the new ones on other nodes. */

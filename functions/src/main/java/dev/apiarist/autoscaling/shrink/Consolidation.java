@@ -255,7 +255,7 @@ public final class Consolidation {
             id ->
                 context
                     .service(id)
-                    .filter(it -> it.maySleep() || it.currentRevision().stopsSlowly())
+                    .filter(it -> it.mayRepeat() || it.currentRevision().stopsSlowly())
                     .isPresent());
   }
 

@@ -354,7 +354,7 @@ public final class EvictionBlockers {
   private Optional<Blocker> lastReplicas(Task task, Service service) {
     return Optional.of(service)
         .filter(it -> task.isRunning() && it.replicas().orElse(0) > 1)
-        .filter(it -> !it.allowsAdditionalTasks() && !it.maySleep())
+        .filter(it -> !it.allowsAdditionalTasks() && !it.mayRepeat())
         .filter(
             it ->
                 tasksByService.getOrDefault(it.id(), List.of()).stream()

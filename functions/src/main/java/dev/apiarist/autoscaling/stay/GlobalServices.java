@@ -63,7 +63,7 @@ public final class GlobalServices {
     if (here.stream()
         .anyMatch(
             it ->
-                it.isRunning() || (it.state() == Task.State.COMPLETE && it.revision().sleeps()))) {
+                it.isRunning() || (it.state() == Task.State.COMPLETE && it.revision().repeats()))) {
       return Progress.RUNNING;
     }
     // Swarm's history may lack the failure. The task that it holds back for the restart shows it.

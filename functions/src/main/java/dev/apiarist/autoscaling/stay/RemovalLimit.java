@@ -22,8 +22,8 @@ public enum RemovalLimit {
   RECENTLY_DOWN,
   /** It is Down together with many others, so the fault is probably not its own. */
   OUTAGE,
-  /** A drain would cancel the next run of a job that sleeps on it. */
-  SLEEPING_JOB,
+  /** A drain would cancel the next run of a repeating job on it. */
+  REPEATING_JOB,
   LAST_ROUTER,
   ROUTER_UPDATE,
 

@@ -10,10 +10,10 @@ import static dev.apiarist.autoscaling.stay.RemovalLimit.OTHER_CHANGE;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.OUTAGE;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.RECENTLY_DOWN;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.REJECTED;
+import static dev.apiarist.autoscaling.stay.RemovalLimit.REPEATING_JOB;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.ROLLBACK;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.ROUTER_UPDATE;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.RUN;
-import static dev.apiarist.autoscaling.stay.RemovalLimit.SLEEPING_JOB;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.SUCCESSOR;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.UNKNOWN_NODES;
 import static dev.apiarist.autoscaling.stay.RemovalLimit.UNKNOWN_STATE;
@@ -55,16 +55,16 @@ public enum RemovalPurpose {
       // The group shrinks anyway, and best loses a Down node.
       case SURPLUS, FAILING_NODE -> groupLimitsAnd(RUN, REJECTED, RECENTLY_DOWN, OUTAGE);
       // A repair has its own grace period.
-      case DEAD_NODE -> groupLimitsAnd(REJECTED, LACKED_ROOM, RECENTLY_DOWN, SLEEPING_JOB);
+      case DEAD_NODE -> groupLimitsAnd(REJECTED, LACKED_ROOM, RECENTLY_DOWN, REPEATING_JOB);
       // New nodes give the tasks new room, and the drain waits for long jobs.
       case UPGRADE -> groupLimitsAnd(RUN, LONG_JOB, REJECTED, LACKED_ROOM);
       case TAKEOVER -> groupLimitsAnd(LONG_JOB, REJECTED, LACKED_ROOM);
       case MANAGER_WITHOUT_SUCCESSOR ->
-          groupLimitsAnd(LONG_JOB, REJECTED, LACKED_ROOM, SLEEPING_JOB);
+          groupLimitsAnd(LONG_JOB, REJECTED, LACKED_ROOM, REPEATING_JOB);
       // An even number of managers must not last.
       case MANAGER ->
           groupLimitsAnd(
-              RUN, LONG_JOB, REJECTED, LACKED_ROOM, MISSING_NODE, RECENTLY_DOWN, SLEEPING_JOB);
+              RUN, LONG_JOB, REJECTED, LACKED_ROOM, MISSING_NODE, RECENTLY_DOWN, REPEATING_JOB);
       // Nothing would repeat it, so it waits only for the last router.
       case REQUEST ->
           groupLimitsAnd(
@@ -74,7 +74,7 @@ public enum RemovalPurpose {
               UNKNOWN_STATE,
               RECENTLY_DOWN,
               OUTAGE,
-              SLEEPING_JOB,
+              REPEATING_JOB,
               ROUTER_UPDATE);
     };
   }

@@ -35,7 +35,7 @@ public final class RemovalRules {
   private final PlanningContext context;
   private final RemovalCheck check;
   private final Faults faults;
-  private @Nullable Map<NodeId, UnfinishedWork> sleepingJobs;
+  private @Nullable Map<NodeId, UnfinishedWork> repeatingJobs;
 
   /** What the controller remembers about nodes that do not work. */
   public interface Faults {
@@ -69,7 +69,7 @@ public final class RemovalRules {
   public record Wait(RemovalLimit limit, String why, Optional<Instant> until) {
     /** Returns a sentence about the node. */
     public String describe(Node node) {
-      String help = limit == RemovalLimit.SLEEPING_JOB ? ": see docs/rules.md#sleeping-jobs" : "";
+      String help = limit == RemovalLimit.REPEATING_JOB ? ": see docs/rules.md#sleeping-jobs" : "";
       return node.name() + " waits, because " + why + help;
     }
   }
@@ -154,7 +154,7 @@ public final class RemovalRules {
       case OUTAGE ->
           withoutEnd(
               limit, EvictionBlockers.isDown(node) ? faults.outageOf(node) : Optional.empty());
-      case SLEEPING_JOB -> sleepingJob(node);
+      case REPEATING_JOB -> repeatingJob(node);
       case LAST_ROUTER -> withoutEnd(limit, LastRouter.whyKeep(node));
       case ROUTER_UPDATE ->
           withoutEnd(limit, RouterUpdate.whyKeep(node, context.observed, context.now));
@@ -179,15 +179,15 @@ public final class RemovalRules {
         : Optional.empty();
   }
 
-  private Optional<Wait> sleepingJob(Node node) {
-    if (sleepingJobs == null) {
-      sleepingJobs = UnfinishedWork.distantRuns(context.observed, context.now);
+  private Optional<Wait> repeatingJob(Node node) {
+    if (repeatingJobs == null) {
+      repeatingJobs = UnfinishedWork.distantRuns(context.observed, context.now);
     }
-    return Optional.ofNullable(sleepingJobs.get(node.id()))
+    return Optional.ofNullable(repeatingJobs.get(node.id()))
         .map(
             it ->
                 new Wait(
-                    RemovalLimit.SLEEPING_JOB,
+                    RemovalLimit.REPEATING_JOB,
                     it.describe(),
                     Optional.of(it.until().minus(UnfinishedWork.LEAD))));
   }

@@ -16,9 +16,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A task that still needs its node after a drain: it is within its grace period, or it sleeps.
+ * A task that still needs its node after a drain: it is within its grace period, or it waits for
+ * its next run.
  *
- * <p>Swarm moves a sleeping task only when its restart delay is over. If its drained node has left
+ * <p>Swarm moves a waiting task only when its restart delay is over. If its drained node has left
  * or come back by then, the whole delay begins again (moby/swarmkit {@code
  * manager/orchestrator/restart/restart.go}).
  *
@@ -46,8 +47,8 @@ public record UnfinishedWork(Task task, String service, Instant until) {
         .forEach(
             (node, work) ->
                 work.reversed().stream()
-                    .filter(it -> it.task.isAsleep())
-                    .max(Comparator.comparing(it -> it.task.revision().sleep()))
+                    .filter(it -> it.task.awaitsNextRun())
+                    .max(Comparator.comparing(it -> it.task.revision().repeatDelay()))
                     .filter(it -> it.until.isAfter(now.plus(LEAD)))
                     .ifPresent(it -> runs.put(node, it)));
     return runs;
@@ -58,11 +59,11 @@ public record UnfinishedWork(Task task, String service, Instant until) {
    * can be late. A drain ends global tasks at once, which have no slot.
    */
   private static Optional<Instant> neededUntil(Task task, Instant now) {
-    Instant latest = task.updatedAt().orElse(now).plus(task.revision().sleep());
+    Instant latest = task.updatedAt().orElse(now).plus(task.revision().repeatDelay());
     return task.graceEndsAt()
         .or(
             () ->
-                task.wakesAt()
+                task.nextRunAt()
                     .filter(_ -> task.slot() > 0)
                     .map(it -> now.isBefore(it) ? it : latest))
         .filter(it -> now.isBefore(it) && task.node().isPresent());
@@ -74,7 +75,7 @@ public record UnfinishedWork(Task task, String service, Instant until) {
 
   /** Whether the task is stopping, and may need more than a moment for that. */
   public boolean isLongJob() {
-    return !task.isAsleep() && task.revision().stopsSlowly();
+    return !task.awaitsNextRun() && task.revision().stopsSlowly();
   }
 
   public String describeLoss() {
@@ -83,7 +84,7 @@ public record UnfinishedWork(Task task, String service, Instant until) {
 
   public String describe() {
     Instant time = until.truncatedTo(ChronoUnit.SECONDS);
-    return task.isAsleep()
+    return task.awaitsNextRun()
         ? "the next run of %s is due at %s".formatted(service, time)
         : "a task of %s is finishing its work, until %s at the latest".formatted(service, time);
   }

@@ -80,7 +80,8 @@ public final class IncompleteServices {
     for (Service service : state.services()) {
       List<Task> running = running(state.tasksOf(service), now);
       if (running.size() < countDesired(service, state.tasksOf(service))
-          && !(service.maySleep() && service.isSleepingJob(state.swarm().tasksOf(service.id())))) {
+          && !(service.mayRepeat()
+              && service.isRepeatingJob(state.swarm().tasksOf(service.id())))) {
         String id = service.id().value();
         Instant since = Instant.parse(known.since().getOrDefault(id, now.toString()));
         Instant start =

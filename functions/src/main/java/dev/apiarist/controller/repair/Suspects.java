@@ -80,7 +80,7 @@ final class Suspects {
     List<Service> services =
         state.services().stream()
             .filter(
-                it -> it.mode() == Service.Mode.REPLICATED && it.restartsTasks() && !it.maySleep())
+                it -> it.mode() == Service.Mode.REPLICATED && it.restartsTasks() && !it.mayRepeat())
             .filter(it -> it.updateStatus() != Service.UpdateStatus.IN_PROGRESS && !it.hasSurge())
             .filter(it -> it.currentRevision().template().blockMounts().isEmpty())
             .filter(it -> newTasks(it).anyMatch(this::hasJustStarted) || hasNewTaskOnSuspect(it))

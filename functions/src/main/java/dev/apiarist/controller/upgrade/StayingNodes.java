@@ -106,7 +106,7 @@ final class StayingNodes {
         .nodeOf(member.instance())
         .filter(node -> node.role() == Node.Role.WORKER)
         .flatMap(
-            node -> rules().waitFor(RemovalLimit.SLEEPING_JOB, node).map(it -> it.describe(node)));
+            node -> rules().waitFor(RemovalLimit.REPEATING_JOB, node).map(it -> it.describe(node)));
   }
 
   private RemovalRules rules() {

@@ -161,7 +161,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
     }
     Instant soon = clients.now().plus(Surge.TIMEOUT);
     List<UnfinishedWork> late =
-        work.stream().filter(it -> it.task().isAsleep() && it.until().isAfter(soon)).toList();
+        work.stream().filter(it -> it.task().awaitsNextRun() && it.until().isAfter(soon)).toList();
     long remaining =
         state.tasks().stream().filter(task -> isUnfinishedOn(task, node)).count() - late.size();
     if (remaining > 0) {
@@ -177,7 +177,7 @@ public record NodeDrainer(ClusterClients clients, ServiceEvacuator evacuator) {
           && own.stream().anyMatch(task -> isAssignedTo(task, node))) {
         long running =
             own.stream()
-                .filter(it -> it.isRunning() || (it.isAsleep() && service.maySleep()))
+                .filter(it -> it.isRunning() || (it.awaitsNextRun() && service.mayRepeat()))
                 .count();
         if (running < service.replicas().orElse(0)) {
           missing.put(service.name(), service.replicas().orElse(0) - running);

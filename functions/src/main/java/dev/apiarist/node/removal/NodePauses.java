@@ -112,7 +112,7 @@ record NodePauses(JournalWriter.Factory journals, InstantSource clock, ClusterSt
 
   private Set<ServiceId> startingServices() {
     return state.swarmState().tasks().stream()
-        .filter(task -> task.isDesired() && !task.isRunning() && !task.isAsleep())
+        .filter(task -> task.isDesired() && !task.isRunning() && !task.awaitsNextRun())
         .map(Task::service)
         .collect(Collectors.toCollection(HashSet::new));
   }

@@ -40,7 +40,7 @@ record ServiceWatch(
     Set<NodeId> excluded,
     Duration shortest,
     Instant now) {
-  /** A task of a sleeping job that has run for longer moves like any other task. */
+  /** A task of a repeating job that has run for longer moves like any other task. */
   private static final Duration LONGEST_RUN = Duration.ofHours(1);
 
   /** Records how a service ran when its node was paused. */
@@ -53,7 +53,7 @@ record ServiceWatch(
             .filter(_ -> watch == Watch.DUE);
     // A task and its successor have the same slot.
     long slots =
-        Stream.concat(tasks.stream().filter(it -> it.isRunning() || it.isAsleep()), lost)
+        Stream.concat(tasks.stream().filter(it -> it.isRunning() || it.awaitsNextRun()), lost)
             .map(Task::slot)
             .distinct()
             .count();
@@ -69,11 +69,11 @@ record ServiceWatch(
     }
     List<Task> running = history.stream().filter(Task::isRunning).toList();
     // A job gets no surge. Several running replicas must have shown that they are one.
-    if (service.maySleep()
+    if (service.mayRepeat()
         && running.stream().allMatch(it -> mayBeRun(it, now))
         && (running.isEmpty()
             || service.replicas().orElse(0) == 1
-            || service.isSleepingJob(history))) {
+            || service.isRepeatingJob(history))) {
       return Watch.COMPLETES;
     }
     return workload.completesAnyway(isHere, now) ? Watch.COMPLETES : Watch.DUE;
@@ -128,16 +128,16 @@ record ServiceWatch(
   }
 
   private boolean movesAsJob() {
-    return service.maySleep() && move.watch() == Watch.COMPLETES;
+    return service.mayRepeat() && move.watch() == Watch.COMPLETES;
   }
 
   /** A node that lacks the job's image or mounts has rejected it by then. */
   private boolean isPreparedRun(Task task) {
-    return movesAsJob() && task.isAsleep() && task.state() == Task.State.READY;
+    return movesAsJob() && task.awaitsNextRun() && task.state() == Task.State.READY;
   }
 
   /**
-   * Whether it is a sleeping job that runs on the node, or is about to. Its next task starts
+   * Whether it is a repeating job that runs on the node, or is about to. Its next task starts
    * elsewhere.
    */
   boolean hasRunOn(NodeId node) {
@@ -146,7 +146,7 @@ record ServiceWatch(
     return movesAsJob()
         && history.stream()
             .filter(it -> it.isDesired() && it.node().equals(Optional.of(node)))
-            .anyMatch(it -> it.wakesAt().map(isNear::test).orElseGet(() -> mayBeRun(it, now)));
+            .anyMatch(it -> it.nextRunAt().map(isNear::test).orElseGet(() -> mayBeRun(it, now)));
   }
 
   /** Whether a drain of the node would stop all its running replicas. */

@@ -339,7 +339,7 @@ public record ServiceEvacuator(
   private static int countTasksToMove(Set<NodeId> nodes, List<Task> tasks) {
     return (int)
         tasks.stream()
-            .filter(task -> task.isDesired() && !task.isAsleep())
+            .filter(task -> task.isDesired() && !task.awaitsNextRun())
             .filter(task -> task.node().filter(nodes::contains).isPresent())
             .count();
   }

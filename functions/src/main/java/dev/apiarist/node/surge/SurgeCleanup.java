@@ -178,7 +178,8 @@ public record SurgeCleanup(JournalWriter.Factory journals, InstantSource clock) 
   }
 
   private static boolean areReplaced(ClusterState state, List<Task> tasks) {
-    return tasks.stream().noneMatch(it -> it.isDesired() && !it.isAsleep() && isDrained(state, it));
+    return tasks.stream()
+        .noneMatch(it -> it.isDesired() && !it.awaitsNextRun() && isDrained(state, it));
   }
 
   private static boolean isDrained(ClusterState state, Task task) {

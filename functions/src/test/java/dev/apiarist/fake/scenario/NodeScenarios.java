@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /** The scenarios that change nodes, and need the swarm for themselves. */
 final class NodeScenarios extends Script {
-  private static final int SLEEP = 7;
+  private static final int JOB_DELAY = 7;
 
   NodeScenarios(Stage stage) {
     super(stage);
@@ -194,65 +194,65 @@ final class NodeScenarios extends Script {
     awaitRunning(id, 1);
   }
 
-  // ---- A job that sleeps in its restart delay
+  // ---- A job that waits in its restart delay
 
-  public void aDrainMovesASleepingJobWhenItWakesAndItRunsOnTime() {
-    Task asleep = drainSleepingJob();
+  public void aDrainMovesARepeatingJobWhenItsDelayEndsAndItRunsOnTime() {
+    Task waiting = drainRepeatingJob();
     rest();
-    assertThat(ids(asleep.service(), Task::isActive)).containsExactly(asleep.id());
+    assertThat(ids(waiting.service(), Task::isActive)).containsExactly(waiting.id());
 
-    assertThat(nextRun(asleep)).isBetween(sleeps(1), sleeps(2).minusSeconds(1));
+    assertThat(nextRun(waiting)).isBetween(delays(1), delays(2).minusSeconds(1));
   }
 
-  public void removingTheDrainedNodeOfASleepingJobCostsItOneRun() {
-    Task asleep = drainSleepingJob();
+  public void removingTheDrainedNodeOfARepeatingJobCostsItOneRun() {
+    Task waiting = drainRepeatingJob();
 
     swarm.removeNode(node("c").id(), true);
 
-    assertThat(nextRun(asleep)).isBetween(sleeps(2), sleeps(3).minusSeconds(1));
+    assertThat(nextRun(waiting)).isBetween(delays(2), delays(3).minusSeconds(1));
   }
 
-  public void endingTheDrainOfASleepingJobCostsItOneRunToo() {
-    Task asleep = drainSleepingJob();
+  public void endingTheDrainOfARepeatingJobCostsItOneRunToo() {
+    Task waiting = drainRepeatingJob();
     rest();
 
     set(PAUSE, "c");
 
-    assertThat(nextRun(asleep)).isBetween(sleeps(2), sleeps(3).minusSeconds(1));
+    assertThat(nextRun(waiting)).isBetween(delays(2), delays(3).minusSeconds(1));
   }
 
-  private Task drainSleepingJob() {
+  private Task drainRepeatingJob() {
     set(PAUSE, "a", "b");
-    ServiceId id = stage.deploy(app().exits(0, 0).restartDelay(SLEEP));
-    Task asleep = awaitTask(id, task -> task.state() == Task.State.READY && isWaiting(task));
+    ServiceId id = stage.deploy(app().exits(0, 0).restartDelay(JOB_DELAY));
+    Task waiting = awaitTask(id, task -> task.state() == Task.State.READY && isWaiting(task));
     set(ACTIVE, "a");
     set(DRAIN, "c");
-    return asleep;
+    return waiting;
   }
 
-  /** Returns how long after the creation of a sleeping task its job runs on another node. */
-  private Duration nextRun(Task asleep) {
-    Task run = awaitTask(asleep.service(), isOn("a").and(it -> it.state() == Task.State.COMPLETE));
-    assertThat(stage.started(asleep.service())).hasSize(2).doesNotContain(asleep.id());
-    return between(asleep, run);
+  /** Returns how long after the creation of a waiting task its job runs on another node. */
+  private Duration nextRun(Task waiting) {
+    Task run = awaitTask(waiting.service(), isOn("a").and(it -> it.state() == Task.State.COMPLETE));
+    assertThat(stage.started(waiting.service())).hasSize(2).doesNotContain(waiting.id());
+    return between(waiting, run);
   }
 
-  public void aSleepingJobStartsOneDelayAfterItsTaskWasCreated() {
-    ServiceId id = stage.deploy(app().exits(0, 0).restartDelay(SLEEP));
-    Task asleep = awaitTask(id, task -> task.state() == Task.State.READY && isWaiting(task));
+  public void aRepeatingJobStartsOneDelayAfterItsTaskWasCreated() {
+    ServiceId id = stage.deploy(app().exits(0, 0).restartDelay(JOB_DELAY));
+    Task waiting = awaitTask(id, task -> task.state() == Task.State.READY && isWaiting(task));
 
-    Task run = awaitTask(id, task -> task.id().equals(asleep.id()) && task.hasEnded());
+    Task run = awaitTask(id, task -> task.id().equals(waiting.id()) && task.hasEnded());
 
-    assertThat(between(asleep, run)).isBetween(sleeps(1), sleeps(2).minusSeconds(1));
+    assertThat(between(waiting, run)).isBetween(delays(1), delays(2).minusSeconds(1));
   }
 
-  private static Duration between(Task asleep, Task run) {
-    Instant created = asleep.createdAt().orElseThrow();
+  private static Duration between(Task waiting, Task run) {
+    Instant created = waiting.createdAt().orElseThrow();
     return Duration.between(created, run.statusUpdatedAt().orElseThrow());
   }
 
-  private static Duration sleeps(int times) {
-    return Duration.ofSeconds(SLEEP).multipliedBy(times);
+  private static Duration delays(int times) {
+    return Duration.ofSeconds(JOB_DELAY).multipliedBy(times);
   }
 
   private static boolean isWaiting(Task task) {

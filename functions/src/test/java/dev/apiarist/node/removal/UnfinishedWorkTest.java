@@ -113,19 +113,19 @@ class UnfinishedWorkTest {
   }
 
   @Nested
-  class ASleepingJob {
+  class ARepeatingJob {
     private static final Duration DELAY = Duration.ofMinutes(40);
 
     @BeforeEach
     void runOnce() {
-      cluster.swarm.edit(job, it -> it.sleep(DELAY));
+      cluster.swarm.edit(job, it -> it.repeatDelay(DELAY));
       cluster.swarm.settle();
       addProtectedWorker();
       cluster.swarm.configure(
           job, new ServiceSettings((int) DELAY.dividedBy(LifecycleTestCluster.STEP), 0, false));
     }
 
-    private void sleepAfter(Task.State end) {
+    private void waitAfter(Task.State end) {
       cluster.swarm.simulate(
           (task, ticks) ->
               task.isRunning() ? Agent.Report.of(end) : Agent.INSTANT.advance(task, ticks),
@@ -135,7 +135,7 @@ class UnfinishedWorkTest {
 
     @Test
     void isHealthy() {
-      sleepAfter(Task.State.COMPLETE);
+      waitAfter(Task.State.COMPLETE);
 
       assertThat(cluster.journal.decisions(DecisionKind.ALARM)).isEmpty();
       assertThat(status().problems()).noneMatch(it -> it.subject().equals("job"));
@@ -144,7 +144,7 @@ class UnfinishedWorkTest {
 
     @Test
     void raisesTheAlarmAfterAFailedRun() {
-      sleepAfter(Task.State.FAILED);
+      waitAfter(Task.State.FAILED);
 
       assertThat(cluster.journal.decisions(DecisionKind.ALARM)).hasSize(1);
       assertThat(status().problems()).anyMatch(it -> it.subject().equals("job"));
@@ -152,7 +152,7 @@ class UnfinishedWorkTest {
 
     @Test
     void keepsItsNodeActiveUntilItsNextRunIsNear() {
-      sleepOnTheFirstNode();
+      waitOnTheFirstNode();
       cluster.asg.setDesiredCapacity(cluster.web, 1);
       cluster.run(Duration.ofMinutes(17));
 
@@ -170,7 +170,7 @@ class UnfinishedWorkTest {
 
     @Test
     void holdsUpNoTermination() {
-      sleepOnTheFirstNode();
+      waitOnTheFirstNode();
       cluster.asg.terminate(instance, true);
       cluster.run(Duration.ofMinutes(1));
 
@@ -179,10 +179,10 @@ class UnfinishedWorkTest {
           .anyMatch(it -> it.reason().endsWith("Swarm skips the next run of job"));
     }
 
-    private void sleepOnTheFirstNode() {
+    private void waitOnTheFirstNode() {
       cluster.swarm.edit(job, it -> it.constraints(List.of("node.id==" + node)));
       cluster.swarm.settle();
-      sleepAfter(Task.State.COMPLETE);
+      waitAfter(Task.State.COMPLETE);
       cluster.swarm.edit(job, it -> it.constraints(List.of()));
     }
   }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The specification of a service. It is immutable, and keeps every field of the engine's JSON. */
 public final class Spec {
-  /** See {@link #isPutToSleep}. */
-  public static final String SLEEP_SECONDS = "86400";
+  /** See {@link #runsPlaceholder}. */
+  public static final String PLACEHOLDER_SECONDS = "86400";
 
   /** The label by which a write differs that only resumes an update. */
   static final String RESUMED = "apiarist.resumed";
@@ -207,9 +207,10 @@ public final class Spec {
   }
 
   /** Whether it runs what {@code exec} advises in place of a program that crashes. */
-  public boolean isPutToSleep() {
+  public boolean runsPlaceholder() {
     return Json.textsAt(json, TEMPLATE, "ContainerSpec", "Command").equals(List.of("sleep"))
-        && Json.textsAt(json, TEMPLATE, "ContainerSpec", "Args").equals(List.of(SLEEP_SECONDS));
+        && Json.textsAt(json, TEMPLATE, "ContainerSpec", "Args")
+            .equals(List.of(PLACEHOLDER_SECONDS));
   }
 
   public boolean isHealthCheckOff() {
@@ -224,7 +225,7 @@ public final class Spec {
     boolean isJob =
         switch (Workload.declaredKind(service()).orElse(Kind.SERVER_OR_JOB)) {
           case JOB, SCHEDULED_JOB -> true;
-          case SLEEPING_JOB -> !Workload.isKindUncertain(service());
+          case REPEATING_JOB -> !Workload.isKindUncertain(service());
           case SERVER, WORKER, SERVER_OR_JOB -> false;
         };
     return isJob && !service().hasHealthCheck() && !isHealthCheckOff();

@@ -205,8 +205,9 @@ public final class RollbackPlanner {
               }
             });
     new SpecChecks(situation).pausedNodes(spec).forEach(warnings::add);
-    if (spec.isPutToSleep()) {
-      warnings.add(spec.name() + ": in that release, it only runs sleep. Deploy its stack file");
+    if (spec.runsPlaceholder()) {
+      warnings.add(
+          spec.name() + ": in that release, it only runs a placeholder. Deploy its stack file");
     }
     return new ServicePlanner(situation, Optional.of(target), true, this::fault)
         .plan(new WantedService(spec, login, saved.dependsOn()));

@@ -44,7 +44,7 @@ record RollbackRisks(Situation situation, Release target) {
     return switch (kind(saved)) {
       case SERVER, WORKER -> true;
       case SERVER_OR_JOB -> isRunning;
-      case SLEEPING_JOB -> isRunning && Workload.isKindUncertain(live.service());
+      case REPEATING_JOB -> isRunning && Workload.isKindUncertain(live.service());
       case JOB, SCHEDULED_JOB -> false;
     };
   }
@@ -55,7 +55,7 @@ record RollbackRisks(Situation situation, Release target) {
       case JOB -> true;
       case SERVER_OR_JOB -> live.neededTasks() > 0;
       // Left as it is, it would repeat the failed run.
-      case SLEEPING_JOB -> live.currentTasks().noneMatch(Ending::hasFailed);
+      case REPEATING_JOB -> live.currentTasks().noneMatch(Ending::hasFailed);
       case SERVER -> new Workload(saved.service(), live.tasksOf(saved)).mayBeFinishedJob();
       case WORKER, SCHEDULED_JOB -> false;
     };

@@ -48,7 +48,7 @@ public record OldFaults(History history, StackState state, SpecMerger merger) {
 
   /** A deployment removes a job that has failed. That does not make the job new to the next one. */
   public boolean includeRemoved(Spec wanted, Kind kind) {
-    return (kind == Kind.JOB || kind == Kind.SLEEPING_JOB)
+    return (kind == Kind.JOB || kind == Kind.REPEATING_JOB)
         && isAsReleased(wanted)
         && history.releases().stream()
             .flatMap(it -> it.find(wanted.name()).stream())

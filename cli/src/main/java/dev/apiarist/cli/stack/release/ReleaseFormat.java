@@ -43,6 +43,7 @@ final class ReleaseFormat {
   static final String LABEL = "apiarist.release";
 
   private static final String KINDS = "kinds-";
+  private static final String STORED_REPEATING_JOB = "SLEEPING_JOB";
   private static final Pattern VALUE =
       Pattern.compile("([1-9]\\d{0,17})(?:-(unfinished|failed|withdrawn))?");
 
@@ -136,8 +137,8 @@ final class ReleaseFormat {
         kinds.put(
             name,
             new ObservedKind(
-                Kind.valueOf(Json.textAt(json, "", name, "kind")),
-                Kind.valueOf(Json.textAt(json, "", name, "guess")),
+                readKind(Json.textAt(json, "", name, "kind")),
+                readKind(Json.textAt(json, "", name, "guess")),
                 Boolean.TRUE.equals(Json.at(json, name, "restartsCompletedTasks"))));
       }
     }
@@ -151,10 +152,18 @@ final class ReleaseFormat {
             json.put(
                 name,
                 Json.object(
-                    "kind", it.kind().name(),
-                    "guess", it.guess().name(),
+                    "kind", writeKind(it.kind()),
+                    "guess", writeKind(it.guess()),
                     "restartsCompletedTasks", it.restartsCompletedTasks())));
     return pack(json);
+  }
+
+  private static Kind readKind(String stored) {
+    return stored.equals(STORED_REPEATING_JOB) ? Kind.REPEATING_JOB : Kind.valueOf(stored);
+  }
+
+  private static String writeKind(Kind kind) {
+    return kind == Kind.REPEATING_JOB ? STORED_REPEATING_JOB : kind.name();
   }
 
   static String pack(Object content) {

@@ -93,7 +93,7 @@ public record RunningRelease(History history, StackState state, SpecMerger merge
 
   /** A service that does not work keeps its saved version. */
   private boolean isGoodChangeByHand(LiveService live) {
-    boolean serves = works(live) && !live.spec().isPutToSleep();
+    boolean serves = works(live) && !live.spec().runsPlaceholder();
     return !isUnproven(live) && (serves || saved(live).isEmpty());
   }
 

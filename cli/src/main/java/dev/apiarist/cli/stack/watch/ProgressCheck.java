@@ -44,7 +44,7 @@ public record ProgressCheck(
     if (kind == Kind.SCHEDULED_JOB) {
       return done("runs on its schedule");
     }
-    return stoppedUpdate().or(this::failedTask).or(this::sleep).orElseGet(this::waitingOrDone);
+    return stoppedUpdate().or(this::failedTask).or(this::awaitedRun).orElseGet(this::waitingOrDone);
   }
 
   /** Returns what a service that has passed has turned out to be. */
@@ -104,27 +104,27 @@ public record ProgressCheck(
     return first.map(it -> failure(it, ""));
   }
 
-  /** Judges a job that sleeps after a failed run. Its next run may be a day away. */
-  private Optional<Progress> sleep() {
+  /** Judges a repeating job that waits after a failed run. Its next run may be a day away. */
+  private Optional<Progress> awaitedRun() {
     boolean hasWorked = change == Change.NONE && live.currentTasks().anyMatch(Task::isComplete);
     return Workload.lastEnded(live.tasks())
         .filter(
             _ ->
-                kind == Kind.SLEEPING_JOB
-                    && live.currentTasks().anyMatch(Task::isAsleep)
+                kind == Kind.REPEATING_JOB
+                    && live.currentTasks().anyMatch(Task::awaitsNextRun)
                     && !live.hasContainerAtWork())
         .filter(it -> live.isCurrent(it) && !it.isComplete())
         .map(
             it ->
                 hasWorked || (change == Change.NONE && !it.hasFailed())
-                    ? done("sleeps until its next run")
+                    ? done("idle until its next run")
                     : failure(it, ""));
   }
 
   private boolean failsAtOnce() {
     return switch (kind) {
       case JOB, SCHEDULED_JOB -> false;
-      case SLEEPING_JOB -> true;
+      case REPEATING_JOB -> true;
       case SERVER, WORKER, SERVER_OR_JOB ->
           change == Change.UPDATE
               && !live.service().updateConfig().goesOnAfterFailure((int) live.neededTasks());

@@ -71,7 +71,7 @@ public final class TaskTexts {
       case SERVER -> Optional.of("keeps running, so it counts as a server");
       case JOB -> Optional.of("has completed, so it counts as a job");
       case WORKER -> Optional.of("exits with 0 and is restarted, so it counts as a worker");
-      case SERVER_OR_JOB, SLEEPING_JOB, SCHEDULED_JOB -> Optional.empty();
+      case SERVER_OR_JOB, REPEATING_JOB, SCHEDULED_JOB -> Optional.empty();
     };
   }
 

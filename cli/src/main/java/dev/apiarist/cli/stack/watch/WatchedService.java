@@ -133,7 +133,7 @@ final class WatchedService {
   }
 
   private void addPresentTasks(StackState state, Set<String> tasks) {
-    if (spec.service().restartsTasks() && expected.kind() != Kind.SLEEPING_JOB) {
+    if (spec.service().restartsTasks() && expected.kind() != Kind.REPEATING_JOB) {
       in(state).tasks().stream()
           .map(Task::id)
           .filter(it -> !failed.contains(it))

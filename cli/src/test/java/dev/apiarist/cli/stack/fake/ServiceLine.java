@@ -103,9 +103,9 @@ public record ServiceLine(String name, String tag, Words words) {
       case "env" -> add(spec, CONTAINER + "Env", value);
       case "crashes", "completes", "unhealthy", "starts", "needs" ->
           add(spec, CONTAINER + "Args", word);
-      case "asleep" -> {
+      case "placeholder" -> {
         add(spec, CONTAINER + "Command", "sleep");
-        add(spec, CONTAINER + "Args", Spec.SLEEP_SECONDS);
+        add(spec, CONTAINER + "Args", Spec.PLACEHOLDER_SECONDS);
       }
       case "image", "depends_on" -> {}
       default -> throw new IllegalArgumentException("unknown word: " + word);

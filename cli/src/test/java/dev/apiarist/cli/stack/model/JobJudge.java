@@ -84,7 +84,7 @@ record JobJudge(Outcome run, Memory memory, Verdicts verdicts) {
                       it ->
                           it.time().isAfter(run.end()) && it.isStart() && it.program().equals(job))
               && !run.is(
-                  job.service(), it -> it.role() == Role.SLEEPER && it.program().equals(job)));
+                  job.service(), it -> it.role() == Role.REPEATER && it.program().equals(job)));
     }
   }
 

@@ -23,7 +23,7 @@ enum Role {
   PROXY(Life.SERVER, "reads=/b reads=/a", "|replicas=2"),
   AGENT(Life.SERVER, "global"),
   WORKER(Life.REPEATING, "label=apiarist.kind=worker completes=4"),
-  SLEEPER(Life.JOB, "delay=3600", "completes|completes=2"),
+  REPEATER(Life.JOB, "delay=3600", "completes|completes=2"),
   ONCE(Life.JOB, "restart=none", "completes|completes=8"),
   SETUP(Life.JOB, "restart=on-failure completes"),
   BATCH(Life.JOB, "job|job|global-job", "restart=none|restart=on-failure", "completes|completes=8"),

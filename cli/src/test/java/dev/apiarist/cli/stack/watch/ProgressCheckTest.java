@@ -218,7 +218,7 @@ class ProgressCheckTest {
   }
 
   @Test
-  void acceptsTheQuickRunOfASleepingJob() {
+  void acceptsTheQuickRunOfARepeatingJob() {
     live = service("'RestartPolicy':{'Delay':86400000000000}");
     live.put("UpdateStatus", Map.of("State", "paused"));
     task("complete", "shutdown", 1, "");

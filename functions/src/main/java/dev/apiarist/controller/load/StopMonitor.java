@@ -22,7 +22,7 @@ import java.util.Optional;
  * Keeps {@link ServiceStops} up to date, and reports work that waits for a service which its user
  * has switched off.
  */
-public record StoppedServices(ClusterClients clients, ControllerMemory memory) {
+public record StopMonitor(ClusterClients clients, ControllerMemory memory) {
   /** Since when the labels of a service that is switched off have asked for replicas. */
   private static final Kind<Instant> WORK_WAITS =
       Kind.since("WORK_WAITS", Duration.ofDays(1)).in(ScalingRecord.SCALING.list());
