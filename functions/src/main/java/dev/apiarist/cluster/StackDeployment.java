@@ -3,7 +3,7 @@ package dev.apiarist.cluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Recognizes a {@code docker stack deploy} that may still be running. That command reads the
@@ -17,8 +17,48 @@ public final class StackDeployment {
   /** The label with the name of a service's stack. */
   public static final String NAMESPACE = "com.docker.stack.namespace";
 
-  /** The stacks that commands of Apiarist deploy. */
-  public static final Set<String> BUNDLED = Set.of("ingress", "monitoring", "example");
+  /** The stacks that commands of Apiarist deploy. Each constant has the name of its command. */
+  public enum Bundled {
+    ROUTER("ingress", "router"),
+    MONITORING("monitoring", "prometheus"),
+    LOGGING("logging", "victorialogs"),
+    EXAMPLE("example", "app");
+
+    private final String stack;
+    private final String service;
+
+    Bundled(String stack, String service) {
+      this.stack = stack;
+      this.service = stack + "_" + service;
+    }
+
+    public String stack() {
+      return stack;
+    }
+
+    /** Returns the full name of its main service. */
+    public String service() {
+      return service;
+    }
+
+    /** Whether no project may have this name. Users may have a {@code logging} of their own. */
+    public static boolean isReserved(String stack) {
+      return Stream.of(values()).anyMatch(it -> it != LOGGING && it.stack.equals(stack));
+    }
+
+    /** Whether the deployed stack of this name is ours. Our {@code logging} has a known store. */
+    public static boolean isDeployedAs(String stack, List<Service> services) {
+      return stack.equals(LOGGING.stack)
+          ? services.stream().anyMatch(Bundled::isLogStore)
+          : isReserved(stack);
+    }
+
+    private static boolean isLogStore(Service service) {
+      return service.name().equals(LOGGING.service)
+          && service.mounts().stream()
+              .anyMatch(it -> it.source().equals("logging_logs") && it.target().equals("/logs"));
+    }
+  }
 
   /** The label with the expiry of the config by which {@code ./apiarist stack} locks a stack. */
   public static final String LOCK_EXPIRY = "apiarist.lock.expires";

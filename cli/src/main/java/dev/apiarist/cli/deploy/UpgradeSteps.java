@@ -2,16 +2,16 @@ package dev.apiarist.cli.deploy;
 
 import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.cli.access.MinorVersion;
+import dev.apiarist.cluster.StackDeployment.Bundled;
 import dev.apiarist.cluster.Version;
-import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.json.Json;
-import dev.apiarist.routing.ServiceRoutes;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,23 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 record UpgradeSteps(
     ClusterConfig config, String before, Optional<Map<String, @Nullable Object>> status) {
-  /** A service of each bundled stack, by the command that deploys that stack. */
-  private static final Map<String, String> BUNDLED =
-      new TreeMap<>(
-          Map.of(
-              "router",
-              ServiceRoutes.ROUTER,
-              "monitoring",
-              BundledClient.PROMETHEUS.service(),
-              "logging",
-              "logging_victorialogs"));
-
   /** Returns a list for the user; empty if nothing is left to do. */
   Optional<String> text() {
     List<String> steps = new ArrayList<>();
     if (isNewVersion()) {
       steps.add(command("connect", "on each machine that has the cluster's Docker context"));
-      BUNDLED.forEach((command, service) -> bundled(command, service).ifPresent(steps::add));
+      for (Bundled stack : EnumSet.complementOf(EnumSet.of(Bundled.EXAMPLE))) {
+        bundled(stack).ifPresent(steps::add);
+      }
     }
     nodes().ifPresent(steps::add);
     if (isNewVersion()) {
@@ -62,12 +53,13 @@ record UpgradeSteps(
         && MinorVersion.read(before).filter(it -> it.isAfter(current)).isEmpty();
   }
 
-  private Optional<String> bundled(String command, String service) {
+  private Optional<String> bundled(Bundled stack) {
+    String command = stack.name().toLowerCase(Locale.ROOT);
     if (status.isEmpty()) {
       return Optional.of(command(command, "if you use it"));
     }
     return Json.listAt(status.get(), "services").stream()
-        .filter(it -> service.equals(Json.at(it, "service")))
+        .filter(it -> stack.service().equals(Json.at(it, "service")))
         .findFirst()
         .map(_ -> command(command, "keeps your settings"));
   }

@@ -171,7 +171,7 @@ enum Question {
 
   private static String readName(String typed) {
     String name = typed.replaceAll("[ _.-]+", "-");
-    if (TAKEN.matcher(name).matches() || StackDeployment.BUNDLED.contains(name)) {
+    if (TAKEN.matcher(name).matches() || StackDeployment.Bundled.isReserved(name)) {
       throw new IllegalArgumentException("AWS, Docker, PostgreSQL or Apiarist reserves this name");
     }
     return new Name(require(name, "(?s).{2,}", "at least two characters")).value();

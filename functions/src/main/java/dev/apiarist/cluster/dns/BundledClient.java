@@ -1,9 +1,11 @@
 package dev.apiarist.cluster.dns;
 
+import dev.apiarist.cluster.StackDeployment.Bundled;
+
 /** The services of the bundled stacks that look up the tasks of other services. */
 public enum BundledClient {
-  ROUTER("ingress_router", "proxy"),
-  PROMETHEUS("monitoring_prometheus", "monitoring");
+  ROUTER(Bundled.ROUTER.service(), "proxy"),
+  PROMETHEUS(Bundled.MONITORING.service(), "monitoring");
 
   private final String service;
   private final String network;

@@ -71,7 +71,7 @@ public record Checklist(
 
   /** Its file is not the user's. */
   private boolean isBundled(String stack) {
-    return roles.isPresent() && StackDeployment.BUNDLED.contains(stack);
+    return roles.isPresent() && StackDeployment.Bundled.isDeployedAs(stack, swarm.services());
   }
 
   private static String stackOf(Service service) {

@@ -91,6 +91,27 @@ class ChecklistTest {
     assertThat(verdicts(report(service, "a", "b", "c"))).isEqualTo(verdicts);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "monitoring, web,          /files, 0",
+    "logging,    victorialogs, /logs,  0",
+    "logging,    victorialogs, /data,  1",
+    "logging,    loki,         /logs,  1"
+  })
+  void skipsTheBundledStacksButNotAUsersOwnLogging(
+      String stack, String name, String path, long checked) {
+    String service =
+        WEB.replace("\"app\"", "\"%s_%s\"".formatted(stack, name))
+            .replace("\"a\": \"b\"", "\"com.docker.stack.namespace\": \"%s\"".formatted(stack))
+            .replace("tmpfs", "volume")
+            .replace("/srv", stack + "_logs")
+            .replace("/files", path);
+
+    assertThat(report(service))
+        .containsEntry("services", checked)
+        .containsEntry("skippedStacks", checked == 0 ? List.of(stack) : List.of());
+  }
+
   @Test
   void wantsSeveralZones() {
     assertThat(verdicts(report(WEB, "a", "a", "a"))).isEqualTo("managers failed, spread failed");

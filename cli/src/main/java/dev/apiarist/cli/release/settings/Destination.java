@@ -97,7 +97,7 @@ public record Destination(
 
   /** The name is also a path in Parameter Store, and a part of the name of GitHub's role. */
   private static String readStack(String text) {
-    if (StackDeployment.BUNDLED.contains(text) || text.equalsIgnoreCase("apiarist")) {
+    if (StackDeployment.Bundled.isReserved(text) || text.equalsIgnoreCase("apiarist")) {
       throw new IllegalArgumentException("Apiarist reserves this name");
     }
     return matching("[a-zA-Z0-9][\\w-]{0,31}", "is not a name: at most 32 letters, digits, - and _")
