@@ -129,6 +129,13 @@ public final class Command {
     throw new ProgramException(program + " did not finish in time");
   }
 
+  /** Ends a program and those that it has started, such as {@code ssh}. Its pipes stay open. */
+  public static void kill(Process process) {
+    List<ProcessHandle> children = process.descendants().toList();
+    process.toHandle().destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
+  }
+
   private static CompletableFuture<String> read(InputStream stream) {
     return CompletableFuture.supplyAsync(
         () -> {

@@ -178,22 +178,15 @@ public final class DockerCommandTransport implements DockerHttpClient {
       }
       throw failed.getCause() instanceof IOException ended ? ended : new IOException(failed);
     } catch (TimeoutException silent) {
-      kill(process);
+      Command.kill(process);
       throw new IOException(
           "Docker has not answered within " + limit.toSeconds() + " seconds", silent);
     } catch (InterruptedException interrupted) {
-      kill(process);
+      Command.kill(process);
       close();
       Thread.currentThread().interrupt();
       throw new CommandException("interrupted while waiting for Docker", interrupted);
     }
-  }
-
-  /** Ends the command, and the {@code ssh} that it may have started. */
-  private static void kill(Process process) {
-    List<ProcessHandle> children = process.descendants().toList();
-    process.toHandle().destroyForcibly();
-    children.forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Reads the whole response, so that the connection is free for the next request. */

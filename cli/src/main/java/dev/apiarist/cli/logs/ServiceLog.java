@@ -6,6 +6,7 @@ import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.json.Json;
+import dev.apiarist.program.Retry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -70,18 +71,13 @@ record ServiceLog(AwsClients aws, String group, String service, Time time) {
   }
 
   private Object page(Map<String, Object> request) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return aws.forSlowCalls()
-            .aws()
-            .json("logs", "1.1", "Logs_20140328", "FilterLogEvents", request);
-      } catch (DependencyException failed) {
-        if (failed.code() != ErrorCode.THROTTLED || attempt == ATTEMPTS) {
-          throw failed;
-        }
-        time.pause(BACKOFF);
-      }
-    }
+    return new Retry(ATTEMPTS, BACKOFF, time::pause)
+        .despite(
+            it -> it instanceof DependencyException failed && failed.code() == ErrorCode.THROTTLED,
+            () ->
+                aws.forSlowCalls()
+                    .aws()
+                    .json("logs", "1.1", "Logs_20140328", "FilterLogEvents", request));
   }
 
   private static Line line(@Nullable Object event) {

@@ -2,12 +2,11 @@ package dev.apiarist.cli.stack;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.apiarist.cli.stack.engine.LineSplitter;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.TaskLog;
 import dev.apiarist.cluster.Task;
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;
@@ -95,8 +94,7 @@ final class MigrationLogs implements AutoCloseable {
   }
 
   /** Passes whole lines on until it is closed. A part of a line could have a part of a secret. */
-  private static final class Lines extends OutputStream {
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private static final class Lines extends LineSplitter {
     private final Consumer<String> target;
     private boolean isClosed;
 
@@ -105,31 +103,16 @@ final class MigrationLogs implements AutoCloseable {
     }
 
     @Override
-    public synchronized void write(byte[] part, int offset, int length) {
-      for (int i = offset; i < offset + length; i++) {
-        write(part[i]);
-      }
-    }
-
-    @Override
-    public synchronized void write(int next) {
-      line.write(next);
-      if (next == '\n') {
-        endLine();
-      }
-    }
-
-    @Override
     public synchronized void close() {
       endLine();
       isClosed = true;
     }
 
-    private void endLine() {
+    @Override
+    protected void accept(byte[] line) {
       if (!isClosed) {
-        target.accept(line.toString(UTF_8));
+        target.accept(new String(line, UTF_8));
       }
-      line.reset();
     }
   }
 }

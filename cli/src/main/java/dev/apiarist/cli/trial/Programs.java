@@ -77,9 +77,7 @@ final class Programs {
       var _ = reader.join(Duration.ofSeconds(5));
       return status;
     } catch (InterruptedException interrupted) {
-      List<ProcessHandle> descendants = process.descendants().toList();
-      process.toHandle().destroyForcibly();
-      descendants.forEach(ProcessHandle::destroyForcibly);
+      Command.kill(process);
       Thread.currentThread().interrupt();
       throw new CommandException("interrupted", interrupted);
     }

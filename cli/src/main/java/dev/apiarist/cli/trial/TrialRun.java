@@ -13,6 +13,7 @@ import dev.apiarist.cluster.Version;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.program.Polling;
+import dev.apiarist.program.Retry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,7 +35,7 @@ final class TrialRun {
 
   private static final Duration DEPLOY_LIMIT = Duration.ofMinutes(45);
   private static final Duration EVIDENCE_LIMIT = Duration.ofMinutes(10);
-  private static final int REMOVAL_ATTEMPTS = 5;
+  private static final Retry REMOVAL = new Retry(5, Duration.ofMillis(750), Polling::pause);
 
   private final Site site;
   private final String name;
@@ -153,17 +154,16 @@ final class TrialRun {
 
   /** Ctrl-C also ends the programs that the removal is running. */
   private void retry(Runnable action, List<String> problems) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        action.run();
-        return;
-      } catch (RuntimeException failed) {
-        if (attempt == REMOVAL_ATTEMPTS) {
-          problems.add(String.valueOf(failed.getMessage()));
-          return;
-        }
-        Polling.pause(Duration.ofMillis(100).multipliedBy(1L << attempt));
-      }
+    try {
+      var _ =
+          REMOVAL.despite(
+              _ -> true,
+              () -> {
+                action.run();
+                return true;
+              });
+    } catch (RuntimeException failed) {
+      problems.add(String.valueOf(failed.getMessage()));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.apiarist.cli.release.site;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.plan.Step;
+import dev.apiarist.program.Retry;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,17 +47,13 @@ public record PageCheck(
    */
   public void requireConnection() {
     URI own = URI.create(site.address() + "/.apiarist/health");
-    for (int attempt = 1; ; attempt++) {
-      Answer answer = Answer.ask(site, own);
-      if (answer.status() != 0) {
-        return;
-      }
-      if (attempt == ATTEMPTS) {
-        throw new CommandException(
-            "this machine cannot reach %s, so the check would fail: %s\n  Does the cluster's ingress.from admit it? Is the router running? To release without the check, set x-apiarist.check to none"
-                .formatted(site.address(), answer.text()));
-      }
-      time.pause(BACKOFF);
+    Answer answer =
+        new Retry(ATTEMPTS, BACKOFF, time::pause)
+            .until(it -> it.status() != 0, () -> Answer.ask(site, own));
+    if (answer.status() == 0) {
+      throw new CommandException(
+          "this machine cannot reach %s, so the check would fail: %s\n  Does the cluster's ingress.from admit it? Is the router running? To release without the check, set x-apiarist.check to none"
+              .formatted(site.address(), answer.text()));
     }
   }
 

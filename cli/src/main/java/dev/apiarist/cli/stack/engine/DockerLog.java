@@ -1,6 +1,8 @@
 package dev.apiarist.cli.stack.engine;
 
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.program.Command;
+import dev.apiarist.program.Retry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -52,14 +54,13 @@ final class DockerLog implements TaskLog {
 
   @Override
   public Optional<String> finish(String task) {
-    for (int attempt = 1; ; attempt++) {
-      Optional.ofNullable(client).ifPresent(Client::stop);
-      Optional<String> error = start(task).awaitEnd();
-      if (error.isEmpty() || attempt == limits.attempts()) {
-        return error;
-      }
-      time.pause(BACKOFF);
-    }
+    return new Retry(limits.attempts(), BACKOFF, time::pause)
+        .until(Optional::isEmpty, () -> read(task));
+  }
+
+  private Optional<String> read(String task) {
+    Optional.ofNullable(client).ifPresent(Client::stop);
+    return start(task).awaitEnd();
   }
 
   private synchronized Client start(String... arguments) {
@@ -143,11 +144,8 @@ final class DockerLog implements TaskLog {
       ended.join();
     }
 
-    /** Also ends the {@code ssh} that it may have started. */
     void kill() {
-      List<ProcessHandle> children = process.descendants().toList();
-      process.toHandle().destroyForcibly();
-      children.forEach(ProcessHandle::destroyForcibly);
+      Command.kill(process);
     }
   }
 }

@@ -2,8 +2,6 @@ package dev.apiarist.cli.stack.engine;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,27 +43,16 @@ final class LogPrinter {
   }
 
   /** Takes what one {@code docker service logs --raw --timestamps} writes. */
-  final class Reading extends OutputStream {
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  final class Reading extends LineSplitter {
     private final StringBuilder errors = new StringBuilder();
     private Position position = Position.START;
     private long bytes;
 
     @Override
     public synchronized void write(byte[] part, int offset, int length) {
-      for (int i = offset; i < offset + length; i++) {
-        write(part[i]);
-      }
+      bytes += length;
+      super.write(part, offset, length);
       target.flush();
-    }
-
-    @Override
-    public synchronized void write(int next) {
-      bytes++;
-      line.write(next);
-      if (next == '\n') {
-        endLine();
-      }
     }
 
     /** Waits while the target takes no output, so that a slow reader is no lack of progress. */
@@ -84,9 +71,9 @@ final class LogPrinter {
       target.flush();
     }
 
-    private void endLine() {
-      String text = line.toString(ISO_8859_1); // keeps every byte
-      line.reset();
+    @Override
+    protected void accept(byte[] line) {
+      String text = new String(line, ISO_8859_1); // keeps every byte
       Matcher timestamp = TIMESTAMP.matcher(text);
       if (!timestamp.lookingAt()) {
         errors.append(text);
