@@ -2,7 +2,7 @@
 channels:
   - conda-forge
 dependencies:
-  - python=3.11
+  - python=3.11 # These versions of mypy and regex resolve together with no later one.
   - botocore=1.43.107
   - cfn-lint=1.47.1
   - regex=2026.9.29
