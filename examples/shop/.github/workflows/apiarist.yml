@@ -9,7 +9,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}   # `COPY .` would put them into the image
       - name: Install Apiarist
         shell: bash
@@ -22,7 +22,7 @@ jobs:
           mkdir "$RUNNER_TEMP/apiarist"
           curl -fsSL "$APIARIST_URL" | tar xz --directory "$RUNNER_TEMP/apiarist" --strip-components 1
           echo "$RUNNER_TEMP/apiarist" >>"$GITHUB_PATH"
-      - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
+      - uses: aws-actions/configure-aws-credentials@789683517d297d8e6dae7a179e3ab5483a61a739 # v6.3.3
         with:
           role-to-assume: ${{ vars.APIARIST_ROLE_PRODUCTION }}
           role-duration-seconds: 7200
