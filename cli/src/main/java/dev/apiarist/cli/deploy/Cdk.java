@@ -19,7 +19,7 @@ import java.util.Map;
  * @param programs starts programs on the terminal
  */
 record Cdk(AwsAccess aws, Programs programs) {
-  static final String PACKAGE = "aws-cdk@2.1148.1";
+  static final String PACKAGE = "aws-cdk@2.1152.0";
 
   /** Starts programs. */
   interface Programs {
