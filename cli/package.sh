@@ -125,7 +125,7 @@ remove_layer "$FOLDER"/lib/cdk-asset-node-proxy-agent-*.jar
 rm "$OUT/manifest"
 
 "$JAVA_HOME/bin/jlink" --output "$FOLDER/jre" --strip-debug --no-header-files --no-man-pages \
-  --add-modules java.logging,java.net.http,java.xml,jdk.httpserver,jdk.unsupported,jdk.zipfs
+  --add-modules java.logging,java.net.http,java.xml,jdk.httpserver,jdk.net,jdk.unsupported,jdk.zipfs
 describe_java
 copy_node
 npm install --silent --no-audit --no-fund --prefix "$FOLDER/node" "$CDK_CLI"
