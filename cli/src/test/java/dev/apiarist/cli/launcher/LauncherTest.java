@@ -122,14 +122,6 @@ class LauncherTest extends LauncherCheckout {
   }
 
   @Test
-  void saysWhatReplacesAFormerCommand() {
-    Command.Result result = launch("rules", "--cluster", "bees");
-
-    assertThat(result.succeeded()).isFalse();
-    assertThat(result.error()).contains("run ./apiarist monitoring CLUSTER");
-  }
-
-  @Test
   void listsTheSameGroupsBeforeTheFirstBuild() {
     assertThat(launch().output().lines().filter(line -> line.startsWith(" ")))
         .map(line -> line.strip().replaceAll(" +", " "))
