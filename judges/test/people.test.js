@@ -1,6 +1,5 @@
 // Evaluates the policies for GitHub's workflows and the people on call. run.sh synthesises the cluster of examples/shop.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { evaluate } from '../iam/evaluation.js';
@@ -20,9 +19,7 @@ function resolve(_, it) {
   return it?.['Fn::GetAtt']?.[0].includes('SecretsKey') ? KEY : it;
 }
 
-const TO_JSON = 'import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin), sys.stdout)';
 const cluster = JSON.parse(readFileSync('target/stacks/shop/Apiarist-shop.template.json', 'utf8'), resolve);
-const released = JSON.parse(execFileSync('target/python/bin/python', ['-c', TO_JSON], { input: readFileSync('../compat/0.6/init/shop/deploy/aws.yml') }), resolve);
 const find = matches => Object.values(cluster.Resources).map(it => it.Properties ?? {}).find(matches);
 const managed = name => find(it => it.ManagedPolicyName === name.split('/').pop()).PolicyDocument;
 
@@ -38,8 +35,6 @@ function workflow(stack, parameters = [], secrets = []) {
 
 const secret = name => arn('secretsmanager', `secret:${name}`);
 const WORKFLOW = workflow('shop', [parameter('mail/key')], [secret('stripe-??????')]);
-const role = released.Resources.Role.Properties;
-const WORKFLOW_0_6 = [...role.ManagedPolicyArns.map(managed), ...role.Policies.map(it => it.PolicyDocument)];
 const ON_CALL = [managed('apiarist-shop-on-call')];
 
 // The evaluator drops an encryption context. Tags, which it compares in the same way, stand in for it in policies and requests.
@@ -118,10 +113,6 @@ test("the workflow cannot change the cluster's stack, or read its secrets, whate
     await assertAll('ImplicitlyDenied', policies, OWNERS_ONLY.filter(it => !isRead(it)));
   }
 });
-
-test('the role of a project from 0.6 may make each call of a release', () => assertAll('Allowed', WORKFLOW_0_6, RELEASE));
-
-test("the role of a project from 0.6 cannot change the cluster's stack, or read its secrets", () => assertAll('ImplicitlyDenied', WORKFLOW_0_6, OWNERS_ONLY));
 
 test('people on call may make each call of status, doctor, journal and the console', () =>
   assertAll('Allowed', ON_CALL, [

@@ -24,7 +24,7 @@ class SchemaTest(unittest.TestCase):
             self.assertEqual(errors(file.read_text()), [], file)
 
     def test_accepts_former_keys_and_other_spellings(self) -> None:
-        group = "{DEFAULT_MAX_WORKER_NODES: '2', capacity: {scaleIn: Advise}, tags: {a: 1.10}}"
+        group = "{DEFAULT_MAX_WORKER_NODES: '2', capacity: {scaleDown: Advise}, tags: {a: 1.10}}"
         self.assertEqual(errors("{cluster: a, x-b: 1, logs: , storage: {efs: 1}, groups: {web: " + group + "}}"), [])
 
     def test_refuses_wrong_keys_and_values(self) -> None:
