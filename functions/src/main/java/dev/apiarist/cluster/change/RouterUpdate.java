@@ -35,7 +35,7 @@ public final class RouterUpdate {
 
   private static Stream<Service> recentlyUpdated(SwarmState swarm, Instant now) {
     return swarm.services(Service.Mode.GLOBAL).stream()
-        .filter(RouterUpdate::isRouter)
+        .filter(Routers::listensOnEachNode)
         .filter(it -> it.updateStartedAt().filter(now.minus(LONGEST)::isBefore).isPresent());
   }
 
@@ -69,7 +69,7 @@ public final class RouterUpdate {
   /** Returns the leaving node for which the update of a service must wait. */
   public static Optional<Node> awaitedNode(Service service, List<Task> tasks, List<Node> nodes) {
     return nodes.stream()
-        .filter(it -> isRouter(service) && Removal.isLeaving(it))
+        .filter(it -> Routers.listensOnEachNode(service) && Removal.isLeaving(it))
         .filter(it -> affects(it, tasks))
         .findFirst();
   }
@@ -95,9 +95,5 @@ public final class RouterUpdate {
     return tasks.stream()
         .filter(it -> it.isRunning() && it.node().equals(Optional.of(node.id())))
         .findFirst();
-  }
-
-  private static boolean isRouter(Service service) {
-    return service.mode() == Service.Mode.GLOBAL && !service.hostPorts().isEmpty();
   }
 }

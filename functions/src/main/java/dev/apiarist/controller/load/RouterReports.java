@@ -1,7 +1,7 @@
 package dev.apiarist.controller.load;
 
-import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.Routers;
 import dev.apiarist.cluster.use.UsageReports;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -9,9 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** The stored reports of one kind, by the short ID of the router's container. */
 record RouterReports<T>(Kind<T> kind, Function<T, Instant> time, ControllerMemory memory) {
@@ -58,22 +56,13 @@ record RouterReports<T>(Kind<T> kind, Function<T, Instant> time, ControllerMemor
     return hasRoom;
   }
 
-  /**
-   * Returns the report of each router, which is empty if it has not reported. A service is a router
-   * if one of its running tasks reports. Its other running tasks then must report too.
-   */
+  /** Returns the report of each router, which is empty if it has not reported. */
   List<Optional<T>> ofRouters(List<Task> tasks) {
     return routers(tasks).stream().map(this::last).toList();
   }
 
   List<Task> routers(List<Task> tasks) {
-    List<Task> running = tasks.stream().filter(Task::isRunning).toList();
-    Set<ServiceId> services =
-        running.stream()
-            .filter(task -> last(task).isPresent())
-            .map(Task::service)
-            .collect(Collectors.toSet());
-    return running.stream().filter(task -> services.contains(task.service())).toList();
+    return Routers.expectedToReport(tasks, task -> last(task).isPresent());
   }
 
   Optional<T> last(Task router) {

@@ -3,6 +3,7 @@ package dev.apiarist.controller.load;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.Routers;
 import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomain;
@@ -20,7 +21,6 @@ import dev.apiarist.request.ReplicaChanges.Refusal;
 import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.request.ScalingRecord;
 import dev.apiarist.routing.RouterConfiguration;
-import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.settings.Quantities;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -129,8 +129,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
 
   /** With a router, the pass has read the list of {@link RouterActivity#ASLEEP} anyway. */
   private static boolean concernsSleep(Service service) {
-    return service.name().equals(ServiceRoutes.ROUTER)
-        || service.label(SleepLabel.NAME).isPresent();
+    return Routers.isBundled(service) || service.label(SleepLabel.NAME).isPresent();
   }
 
   /** A deployment or a request for replicas ends a sleep without this class. */

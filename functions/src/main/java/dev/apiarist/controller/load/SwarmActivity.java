@@ -3,8 +3,8 @@ package dev.apiarist.controller.load;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.Routers;
 import dev.apiarist.pass.ClusterState;
-import dev.apiarist.routing.ServiceRoutes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -30,9 +30,7 @@ record SwarmActivity(List<Optional<RouterActivity>> routers, int stored, Instant
     RouterResponses.reports(state.memory())
         .routers(state.tasks())
         .forEach(it -> services.add(it.service()));
-    state.services().stream()
-        .filter(it -> it.name().equals(ServiceRoutes.ROUTER))
-        .forEach(it -> services.add(it.id()));
+    state.services().stream().filter(Routers::isBundled).forEach(it -> services.add(it.id()));
     return new SwarmActivity(
         state.tasks().stream()
             .filter(Task::isRunning)

@@ -7,7 +7,7 @@ import dev.apiarist.cli.stack.plan.Routes;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
-import dev.apiarist.cluster.TaskTemplate.HostPort;
+import dev.apiarist.cluster.change.Routers;
 import dev.apiarist.routing.ServiceRoutes;
 import java.net.URI;
 import java.time.Instant;
@@ -42,28 +42,21 @@ public record StackRoutes(
   /** Returns the first service that is a proxy itself, or has the labels of another proxy. */
   public Optional<String> serviceForOtherProxy() {
     return services()
-        .filter(it -> isProxy(it) || ProxyLabels.of(it).exist())
+        .filter(it -> Routers.hasWebPort(it) || ProxyLabels.of(it).exist())
         .map(Service::name)
         .findFirst();
   }
 
   public boolean hasRouter() {
-    return present.stream().anyMatch(it -> it.name().equals(ServiceRoutes.ROUTER));
+    return present.stream().anyMatch(it -> Routers.isBundled(it.service()));
   }
 
   /** Returns the service that has the router's ports, unless that is the router. */
   public Optional<String> otherProxy() {
     return Stream.concat(present.stream().map(LiveService::service), services())
-        .filter(StackRoutes::isProxy)
+        .filter(it -> Routers.hasWebPort(it) && !Routers.isBundled(it))
         .map(Service::name)
-        .filter(it -> !it.equals(ServiceRoutes.ROUTER))
         .findFirst();
-  }
-
-  private static boolean isProxy(Service service) {
-    return service.publishedPorts().stream()
-        .map(HostPort::port)
-        .anyMatch(it -> it == Site.HTTP || it == Site.HTTPS);
   }
 
   private Stream<Service> services() {
@@ -111,7 +104,7 @@ public record StackRoutes(
         List.of(
             it -> ProxyLabels.of(it).nameHost(page.getHost()),
             it -> ProxyLabels.of(it).matchAnyHost(),
-            StackRoutes::isProxy);
+            Routers::hasWebPort);
     for (Predicate<Service> rule : rules) {
       int longest = services.stream().filter(rule).mapToInt(length).max().orElse(-1);
       if (longest >= 0) {

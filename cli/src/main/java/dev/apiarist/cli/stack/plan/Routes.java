@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.change.Routers;
 import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.snapshot.SwarmReader;
 import java.time.Instant;
@@ -74,8 +75,7 @@ public final class Routes {
   static Optional<String> loss(Spec spec, Situation situation) {
     boolean isServed =
         situation.live(spec).filter(it -> ServiceRoutes.exist(it.service())).isPresent()
-            && situation.allServices().stream()
-                .anyMatch(it -> it.name().equals(ServiceRoutes.ROUTER));
+            && situation.allServices().stream().anyMatch(it -> Routers.isBundled(it.service()));
     return isServed
         ? ServiceRoutes.refusal(spec.service()).map("it would go offline, because "::concat)
         : Optional.empty();
