@@ -8,6 +8,7 @@ import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.files.AwsSecrets;
+import dev.apiarist.cli.stack.files.StackFile;
 import dev.apiarist.cli.stack.files.StackReader;
 import dev.apiarist.cli.stack.files.Variables;
 import dev.apiarist.cli.stack.release.History;
@@ -121,7 +122,7 @@ public final class StackCommands {
     private void deploy(Session session, DockerContext docker) {
       StackReader reader =
           new StackReader(
-              files,
+              files.stream().map(StackFile::new).toList(),
               Variables.read(flags.envFiles()),
               flags.dockerFlags(resolveImage),
               new AwsSecrets(System.getenv(), docker.host()),

@@ -2,6 +2,7 @@ package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.files.StackFile;
 import dev.apiarist.cli.stack.files.StackOutline;
 import dev.apiarist.cli.stack.files.Variables;
 import java.io.IOException;
@@ -22,7 +23,9 @@ public final class Outlines {
     variables.putAll(Map.of("STACK", stack, "HOSTS", stack + ".example.com"));
     variables.putAll(Map.of("DATA_ZONE", "eu-west-1a", "AWS_REGION", "eu-west-1"));
     return StackOutline.read(
-        List.of("../examples/shop/stack.yml"), Variables.read(List.of()).with(variables), stack);
+        List.of(new StackFile("../examples/shop/stack.yml")),
+        Variables.read(List.of()).with(variables),
+        stack);
   }
 
   public static StackOutline of(String stack, String yaml) {
@@ -30,7 +33,8 @@ public final class Outlines {
       Path file =
           Files.writeString(Files.createTempFile("stack", ".yml"), "version: '3.8'\n" + yaml);
       try {
-        return StackOutline.read(List.of(file.toString()), Variables.read(List.of()), stack);
+        return StackOutline.read(
+            List.of(new StackFile(file.toString())), Variables.read(List.of()), stack);
       } finally {
         Files.delete(file);
       }

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.release.settings;
 
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.stack.files.Interpolation;
 import dev.apiarist.settings.Section;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,13 @@ package dev.apiarist.cli.release.settings;
 
 import static dev.apiarist.settings.Section.matching;
 
+import dev.apiarist.cli.stack.files.Interpolation;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.infra.config.Name;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.settings.Addresses;
 import dev.apiarist.settings.Section;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -158,6 +160,15 @@ public record Destination(
     return onAws.map(AwsCluster::region).orElse(EndpointsFile.REGION);
   }
 
+  public Map<String, String> regionVariables() {
+    return Map.of("AWS_REGION", region(), "AWS_DEFAULT_REGION", region());
+  }
+
+  /** Returns the address of its first domain. */
+  public Optional<URI> secureAddress() {
+    return domains.stream().findFirst().map(it -> URI.create("https://" + it));
+  }
+
   /** Returns the name under which a browser finds it in the local cloud (RFC 6761). */
   public String localHost() {
     return stack.toLowerCase(Locale.ROOT).replace('_', '-') + ".localhost";
@@ -190,8 +201,7 @@ public record Destination(
     variables.put("DOMAIN", domains.isEmpty() ? "" : domains.getFirst());
     variables.put("HOSTS", String.join(",", hosts));
     variables.put("HTTPS_ONLY", domains.isEmpty() ? "" : "true");
-    variables.put("AWS_REGION", region());
-    variables.put("AWS_DEFAULT_REGION", region());
+    variables.putAll(regionVariables());
     // The kernel of the local cloud may lack virtual addresses.
     variables.put("ENDPOINT_MODE", isLocal() ? "dnsrr" : "vip");
     variables.putAll(ownVariables);

@@ -1,8 +1,8 @@
 package dev.apiarist.cli.release.settings;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.infra.config.InputFile;
-import dev.apiarist.infra.config.YamlSettings;
+import dev.apiarist.cli.stack.files.Interpolation;
+import dev.apiarist.cli.stack.files.StackFile;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.Section;
 import java.nio.file.Files;
@@ -21,40 +21,40 @@ import org.jspecify.annotations.Nullable;
  * @param builds by the variable that gets the image's reference
  */
 public record ProjectFiles(
-    List<String> files, ReleaseSettings settings, Map<String, Build> builds) {
+    List<StackFile> files, ReleaseSettings settings, Map<String, Build> builds) {
   public static final String DEFAULT_FILE = "stack.yml";
 
   private static final String MAIN_IMAGE = "IMAGE";
 
   /** Reads and checks the files. A message names the line. */
-  public static ProjectFiles read(List<String> files) {
+  public static ProjectFiles read(List<String> paths) {
+    List<StackFile> files = paths.stream().map(ProjectFiles::open).toList();
     Map<String, Build> builds = new TreeMap<>();
-    Path first = Path.of(files.getFirst());
+    Path first = Path.of(paths.getFirst());
     ReleaseSettings settings =
-        YamlSettings.read(
-            first.toString(),
-            text(first),
-            tree -> {
-              addBuilds(tree, first, builds);
-              return readSettings(tree, first);
-            });
-    for (String name : files.subList(1, files.size())) {
-      Path file = Path.of(name);
+        files
+            .getFirst()
+            .readSettings(
+                tree -> {
+                  addBuilds(tree, first, builds);
+                  return readSettings(tree, first);
+                });
+    for (StackFile file : files.subList(1, files.size())) {
       // As in Docker, the paths of all files are relative to the first one.
-      var _ = YamlSettings.read(name, text(file), tree -> addLaterBuilds(tree, first, builds));
+      var _ = file.readSettings(tree -> addLaterBuilds(tree, first, builds));
     }
     ProjectFiles project = new ProjectFiles(files, settings, builds);
     project.requireRepositories();
     return project;
   }
 
-  private static String text(Path file) {
-    if (!Files.isRegularFile(file)) {
+  private static StackFile open(String file) {
+    if (!Files.isRegularFile(Path.of(file))) {
       throw new CommandException(
           "there is no file %s\n  Run the command in your project's folder, or name the stack file with -c. To start a project: ./apiarist init"
               .formatted(file));
     }
-    return InputFile.STACK_FILE.text(file);
+    return new StackFile(file);
   }
 
   private static ReleaseSettings readSettings(Map<String, @Nullable Object> tree, Path file) {
@@ -117,7 +117,7 @@ public record ProjectFiles(
     if (!builds.isEmpty() && settings.repository().isEmpty()) {
       throw new CommandException(
           "%s: %s needs the name of the image's repository, such as repository: shop"
-              .formatted(files.getFirst(), ReleaseSettings.KEY));
+              .formatted(files.getFirst().name(), ReleaseSettings.KEY));
     }
   }
 
@@ -126,7 +126,7 @@ public record ProjectFiles(
   }
 
   public Path folder() {
-    return folderOf(Path.of(files.getFirst()));
+    return folderOf(Path.of(files.getFirst().name()));
   }
 
   /** Returns {@code shop} for {@code IMAGE}, and {@code shop/assets} for {@code ASSETS_IMAGE}. */

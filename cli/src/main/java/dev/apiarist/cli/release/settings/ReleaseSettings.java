@@ -3,6 +3,7 @@ package dev.apiarist.cli.release.settings;
 import static dev.apiarist.settings.Section.matching;
 
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.stack.files.Interpolation;
 import dev.apiarist.settings.Addresses;
 import dev.apiarist.settings.Section;
 import java.util.ArrayList;

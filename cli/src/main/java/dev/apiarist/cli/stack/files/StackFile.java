@@ -1,6 +1,5 @@
 package dev.apiarist.cli.stack.files;
 
-
 import dev.apiarist.infra.config.ConfigException;
 import dev.apiarist.infra.config.InputFile;
 import dev.apiarist.infra.config.YamlSettings;
@@ -9,21 +8,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One stack file. Its text serves only for warnings and hints. */
-final class StackFile {
-  /** Matches {@code $$} and a variable with a default too, but without a group. */
-  private static final Pattern VARIABLE =
-      Pattern.compile("\\$(?:\\$|([A-Za-z_]\\w*)|\\{([A-Za-z_]\\w*)}|\\{[^}]*})");
-
+/** One stack file, which a command reads and parses once. Only Docker interprets its services. */
+public final class StackFile {
   private final String path;
   private final byte[] content;
   private final String text;
+  private @Nullable Map<String, @Nullable Object> tree;
 
-  StackFile(String path) {
+  /**
+   * @param path {@code -} for standard input
+   */
+  public StackFile(String path) {
     this.path = path;
     content =
         path.equals("-")
@@ -32,7 +32,7 @@ final class StackFile {
     text = InputFile.decode(name(), content);
   }
 
-  String name() {
+  public String name() {
     return path.equals("-") ? "standard input" : path;
   }
 
@@ -54,26 +54,32 @@ final class StackFile {
     return text;
   }
 
+  /** Passes its sections to a reader, whose refusals get the file's name and line. */
+  public <T> T readSettings(Function<Map<String, @Nullable Object>, T> reader) {
+    return YamlSettings.read(
+        name(),
+        text,
+        sections -> {
+          tree = sections;
+          return reader.apply(sections);
+        });
+  }
+
   /** Returns the variables that it uses without a default. */
   Stream<String> requiredVariables() {
-    return values()
-        .flatMap(it -> VARIABLE.matcher(it).results())
-        .flatMap(
-            it -> Stream.concat(Stream.ofNullable(it.group(1)), Stream.ofNullable(it.group(2))));
+    return values().flatMap(Interpolation::variablesWithoutDefaultIn);
   }
 
   /** Whether it may use a variable, also with a default or by passing it on. */
   boolean mentions(String variable) {
-    String name = Pattern.quote(variable);
-    return Pattern.compile("(?m)\\$\\{?" + name + "\\b|^[ -]+" + name + ":? *$")
-        .matcher(text())
-        .find();
+    return Interpolation.variablesIn(text).anyMatch(variable::equals)
+        || Pattern.compile("(?m)^[ -]+" + Pattern.quote(variable) + ":? *$").matcher(text).find();
   }
 
   /** {@code docker stack config --skip-interpolation} would refuse {@code replicas: $COUNT}. */
   private Stream<String> values() {
     try {
-      return valuesIn(YamlSettings.tree(name(), text));
+      return valuesIn(tree == null ? YamlSettings.tree(name(), text) : tree);
     } catch (ConfigException invalid) {
       // Only Docker decides whether the file is valid.
       return Stream.empty();

@@ -23,9 +23,9 @@ final class StackFiles {
   private final Variables variables;
   private final Optional<byte[]> input;
 
-  StackFiles(List<String> paths, Variables variables) {
+  StackFiles(List<StackFile> files, Variables variables) {
     this.variables = variables;
-    files = paths.stream().map(StackFile::new).toList();
+    this.files = files;
     List<byte[]> piped = files.stream().flatMap(it -> it.piped().stream()).toList();
     if (piped.size() > 1) {
       throw new CommandException("only one stack file can come from a pipe");

@@ -15,9 +15,9 @@ import java.util.TreeMap;
  * @param sources where AWS has the values of its secrets, by their keys
  */
 public record StackOutline(List<Spec> services, Map<String, String> sources) {
-  public static StackOutline read(List<String> paths, Variables variables, String stack) {
+  public static StackOutline read(List<StackFile> files, Variables variables, String stack) {
     try {
-      return of(new StackFiles(paths, variables).merge(), stack);
+      return of(new StackFiles(files, variables).merge(), stack);
     } catch (IOException failed) {
       throw new CommandException("cannot pass the stack files to Docker: " + failed, failed);
     }

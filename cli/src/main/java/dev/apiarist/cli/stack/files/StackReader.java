@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param out receives Docker's messages, and warnings
  */
 public record StackReader(
-    List<String> paths,
+    List<StackFile> stackFiles,
     Variables variables,
     List<String> flags,
     AwsSecrets secrets,
@@ -26,7 +26,7 @@ public record StackReader(
     Consumer<String> out) {
   public WantedStack read(Swarm swarm) {
     try {
-      StackFiles files = new StackFiles(paths, variables);
+      StackFiles files = new StackFiles(stackFiles, variables);
       files.warnings().forEach(it -> out.accept("warning: " + it));
       StackModel model = files.merge();
       Versions versions = new Versions(swarm, model, secrets);

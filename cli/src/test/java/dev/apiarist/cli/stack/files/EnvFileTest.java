@@ -45,6 +45,17 @@ class EnvFileTest {
   }
 
   @Test
+  void anEscapedNameOrADefaultIsNoVariable() throws IOException {
+    String yaml = "a: $$V_ESCAPED ${V_DEFAULT:-$V_WORD} ${V_NEEDED:?} ${V_BARE}";
+    StackFile file = new StackFile(Files.writeString(folder.resolve("stack.yml"), yaml).toString());
+
+    assertThat(file.requiredVariables()).containsExactly("V_BARE");
+    assertThat(List.of("V_ESCAPED", "V_DEFAULT", "V_WORD", "V_NEEDED", "V_BARE"))
+        .filteredOn(file::mentions)
+        .containsExactly("V_DEFAULT", "V_NEEDED", "V_BARE");
+  }
+
+  @Test
   void warnsOfUnsetVariablesInValuesAlone() throws IOException {
     String yaml = "\ufeff$V_KEY:\t$V_A # $V_COMMENT\r\nb: &b [{c: $V_B}, null]\r\nd: *b\r\n";
     Path stack = Files.writeString(folder.resolve("stack.yml"), yaml);

@@ -54,7 +54,8 @@ class LargeInputTest {
   void saysThatAVariableIsTooLargeForDocker() throws IOException {
     Path variables = Files.writeString(folder.resolve("env"), "UNUSED=" + "x".repeat(3 << 20));
     StackFiles files =
-        new StackFiles(List.of(file(0).toString()), Variables.read(List.of(variables)));
+        new StackFiles(
+            List.of(new StackFile(file(0).toString())), Variables.read(List.of(variables)));
 
     assertThatThrownBy(files::merge)
         .hasMessageContaining("cannot run docker: ")

@@ -37,7 +37,7 @@ class StackReaderTest {
     Terminal out = new Terminal(new PrintStream(output, true, UTF_8), InstantSource.system());
     StackReader reader =
         new StackReader(
-            List.of(write("stack.yml", yaml).toString()),
+            List.of(new StackFile(write("stack.yml", yaml).toString())),
             Variables.read(List.of(envFiles)),
             List.of("--resolve-image=never"),
             new AwsSecrets(Map.of(), ""),

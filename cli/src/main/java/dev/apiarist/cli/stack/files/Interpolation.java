@@ -1,4 +1,4 @@
-package dev.apiarist.cli.release.settings;
+package dev.apiarist.cli.stack.files;
 
 import dev.apiarist.cli.access.CommandException;
 import java.util.Map;
@@ -6,19 +6,25 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Docker's variables in the values that Docker does not return to us. */
-final class Interpolation {
+/**
+ * The grammar of variables in stack files (docker/cli {@code cli/compose/template}). It serves for
+ * warnings, and for the values that Docker does not return to us.
+ */
+public final class Interpolation {
   private static final Pattern REFERENCE =
       Pattern.compile(
           "\\$(?:\\$|(?<plain>[A-Za-z_]\\w*)"
-              + "|\\{(?<braced>[A-Za-z_]\\w*)(?:(?<operator>:?[-?])(?<word>[^{}]*))?})");
+              + "|\\{(?<braced>[A-Za-z_]\\w*)(?:(?<operator>:?[-?])(?<word>[^}]*))?})");
 
   private Interpolation() {}
 
   /** Returns the text, if {@link #expand} understands it. */
-  static String requireValid(String text) {
-    if (REFERENCE.matcher(text).replaceAll("").contains("$")) {
+  public static String requireValid(String text) {
+    boolean isNested =
+        REFERENCE.matcher(text).results().anyMatch(it -> it.group().lastIndexOf('{') > 1);
+    if (isNested || REFERENCE.matcher(text).replaceAll("").contains("$")) {
       throw new IllegalArgumentException(
           "only ${NAME}, ${NAME:-default} and ${NAME:?} are supported here. For a $, write $$");
     }
@@ -26,7 +32,7 @@ final class Interpolation {
   }
 
   /** Reads a text that can have no variables. Docker reads it too, so a $ is written as $$. */
-  static String literal(String text) {
+  public static String literal(String text) {
     if (text.replace("$$", "").contains("$")) {
       throw new IllegalArgumentException("cannot use a variable. For a $, write $$");
     }
@@ -34,12 +40,26 @@ final class Interpolation {
   }
 
   /** Returns the name of the variable, if the text is nothing else. */
-  static Optional<String> onlyVariable(String text) {
+  public static Optional<String> onlyVariable(String text) {
     Matcher reference = REFERENCE.matcher(text);
     return reference.matches() ? nameIn(reference) : Optional.empty();
   }
 
-  static String expand(String text, Map<String, String> variables) {
+  /** Returns the variables that a text uses. */
+  static Stream<String> variablesIn(String text) {
+    return REFERENCE.matcher(text).results().flatMap(it -> nameIn(it).stream());
+  }
+
+  /** Returns the variables that become empty in silence if they are not set. */
+  static Stream<String> variablesWithoutDefaultIn(String text) {
+    return REFERENCE
+        .matcher(text)
+        .results()
+        .filter(it -> it.group("operator") == null)
+        .flatMap(it -> nameIn(it).stream());
+  }
+
+  public static String expand(String text, Map<String, String> variables) {
     return REFERENCE
         .matcher(text)
         .replaceAll(it -> Matcher.quoteReplacement(valueOf(it, variables)));
