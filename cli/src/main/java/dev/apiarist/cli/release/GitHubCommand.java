@@ -54,8 +54,8 @@ public final class GitHubCommand implements Callable<Integer> {
     Deployer deployer =
         new Deployer(
             destination.name(),
-            target.partition(),
-            target.account(),
+            target.caller().partition(),
+            target.caller().account(),
             destination.region(),
             target.cluster().name(),
             destination.stack(),
@@ -73,8 +73,7 @@ public final class GitHubCommand implements Callable<Integer> {
   }
 
   private List<String> secretSources(ProjectFiles project, ResolvedDestination target) {
-    // This call says so if there is no such cluster.
-    var _ = target.cluster().stack().status();
+    target.requireCluster();
     var variables = new StackVariables(project, Variables.read(envFiles), target.groups());
     return List.copyOf(variables.outline(target.destination()).sources().values());
   }

@@ -6,8 +6,8 @@ import dev.apiarist.cli.bundled.RouterStack;
 import dev.apiarist.cli.bundled.StackInstaller;
 import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.needs.Queues;
-import dev.apiarist.cli.release.needs.Repositories;
 import dev.apiarist.cli.release.needs.Secrets;
+import dev.apiarist.cli.release.site.StackRoutes;
 import dev.apiarist.cli.stack.files.AwsSecrets;
 import dev.apiarist.cli.stack.files.SecretSource;
 import dev.apiarist.cli.stack.release.Releases;
@@ -27,33 +27,32 @@ import java.util.function.Supplier;
  *
  * @param docker the variables that lead Docker's command to a manager
  */
-record Prerequisites(StackPreflight preflight, Map<String, String> docker, AwsSecrets values) {
+record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets values) {
   /**
    * Returns what is missing, and changes nothing.
    *
    * @param repositories those that get an image
    */
   List<MissingResource> findMissing(List<String> repositories) {
-    ResolvedDestination target = preflight.target();
-    List<MissingResource> missing = new ArrayList<>();
-    if (target.local().isEmpty()) {
-      missing.addAll(new Repositories(target.aws(), repositories).missing());
-    }
+    List<MissingResource> missing =
+        new ArrayList<>(facts.target().missingRepositories(repositories));
     missing.addAll(queues().missing());
     missing.addAll(secrets().missing());
-    // The command can create none of the other values, so the deployment would fail without one.
-    preflight.outline().sources().values().stream()
-        .filter(it -> !SecretSource.parse(it).isPlainParameter())
-        .forEach(values::read);
-    if (preflight.routes().useRouter() && !preflight.routes().hasRouter()) {
+    requireOtherSecrets();
+    StackRoutes routes = facts.site().routes();
+    if (routes.useRouter() && !routes.hasRouter()) {
       missing.add(new MissingResource("the router", this::deployRouter));
     }
     return missing;
   }
 
-  /** The local cloud evaluates no policy of a queue. */
-  List<String> warnings() {
-    return preflight.target().local().isPresent() ? List.of() : queues().warnings();
+  /** Refuses a missing secret that is no plain parameter, because the command cannot create it. */
+  private void requireOtherSecrets() {
+    for (String source : facts.outline().sources().values()) {
+      if (!SecretSource.parse(source).isPlainParameter()) {
+        var _ = values.read(source);
+      }
+    }
   }
 
   void create(List<MissingResource> missing, Terminal out) {
@@ -70,14 +69,13 @@ record Prerequisites(StackPreflight preflight, Map<String, String> docker, AwsSe
   }
 
   Queues queues() {
-    ResolvedDestination target = preflight.target();
-    return new Queues(
-        target.aws(), target.iamAccount(), this::roleArn, preflight.outline().services());
+    ResolvedDestination target = facts.target();
+    return new Queues(target.aws(), target.iamAccount(), this::roleArn, facts.outline().services());
   }
 
   private String roleArn(String role) {
-    ResolvedDestination target = preflight.target();
-    return preflight
+    ResolvedDestination target = facts.target();
+    return facts
         .gaps()
         .ownArnOf(role)
         .orElse(ServiceRole.arnPrefix(target.iamAccount(), target.cluster().name()) + role);
@@ -85,27 +83,27 @@ record Prerequisites(StackPreflight preflight, Map<String, String> docker, AwsSe
 
   private Secrets secrets() {
     return new Secrets(
-        preflight.target().aws(),
-        preflight.outline(),
-        preflight.project().settings().generated(),
+        facts.target().aws(),
+        facts.outline(),
+        facts.project().settings().generated(),
         this::earlierUse,
-        preflight.target().awsCommand());
+        facts.target().awsCommand());
   }
 
   /** A block volume outlives its stack and its cluster. */
   private Optional<String> earlierUse() {
-    if (!new Releases(preflight.swarm()).read().releases().isEmpty()
-        || !preflight.swarm().state().services().isEmpty()) {
+    if (!new Releases(facts.swarm()).read().releases().isEmpty()
+        || !facts.swarm().state().services().isEmpty()) {
       return Optional.of("the stack has been deployed before");
     }
     List<BlockVolumes.Mount> mounts =
-        preflight.outline().services().stream()
+        facts.outline().services().stream()
             .flatMap(it -> it.service().currentRevision().template().blockMounts().stream())
             .toList();
     if (mounts.isEmpty()) {
       return Optional.empty();
     }
-    var cluster = preflight.target().cluster();
+    var cluster = facts.target().cluster();
     return orAskAdministrator(
             "generate the secrets", cluster.aws().blockVolumes(cluster.name())::volumes)
         .stream()
@@ -116,7 +114,7 @@ record Prerequisites(StackPreflight preflight, Map<String, String> docker, AwsSe
 
   private void deployRouter() {
     // The shell's variables are the application's, and some have the names of the router's.
-    new StackInstaller(Checkout.here(), preflight.target().cluster(), docker)
+    new StackInstaller(Checkout.here(), facts.target().cluster(), docker)
         .deploy(new RouterStack(), Map.of());
   }
 
@@ -129,7 +127,7 @@ record Prerequisites(StackPreflight preflight, Map<String, String> docker, AwsSe
       }
       throw new CommandException(
           "you may not %s: %s\n  An administrator must run this in the project's folder: ./apiarist release %s --create-only"
-              .formatted(action, failed.getMessage(), preflight.target().destination().name()),
+              .formatted(action, failed.getMessage(), facts.target().destination().name()),
           failed);
     }
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The images of one release, by their variables. */
 final class ProjectImages {
-  private final StackPreflight preflight;
+  private final ReleaseFacts facts;
   private final ProjectFiles project;
   private final Map<String, String> existing;
   private final Map<String, Build.Call> builds = new TreeMap<>();
@@ -32,15 +32,14 @@ final class ProjectImages {
    *
    * @param existing the images that are pulled instead
    */
-  ProjectImages(
-      StackPreflight preflight, Map<String, String> existing, boolean isQuiet, Terminal out) {
-    this.preflight = preflight;
-    this.project = preflight.project();
+  ProjectImages(ReleaseFacts facts, Map<String, String> existing, boolean isQuiet, Terminal out) {
+    this.facts = facts;
+    this.project = facts.project();
     this.existing = existing;
     this.isQuiet = isQuiet;
     this.out = out;
     Map<String, String> variables =
-        preflight.variables().of(preflight.target().destination(), Map.of()).all();
+        facts.variables().of(facts.target().destination(), Map.of()).all();
     project
         .builds()
         .forEach(
@@ -81,7 +80,7 @@ final class ProjectImages {
 
   /** Returns the image of a service, unless that is somebody else's. */
   Optional<ReleaseImage> of(String service) {
-    return preflight.outline().services().stream()
+    return facts.outline().services().stream()
         .filter(it -> it.name().equals(service))
         .flatMap(
             spec ->
@@ -105,15 +104,13 @@ final class ProjectImages {
   /** Connects at the first use, because a stack without images of its own needs no engine. */
   private Images docker() {
     if (docker == null) {
-      ResolvedDestination target = preflight.target();
+      ResolvedDestination target = facts.target();
       docker =
           new Images(
               LocalDocker.connect(),
               target.registry(),
-              target.local().isPresent() ? Optional.empty() : project.settings().platform(),
-              preflight.swarm().state().services().values().stream()
-                  .map(LiveService::spec)
-                  .toList(),
+              target.platform(project.settings()),
+              facts.swarm().state().services().values().stream().map(LiveService::spec).toList(),
               isQuiet,
               out);
       docker.logIn();

@@ -2,10 +2,12 @@ package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.release.settings.ProjectFiles;
+import dev.apiarist.cli.release.site.Site;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,18 +30,18 @@ public final class ReleaseCommand implements Callable<Integer> {
     flags.deploy.sendLoginByDefault();
     ProjectFiles project = options.project();
     Map<String, String> images = flags.images(project);
-    var _ = flags.resolveImage();
+    flags.requireValidResolveImage();
     ResolvedDestination target =
         ResolvedDestination.of(options.destination(project), System.getenv());
     Terminal out = new Terminal(System.out, Time.REAL);
     out.line(target.describe());
-    // This call says so if there is no such cluster.
-    var site = target.site();
+    // Before the connection, because this says so if there is no such cluster.
+    Optional<Site> site = target.site();
     Map<String, String> docker = target.connect();
     try (DockerContext manager = DockerContext.of(docker)) {
       Swarm swarm = Swarm.connect(manager, target.stack(), Time.REAL);
-      StackPreflight preflight = StackPreflight.take(project, target, site, swarm, flags.deploy);
-      new ReleaseRun(preflight, flags, docker, manager.host(), out).run(images);
+      ReleaseFacts facts = ReleaseFacts.read(project, target, site, swarm, flags.deploy);
+      new ReleaseRun(facts, flags, docker, manager.host(), out).run(images);
     }
     return 0;
   }

@@ -26,16 +26,15 @@ final class ReleaseFlags {
       names = "--resolve-image",
       paramLabel = "WHEN",
       description = "Ask the registry for digests: `always`, `changed` (default) or `never`.")
-  private String resolveImage = "changed";
+  String resolveImage = "changed";
 
   @Option(names = "--create-only", description = "Create what is missing, and release nothing.")
   boolean createsOnly;
 
-  String resolveImage() {
+  void requireValidResolveImage() {
     if (!resolveImage.matches("always|changed|never")) {
       throw new CommandException("--resolve-image must be always, changed or never");
     }
-    return resolveImage;
   }
 
   /** Returns the images of {@code --image}, by their variables. */

@@ -3,7 +3,7 @@ package dev.apiarist.cli.release;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.release.needs.MissingResource;
-import dev.apiarist.cli.release.needs.Queues;
+import dev.apiarist.cli.release.site.StackSite;
 import dev.apiarist.cli.stack.DeployFlags;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.Spec;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * last.
  */
 final class ReleaseRun {
-  private final StackPreflight preflight;
+  private final ReleaseFacts facts;
   private final ResolvedDestination target;
   private final ReleaseFlags flags;
   private final Prerequisites prerequisites;
@@ -38,15 +38,15 @@ final class ReleaseRun {
    * @param host the address of that manager
    */
   ReleaseRun(
-      StackPreflight preflight,
+      ReleaseFacts facts,
       ReleaseFlags flags,
       Map<String, String> docker,
       String host,
       Terminal out) {
-    this.preflight = preflight;
-    this.target = preflight.target();
+    this.facts = facts;
+    this.target = facts.target();
     this.flags = flags;
-    this.prerequisites = new Prerequisites(preflight, docker, new AwsSecrets(target.shell(), host));
+    this.prerequisites = new Prerequisites(facts, docker, new AwsSecrets(target.shell(), host));
     this.out = out;
   }
 
@@ -54,14 +54,11 @@ final class ReleaseRun {
    * @param existing the images of {@code --image}, by their variables
    */
   void run(Map<String, String> existing) {
-    ProjectImages images = new ProjectImages(preflight, existing, flags.deploy.isQuiet(), out);
-    preflight.requireNoConflicts(this::warn);
-    preflight.requireCompleteCluster();
-    preflight.routes().requireAccepted();
-    preflight.requireKnownLabels();
-    Optional<Step.Probe> check = preflight.check(this::warn);
+    ProjectImages images = new ProjectImages(facts, existing, flags.deploy.isQuiet(), out);
+    new StackPreflight(facts, this::warn).requireNoFaults();
+    Optional<Step.Probe> check = facts.site().check(this::warn);
     List<MissingResource> missing = prerequisites.findMissing(images.repositories());
-    prerequisites.warnings().forEach(this::warn);
+    target.warningsAbout(prerequisites.queues()).forEach(this::warn);
     if (flags.createsOnly) {
       createOnly(missing);
       return;
@@ -104,8 +101,8 @@ final class ReleaseRun {
 
   private void inspect(ProjectImages images) {
     List<BuiltService> services =
-        preflight.outline().services().stream().flatMap(it -> built(it, images).stream()).toList();
-    new ImageFindings(services, preflight.swarm().nodes()).requireRunnable();
+        facts.outline().services().stream().flatMap(it -> built(it, images).stream()).toList();
+    new ImageFindings(services, facts.swarm().nodes()).requireRunnable();
   }
 
   private Optional<BuiltService> built(Spec spec, ProjectImages images) {
@@ -115,7 +112,7 @@ final class ReleaseRun {
         .map(
             it ->
                 new BuiltService(
-                    spec, it, preflight.project().settings().health(), preflight.site()));
+                    spec, it, facts.project().settings().health(), facts.site().access()));
   }
 
   private void deploy(ProjectImages images, Optional<Step.Probe> check) {
@@ -124,26 +121,26 @@ final class ReleaseRun {
     queues.ifPresent(it -> found.put(StackVariables.QUEUES, it));
     StackReader reader =
         new StackReader(
-            preflight.project().files(),
-            preflight.variables().of(target.destination(), found),
-            flags.deploy.dockerFlags(flags.resolveImage()),
+            facts.project().files(),
+            facts.variables().of(target.destination(), found),
+            flags.deploy.dockerFlags(flags.resolveImage),
             prerequisites.values(),
             flags.deploy.isDryRun(),
             it -> showUnlessExpected(it, images));
-    Optional<String> localAws =
-        target.local().isPresent() ? queues.map(Queues::endpointOf) : Optional.empty();
+    Optional<String> localAws = queues.flatMap(target::endpointForTasks);
     flags.deploy.deploy(
-        preflight.swarm(),
+        facts.swarm(),
         target.cluster(),
         target.destination().variables(),
         out,
         new DeployFlags.Request(
             swarm -> withAdditions(reader.read(swarm), swarm, images, localAws),
-            flags.resolveImage(),
+            flags.resolveImage,
             false,
             check));
-    if (!flags.deploy.isDryRun()) {
-      preflight.describeAddress().ifPresent(out::plain);
+    StackSite site = facts.site();
+    if (!flags.deploy.isDryRun() && site.exists()) {
+      out.plain(target.describeAddress(site.access().orElseThrow(), site::isRouted));
     }
   }
 

@@ -55,6 +55,13 @@ class ResolvedDestinationTest {
   }
 
   @Test
+  void onlyADomainNeedsACertificate() {
+    assertThat(target("123456789012", "a.example.com", "b.example.com").hostForCertificate())
+        .contains("a.example.com");
+    assertThat(target("123456789012").hostForCertificate()).isEmpty();
+  }
+
+  @Test
   void refusesAnotherAccount() {
     assertThatThrownBy(() -> target("999999999999"))
         .hasMessageContaining("account 999999999999, but your credentials are for 123456789012")
