@@ -66,10 +66,8 @@ record BuiltService(Spec spec, LocalImage image, Optional<String> healthPage, Op
   /** Returns why its tasks could not run, or never be healthy. */
   Optional<String> refusal() {
     boolean hasShell = image.programs().contains("sh");
-    if (!hasShell
-        && Json.textsAt(container("Command")).stream()
-            .limit(1)
-            .anyMatch(it -> it.matches("(/bin/)?sh"))) {
+    List<String> command = Json.textsAt(container("Command"));
+    if (!hasShell && !command.isEmpty() && command.getFirst().matches("(/bin/)?sh")) {
       return Optional.of(
           "its entrypoint needs sh, which the image lacks. Use a base image with a shell, such as Alpine or Debian's slim one."
               + " Or remove entrypoint, and let the application read its secrets from /run/secrets");

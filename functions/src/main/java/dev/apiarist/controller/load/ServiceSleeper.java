@@ -58,8 +58,10 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
   /** Says why the routers keep a service awake, and what to do. */
   public static Optional<String> problem(
       Service service, TasksDomains domains, ControllerMemory memory) {
-    return RouterConfiguration.sleepAfter(service)
-        .flatMap(_ -> routerObstacle(service, domains, memory))
+    if (RouterConfiguration.sleepAfter(service).isEmpty()) {
+      return Optional.empty();
+    }
+    return routerObstacle(service, domains, memory)
         .map(it -> "it stays awake, because " + it.cause() + ": " + it.remedy());
   }
 
