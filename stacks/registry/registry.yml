@@ -1,4 +1,4 @@
-# A registry for your images, with its data in S3, and a mirror of Docker Hub. docs/images.md says how to deploy it.
+# A registry for your images, with its data in S3, and a mirror of Docker Hub. README.md in this folder says how to deploy it.
 # They are two services because a mirror accepts no images. registry:2 cannot use the AWS role of a node or service:
 # https://github.com/distribution/distribution/issues/3437
 version: "3.8"

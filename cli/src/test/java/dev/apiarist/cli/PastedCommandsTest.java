@@ -60,7 +60,7 @@ class PastedCommandsTest {
       }
     }
 
-    assertThat(commands).contains("output my-cluster AlarmTopicArn");
+    assertThat(commands).contains("output shop AlarmTopicArn");
     assertThat(errors(commands)).isEmpty();
   }
 

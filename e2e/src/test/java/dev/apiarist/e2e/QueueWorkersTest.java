@@ -17,10 +17,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the files of docs/queues.md with real Redis, RQ and boto3, and with jobs of a minute. */
+/** Runs the files of docs/jobs.md with real Redis, RQ and boto3, and with jobs of a minute. */
 @Tag("integration")
 class QueueWorkersTest {
-  private static final ManualPage PAGE = new ManualPage("queues.md");
+  private static final ManualPage PAGE = new ManualPage("jobs.md");
+
+  /** The page's services use these anchors of a stack file from {@code init}. */
+  private static final String ANCHORS =
+      """
+      x-app: &app {image: "${IMAGE}"}
+      x-deploy: &deploy {endpoint_mode: dnsrr}
+      """;
 
   /** The scaled workers lack the wrapper, so that a second signal would fail their jobs. */
   private static final String OVERRIDES =
@@ -54,10 +61,10 @@ class QueueWorkersTest {
             home,
             SmallCloud.CONFIGURATION
                 + "capacity: {useInterval: 5s}\n"
-                + PAGE.file("my-cluster.yaml"));
+                + PAGE.file("apiarist.yaml"));
     String image = cloud.publishDjango();
-    Files.writeString(folder.resolve("first-signal.sh"), PAGE.file("first-signal.sh"));
-    for (String file : List.of("shop.yml", "backlog.py")) {
+    Files.writeString(folder.resolve("stack.yml"), ANCHORS + PAGE.file("stack.yml"));
+    for (String file : List.of("first-signal.sh", "backlog.py")) {
       Files.writeString(folder.resolve(file), PAGE.file(file));
     }
     Files.writeString(folder.resolve("local.yml"), OVERRIDES);
@@ -68,7 +75,7 @@ class QueueWorkersTest {
     assertThat(onNode("ip -o address")).contains(" 169.254.170.2/32");
     cloud.copy(folder, "/shop");
     cloud.run(
-        "cd /shop; IMAGE=%s ENDPOINT=%s docker stack deploy -c shop.yml -c local.yml shop"
+        "cd /shop; STACK=shop AWS_REGION=us-east-1 IMAGE=%s ENDPOINT=%s docker stack deploy -c stack.yml -c local.yml shop"
             .formatted(image, cloud.cloud().services().place().nodeEndpoint()));
     cloud.awaitReplicas("shop_redis", 1);
   }
