@@ -72,7 +72,7 @@ class PastedCommandsTest {
       commands.addAll(find(IN_PROSE, BLOCK.matcher(page).replaceAll("")));
     }
 
-    assertThat(commands).contains("new-swarm my-cluster");
+    assertThat(commands).contains("new-swarm shop");
     assertThat(errors(commands)).filteredOn(it -> !it.contains(": incomplete: ")).isEmpty();
   }
 

@@ -2,7 +2,7 @@
 # Keeps memory for the engine and the system, by a limit on the cgroup of all containers. A part of the node script.
 : "${root?}" "${role?}" "${instance?}"
 
-# An operator sets this variable for one run: docs/nodes.md. A typo is no failure of the node, so enroll gets no report.
+# An operator sets this variable for one run: docs/runbook.md. A typo is no failure of the node, so enroll gets no report.
 [[ ${APIARIST_MEMORY_RESERVE:-on} =~ ^(on|off)$ ]] || { log 'APIARIST_MEMORY_RESERVE must be on or off' && exit 2; }
 
 # In MiB. The engine, containerd, systemd and the kernel need this much with their programs' pages. Without those pages they wait

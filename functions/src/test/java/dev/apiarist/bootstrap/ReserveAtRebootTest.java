@@ -147,7 +147,7 @@ class ReserveAtRebootTest {
     worker.program("env", "exec " + Machine.find("env") + " \"$@\"");
     worker.program("reboot", Machine.call("reboot"));
     worker.write(
-        "recipe", new ManualPage("nodes.md").file("on the worker").replace("=on", "=" + value));
+        "recipe", new ManualPage("runbook.md").file("on the worker").replace("=on", "=" + value));
     return worker.run("recipe");
   }
 
