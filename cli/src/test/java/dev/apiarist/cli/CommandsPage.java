@@ -1,15 +1,18 @@
 package dev.apiarist.cli;
 
 import dev.apiarist.cli.access.AwsOptions;
+import dev.apiarist.cli.access.ClusterOptions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Writes the reference in {@code docs/commands.md} from the commands' definitions. */
 final class CommandsPage {
@@ -35,67 +38,130 @@ final class CommandsPage {
               .toList();
       lines.add("| " + group.title() + " | " + String.join(", ", links) + " |");
     }
+    List<String> shared = sharedOptions(groups.stream().flatMap(it -> commands(all, it)).toList());
+    lines.addAll(List.of("", "## Shared options"));
+    lines.addAll(shared);
     for (CommandGroup group : groups) {
       lines.addAll(List.of("", "## " + group.title()));
-      for (CommandLine command : group.commands()) {
-        lines.addAll(
-            section(Objects.requireNonNull(all.getSubcommands().get(command.getCommandName()))));
-        Objects.requireNonNull(all.getSubcommands().get(command.getCommandName()))
-            .getSubcommands()
-            .values()
-            .stream()
-            .distinct()
-            .forEach(it -> lines.addAll(section(it)));
-      }
+      boolean needsClone = group.title().equals(DevelopmentCommands.group().title());
+      commands(all, group)
+          .flatMap(command -> section(command, shared).stream())
+          .map(line -> needsClone ? line : line.replace("./apiarist ", "apiarist "))
+          .forEach(lines::add);
     }
     return String.join("\n", lines) + "\n";
   }
 
-  private static List<String> section(CommandLine command) {
-    CommandSpec spec = command.getCommandSpec();
-    Help help = new Help(spec, Help.defaultColorScheme(Help.Ansi.OFF));
-    String synopsis = help.synopsis(0).replace(" [-h]", "").replaceAll("\\s+", " ").strip();
-    String name = spec.qualifiedName().replace("./apiarist ", "");
-    String heading = (name.contains(" ") ? "#### " : "### ") + name;
-    List<String> lines = new ArrayList<>(List.of("", heading));
-    lines.addAll(List.of(spec.usageMessage().header()));
-    lines.addAll(List.of("```text", synopsis.replace('=', ' '), "```"));
-    List<String> paragraphs = List.of(spec.usageMessage().description());
-    String description =
-        String.join("\n\n", paragraphs)
-            .replace("\n\nSee ", " See ")
-            .replaceAll(DEFAULT_CLUSTER, "");
-    lines.add(withLinks(description));
-    List<String> rows = new ArrayList<>();
-    for (ArgSpec argument : spec.positionalParameters()) {
-      addRow(spec, argument, argument.paramLabel(), rows);
+  /** Returns a group's commands, each followed by its subcommands. */
+  private static Stream<CommandSpec> commands(CommandLine all, CommandGroup group) {
+    return group.commands().stream()
+        .map(it -> Objects.requireNonNull(all.getSubcommands().get(it.getCommandName())))
+        .flatMap(it -> Stream.concat(Stream.of(it), it.getSubcommands().values().stream()))
+        .distinct()
+        .map(CommandLine::getCommandSpec);
+  }
+
+  /** Returns the list items of the options that mean the same in several commands. */
+  private static List<String> sharedOptions(List<CommandSpec> commands) {
+    List<String> items =
+        commands.stream()
+            .flatMap(it -> options(it).stream())
+            .sorted(Comparator.comparing(OptionSpec::longestName))
+            .map(CommandsPage::item)
+            .toList();
+    return items.stream().filter(it -> Collections.frequency(items, it) > 1).distinct().toList();
+  }
+
+  private static List<String> section(CommandSpec command, List<String> shared) {
+    String name = command.qualifiedName().replace("./apiarist ", "");
+    List<String> lines =
+        new ArrayList<>(List.of("", (name.contains(" ") ? "#### " : "### ") + name));
+    lines.addAll(List.of(command.usageMessage().header()));
+    lines.addAll(List.of("```text", synopsis(command), "```"));
+    lines.add(
+        withLinks(
+            String.join("\n\n", command.usageMessage().description())
+                .replace("\n\nSee ", " See ")
+                .replaceAll(DEFAULT_CLUSTER, "")));
+
+    List<String> items = new ArrayList<>();
+    for (PositionalParamSpec parameter : command.positionalParameters()) {
+      if (isListed(command, parameter)) {
+        items.add(item(parameter.paramLabel(), parameter));
+      }
     }
-    // Reflection finds options on methods in any order.
-    for (OptionSpec option :
-        spec.options().stream().sorted(Comparator.comparing(OptionSpec::longestName)).toList()) {
-      String value = option.arity().max() > 0 ? " " + option.paramLabel() : "";
-      addRow(spec, option, String.join(", ", option.names()) + value, rows);
+    List<String> sharedNames = new ArrayList<>();
+    for (OptionSpec option : options(command)) {
+      if (shared.contains(item(option))) {
+        sharedNames.add("`" + String.join("`/`", option.names()) + "`");
+      } else {
+        items.add(item(option));
+      }
     }
-    if (!rows.isEmpty()) {
-      lines.addAll(List.of("", "| argument | meaning |", "| --- | --- |"));
-      lines.addAll(rows);
+    if (!sharedNames.isEmpty()) {
+      items.add("- [Shared](#shared-options): " + String.join(", ", sharedNames));
+    }
+    if (!items.isEmpty()) {
+      lines.add("");
+      lines.addAll(items);
     }
     return lines;
   }
 
-  /** The top of the page explains {@code --help}, shared options, and how to choose a cluster. */
-  private static void addRow(CommandSpec spec, ArgSpec argument, String name, List<String> rows) {
-    boolean isShared =
-        name.equals("--config FILE")
-            || (!AwsOptions.of(spec).isEmpty() && name.matches("--profile NAME|--region REGION"))
-            || (spec.parent().parent() == null
-                && spec.mixins().values().stream()
-                    .filter(it -> !it.userObject().getClass().getPackageName().endsWith(".release"))
-                    .anyMatch(it -> it.args().contains(argument)));
-    if (!argument.hidden() && !argument.inherited() && !isShared) {
-      String meaning = withLinks(String.join(" ", argument.description()));
-      rows.add("| `" + name.replace("|", "\\|") + "` | " + meaning + " |");
+  /** Names only the required options, because the list below it has all of them. */
+  private static String synopsis(CommandSpec command) {
+    String[] custom = command.usageMessage().customSynopsis();
+    if (custom.length > 0) {
+      return String.join(" ", custom).replaceAll("\\s+", " ").strip();
     }
+    List<String> words = new ArrayList<>(List.of(command.qualifiedName()));
+    if (command.options().stream().anyMatch(it -> !it.hidden() && !it.usageHelp())) {
+      words.add("[OPTIONS]");
+    }
+    for (OptionSpec option : options(command)) {
+      if (option.required()) {
+        words.add(option.shortestName() + " " + option.paramLabel());
+      }
+    }
+    for (PositionalParamSpec parameter : command.positionalParameters()) {
+      if (!parameter.hidden()) {
+        String label = parameter.paramLabel() + (parameter.isMultiValue() ? "..." : "");
+        words.add(parameter.arity().min() > 0 ? label : "[" + label + "]");
+      }
+    }
+    if (!command.subcommands().isEmpty()) {
+      words.add("COMMAND");
+    }
+    return String.join(" ", words);
+  }
+
+  /** Returns the listed options by name, because reflection finds them in any order. */
+  private static List<OptionSpec> options(CommandSpec command) {
+    return command.options().stream()
+        .filter(it -> isListed(command, it) && !it.usageHelp())
+        .sorted(Comparator.comparing(OptionSpec::longestName))
+        .toList();
+  }
+
+  private static boolean isListed(CommandSpec command, ArgSpec argument) {
+    return !argument.hidden() && !argument.inherited() && !isExplainedAtTop(command, argument);
+  }
+
+  /** The top of the page explains how to choose a cluster, a profile and a region. */
+  private static boolean isExplainedAtTop(CommandSpec owner, ArgSpec argument) {
+    if (owner.userObject() instanceof ClusterOptions || owner.userObject() instanceof AwsOptions) {
+      return owner.args().contains(argument);
+    }
+    return owner.mixins().values().stream().anyMatch(it -> isExplainedAtTop(it, argument));
+  }
+
+  private static String item(OptionSpec option) {
+    String value = option.arity().max() > 0 ? " " + option.paramLabel() : "";
+    return item(String.join(", ", option.names()) + value, option);
+  }
+
+  private static String item(String name, ArgSpec argument) {
+    return "- `%s`: %s".formatted(name, withLinks(String.join(" ", argument.description())));
   }
 
   /** A release has the manual, but no {@code CONTRIBUTING.md}. */
