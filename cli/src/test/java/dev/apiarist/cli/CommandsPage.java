@@ -126,7 +126,8 @@ final class CommandsPage {
     for (PositionalParamSpec parameter : command.positionalParameters()) {
       if (!parameter.hidden()) {
         String label = parameter.paramLabel() + (parameter.isMultiValue() ? "..." : "");
-        words.add(parameter.arity().min() > 0 ? label : "[" + label + "]");
+        boolean isRequired = parameter.arity().min() > 0 || parameter.hideParamSyntax();
+        words.add(isRequired ? label : "[" + label + "]");
       }
     }
     if (!command.subcommands().isEmpty()) {
@@ -135,10 +136,14 @@ final class CommandsPage {
     return String.join(" ", words);
   }
 
-  /** Returns the listed options by name, because reflection finds them in any order. */
+  /**
+   * Returns the listed options by name, because reflection finds them in any order. The top of the
+   * page explains {@code --config}.
+   */
   private static List<OptionSpec> options(CommandSpec command) {
     return command.options().stream()
         .filter(it -> isListed(command, it) && !it.usageHelp())
+        .filter(it -> !it.longestName().equals("--config"))
         .sorted(Comparator.comparing(OptionSpec::longestName))
         .toList();
   }
