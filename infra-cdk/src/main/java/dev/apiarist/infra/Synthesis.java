@@ -84,13 +84,6 @@ public final class Synthesis {
     }
   }
 
-  /** Writes the cloud assembly of a stack whose ID is its name. */
-  @Deprecated(since = "0.2")
-  @SuppressWarnings("InlineMeSuggester")
-  public static Path synthesise(ClusterConfig config, Path artifact, Path out) {
-    return synthesise(config, Optional.empty(), artifact, out);
-  }
-
   private static void requireDeployable(Path template, AwsLimits limits) {
     try {
       long bytes = Files.size(template);

@@ -1,56 +1,36 @@
 package dev.apiarist.infra;
 
-import static java.lang.reflect.Modifier.isProtected;
 import static java.lang.reflect.Modifier.isPublic;
 import static java.lang.reflect.Modifier.isStatic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.RecordedInterface;
 import dev.apiarist.SavedFormats;
+import dev.apiarist.infra.config.ConfigReader;
 import dev.apiarist.infra.stack.Stacks;
+import dev.apiarist.infra.stack.Swarm;
 import dev.apiarist.json.Json;
-import dev.apiarist.settings.Section;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lists what CDK apps compile against: this module's public classes, and the types they name. */
+/** Lists what CDK apps compile against, and what the app and its template must keep. */
 @Tag("slow")
 class InterfaceTest {
-  private static final Path CLASSES = RecordedInterface.classesBeside(ApiaristApp.class);
-  private static final Pattern OUR_TYPE = Pattern.compile("dev\\.apiarist\\.[\\w.$]+");
-
   @Test
-  void keepsEveryPublicSignature() throws IOException, ClassNotFoundException {
-    Set<String> found = new TreeSet<>();
-    Set<String> own = ownClasses();
-    for (String name : own) {
-      found.addAll(signatures(Class.forName(name, false, getClass().getClassLoader())));
-    }
-    Set<String> named = new TreeSet<>();
-    OUR_TYPE.matcher(String.join(" ", found)).results().map(MatchResult::group).forEach(named::add);
-    named.removeAll(own);
-    // An app cannot use the methods that take a section, because it has no parsed file.
-    named.remove(Section.class.getName());
-    for (String name : named) {
-      found.addAll(signatures(Class.forName(name)));
-    }
+  void keepsTheSignaturesOfTheDocumentedClasses() throws IOException {
+    List<String> found =
+        Stream.of(Swarm.class, ConfigReader.class).flatMap(InterfaceTest::signatures).toList();
 
     assertThat(found).contains("dev.apiarist.infra.stack.Swarm: java.lang.String webhookUrl()");
     RecordedInterface.check("java", found);
@@ -81,39 +61,11 @@ class InterfaceTest {
     }
   }
 
-  private static Set<String> ownClasses() throws IOException {
-    Set<String> names = new TreeSet<>();
-    try (Stream<Path> files = Files.walk(CLASSES)) {
-      files
-          .map(file -> CLASSES.relativize(file).toString())
-          .filter(file -> file.endsWith(".class"))
-          .forEach(file -> names.add(file.replace(".class", "").replace('/', '.')));
-    }
-    return names;
-  }
-
-  private static List<String> signatures(Class<?> type) {
-    List<String> lines = new ArrayList<>();
-    if (!isVisible(type)) {
-      return lines;
-    }
-    lines.add(type.getName());
-    if (type.getSuperclass() != null && !type.getSuperclass().getName().startsWith("java.")) {
-      lines.add(type.getName() + ": extends " + type.getSuperclass().getName());
-    }
-    Stream.<Member[]>of(type.getDeclaredConstructors(), type.getMethods(), type.getFields())
+  private static Stream<String> signatures(Class<?> type) {
+    return Stream.<Member[]>of(type.getConstructors(), type.getDeclaredMethods())
         .flatMap(Stream::of)
-        .filter(member -> member.getDeclaringClass().getName().startsWith("dev.apiarist."))
-        .filter(member -> isPublic(member.getModifiers()) || isProtected(member.getModifiers()))
-        .filter(member -> !member.isSynthetic())
-        .filter(member -> !Set.of("equals", "hashCode", "toString").contains(member.getName()))
-        .forEach(member -> lines.add(type.getName() + ": " + signature(member)));
-    return lines;
-  }
-
-  private static boolean isVisible(Class<?> type) {
-    Class<?> outer = type.getEnclosingClass();
-    return isPublic(type.getModifiers()) && (outer == null || isVisible(outer));
+        .filter(member -> isPublic(member.getModifiers()))
+        .map(member -> type.getName() + ": " + signature(member));
   }
 
   private static String signature(Member member) {
@@ -126,7 +78,6 @@ class InterfaceTest {
                   + " "
                   + method.getName()
                   + list(method.getGenericParameterTypes());
-          case Field field -> field.getGenericType().getTypeName() + " " + field.getName();
           default -> throw new IllegalArgumentException(member.toString());
         };
   }

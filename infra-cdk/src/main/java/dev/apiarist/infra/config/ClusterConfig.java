@@ -67,8 +67,7 @@ public record ClusterConfig(
     Duration logRetention,
     boolean containerLogs,
     boolean engineMetrics,
-    Map<String, @Nullable Object> settings)
-    implements FormerAccessors {
+    Map<String, @Nullable Object> settings) {
 
   /** The limit of an event pattern, 2 KB, must fit the names of all groups. */
   private static final int MOST_GROUPS = 30;
@@ -516,11 +515,6 @@ public record ClusterConfig(
       }
     }
 
-    @Deprecated(since = "0.2")
-    public DataSize diskSize() {
-      return new DataSize(1024L * diskGibibytes);
-    }
-
     public int count() {
       return max;
     }
@@ -550,31 +544,8 @@ public record ClusterConfig(
     }
   }
 
-  /** The section {@code labels} in version 0.1. */
-  @Deprecated(since = "0.2")
-  public record LabelConfig(List<String> prefixes, boolean stripPrefix) {}
-
-  /** The section {@code environment.<tag>} in version 0.1. */
-  @Deprecated(since = "0.2")
-  public record EnvironmentVariable(String name, Optional<String> fallback) {}
-
-  /** The section {@code timeouts} in version 0.1. */
-  @Deprecated(since = "0.2")
-  public record Timeouts(Duration join, Duration drain, Duration downGrace) {}
-
   /** The functions. */
   public record FunctionConfig(Architecture architecture, int memoryMebibytes) {
-    @Deprecated(since = "0.2")
-    @SuppressWarnings("InlineMeSuggester")
-    public FunctionConfig(Architecture architecture, DataSize memory) {
-      this(architecture, Math.toIntExact(memory.mebibytes()));
-    }
-
-    @Deprecated(since = "0.2")
-    public DataSize memory() {
-      return new DataSize(memoryMebibytes);
-    }
-
     private static FunctionConfig read(Section section) {
       return new FunctionConfig(
           section.choice("architecture", Architecture.ARM64, Architecture.values()),

@@ -57,24 +57,6 @@ public record IngressConfig(
    */
   private static final Set<Integer> PRIVATE = Set.of(3000, 5000, 5001, 9090, 9093, 9323, 9428);
 
-  @Deprecated(since = "0.2")
-  @SuppressWarnings("InlineMeSuggester")
-  public IngressConfig(
-      Name group,
-      List<Port> ports,
-      Optional<String> domain,
-      Optional<String> zone,
-      Optional<String> certificate) {
-    this(
-        group,
-        ports,
-        Optional.empty(),
-        List.of(Ipv4Block.parse("0.0.0.0/0")),
-        domain,
-        zone,
-        certificate);
-  }
-
   public IngressConfig {
     ports = List.copyOf(ports);
     from = List.copyOf(from);

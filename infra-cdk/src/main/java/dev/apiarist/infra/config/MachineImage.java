@@ -16,11 +16,6 @@ import java.util.regex.Pattern;
  * @param pipeline whether {@code ./apiarist image} can install Docker into the image
  */
 public record MachineImage(String from, String rootDevice, String docker, Pipeline pipeline) {
-  @Deprecated(since = "0.2")
-  @SuppressWarnings("InlineMeSuggester")
-  public MachineImage(String from, String rootDevice, Pipeline pipeline) {
-    this(from, rootDevice, "", pipeline);
-  }
 
   /** What happens with images that {@code ./apiarist image} builds. */
   public enum Pipeline {

@@ -178,12 +178,6 @@ public sealed interface NetworkConfig {
     private static final Pattern VPC = Pattern.compile("vpc-[0-9a-f]{8,17}");
     private static final Pattern SUBNET = Pattern.compile("subnet-[0-9a-f]{8,17}");
 
-    @Deprecated(since = "0.2")
-    @SuppressWarnings("InlineMeSuggester")
-    public ExistingVpc(String vpcId, List<String> subnets, List<String> publicSubnets) {
-      this(vpcId, subnets, List.of(), publicSubnets);
-    }
-
     public ExistingVpc {
       if (!VPC.matcher(vpcId).matches()) {
         throw new IllegalArgumentException("vpcId: " + vpcId + ": is not a VPC's ID");

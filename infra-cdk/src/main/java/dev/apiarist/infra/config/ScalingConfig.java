@@ -8,7 +8,6 @@ import static java.time.Duration.ofMinutes;
 import dev.apiarist.settings.Section;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * The thresholds of the CloudWatch alarms that scale a worker group by one node.
@@ -29,21 +28,6 @@ public record ScalingConfig(
   static final ScalingConfig NONE =
       new ScalingConfig(
           Optional.empty(), Optional.empty(), Optional.empty(), ofMinutes(2), ofMinutes(15));
-
-  @Deprecated(since = "0.2")
-  public ScalingConfig(
-      OptionalInt pendingTasks,
-      Optional<Percentage> reservedAbove,
-      Optional<Percentage> reservedBelow,
-      Duration upAfter,
-      Duration downAfter) {
-    this(
-        pendingTasks.stream().boxed().findFirst(),
-        reservedAbove.map(Percentage::percent),
-        reservedBelow.map(Percentage::percent),
-        upAfter,
-        downAfter);
-  }
 
   public ScalingConfig {
     requireMinutes("upAfter", upAfter);

@@ -13,8 +13,6 @@ public final class SwarmStack extends Stack {
   /** The CDK leaves this ID out of logical IDs. */
   private static final String HIDDEN_ID = "Default";
 
-  private final Swarm swarm;
-
   /**
    * Creates the stack {@code Apiarist-<cluster>}.
    *
@@ -30,12 +28,7 @@ public final class SwarmStack extends Stack {
    */
   public SwarmStack(Construct scope, String id, ClusterConfig config, Code code) {
     super(scope, id, props(config));
-    swarm = new Swarm(this, HIDDEN_ID, config, Optional.empty(), code);
-  }
-
-  /** The swarm in this stack. */
-  public Swarm swarm() {
-    return swarm;
+    new Swarm(this, HIDDEN_ID, config, Optional.empty(), code);
   }
 
   private static StackProps props(ClusterConfig config) {

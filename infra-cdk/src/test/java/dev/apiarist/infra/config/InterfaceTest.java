@@ -3,9 +3,7 @@ package dev.apiarist.infra.config;
 import dev.apiarist.RecordedInterface;
 import dev.apiarist.infra.stack.StackView;
 import dev.apiarist.infra.stack.Stacks;
-import dev.apiarist.infra.stack.SwarmStack;
 import java.io.IOException;
-import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,9 +64,6 @@ class InterfaceTest {
       stack
           .all("AWS::Lambda::Function")
           .forEach(function -> found.add("handler " + function.at("Handler")));
-    }
-    for (Constructor<?> constructor : SwarmStack.class.getConstructors()) {
-      found.add("constructor " + constructor);
     }
     RecordedInterface.check("deployment", found);
   }
