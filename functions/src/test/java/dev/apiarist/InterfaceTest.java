@@ -40,8 +40,7 @@ class InterfaceTest {
           "route", Pattern.compile("/v1/[a-z0-9/-]+"),
           "metric", Pattern.compile("apiarist_[a-z_]+"),
           "label", Pattern.compile("(apiarist|com\\.df)\\.(?!yaml|check$)[A-Za-z-]+"),
-          "tag", Pattern.compile("apiarist:[a-z-]+"),
-          "variable", Pattern.compile("APIARIST_[A-Z_]+"));
+          "tag", Pattern.compile("apiarist:[a-z-]+"));
 
   private static final Pattern NAME = Pattern.compile("[a-z][A-Za-z_-]*(\\[])?");
 

@@ -85,7 +85,7 @@ public record ControllerFunction(
       Phase.Action alarms,
       Supplier<RegistryLogin> registryLogin) {
     NodeLifecyclePolicy policy = NodeLifecyclePolicy.read(settings);
-    CapacitySettings capacitySettings = EnvironmentVariables.capacity(settings);
+    CapacitySettings capacitySettings = CapacitySettings.readDeployed(settings);
     MinimumReplicas minimum = new MinimumReplicas(clients, services(settings));
     GroupAutoscaler autoscaler =
         new GroupAutoscaler(

@@ -23,11 +23,9 @@ public final class EnvironmentVariables {
 
   public EnvironmentVariables(Map<String, String> variables) {
     this.variables = Map.copyOf(variables);
-    String written = variables.getOrDefault("APIARIST_SETTINGS", "");
     this.settings =
         Section.lenient(
-            "APIARIST_SETTINGS",
-            written.isEmpty() ? FormerVariables.settings(variables) : Json.parseObject(written));
+            "APIARIST_SETTINGS", Json.parseObject(optional("APIARIST_SETTINGS").orElse("{}")));
   }
 
   public static EnvironmentVariables ofProcess() {
@@ -44,13 +42,7 @@ public final class EnvironmentVariables {
   }
 
   CapacitySettings capacity() {
-    return capacity(settings);
-  }
-
-  static CapacitySettings capacity(Section settings) {
-    return settings.has("policy")
-        ? settings.section("policy", CapacitySettings::readPolicy)
-        : CapacitySettings.readDeployed(settings);
+    return CapacitySettings.readDeployed(settings);
   }
 
   RequestSettings requests() {

@@ -39,7 +39,8 @@ public record WebhookFunction(HttpApi api) implements RequestStreamHandler {
         clients,
         wiring.aws().snsEndpoint(),
         wiring.observer(clients),
-        wiring.optionalControllerQueue(),
+        // Looked up on use, because the function alarms has no queue and serves no routers.
+        body -> wiring.controllerQueue().send(body),
         System.out::println);
   }
 

@@ -97,17 +97,11 @@ record Wiring(EnvironmentVariables environment, InstantSource clock, AwsClients 
   }
 
   ControllerTrigger controllerTrigger() {
-    return new ControllerTrigger(
-        aws.controllerLease(table()),
-        aws.messages(environment.text("APIARIST_EVENTS_QUEUE_URL")),
-        clock);
+    return new ControllerTrigger(aws.controllerLease(table()), controllerQueue(), clock);
   }
 
-  /**
-   * Drops the messages of a function that has no queue: the controller then starts by its schedule.
-   */
-  ControllerTrigger.Queue optionalControllerQueue() {
-    return environment.optional("APIARIST_EVENTS_QUEUE_URL").map(aws::messages).orElse(_ -> {});
+  ControllerTrigger.Queue controllerQueue() {
+    return aws.messages(environment.text("APIARIST_EVENTS_QUEUE_URL"));
   }
 
   private String table() {

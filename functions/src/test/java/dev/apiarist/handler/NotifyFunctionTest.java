@@ -169,10 +169,12 @@ class NotifyFunctionTest {
     void configuresTheTargets() {
       assertThat(targets()).isEmpty();
 
-      variables.put("APIARIST_NOTIFY_ALERTMANAGER", "http://alertmanager:9093");
-      variables.put("APIARIST_NOTIFY_SLACK", "/team/slack");
-      variables.put("APIARIST_NOTIFY_TOPIC", "arn:aws:sns:eu-west-1:123456789012:ops");
-      variables.put("APIARIST_NOTIFY_EVENT_BUS", "default");
+      variables.put(
+          "APIARIST_SETTINGS",
+          """
+          {"notify": {"alertmanager": "http://alertmanager:9093", "slack": "/team/slack",
+                      "topic": "arn:aws:sns:eu-west-1:123456789012:ops", "eventBus": "default"}}
+          """);
       assertThat(targets()).containsExactly("alertmanager", "slack", "topic", "event-bus");
     }
 
@@ -181,8 +183,11 @@ class NotifyFunctionTest {
       assertThat(NotifyWiring.settings(new EnvironmentVariables(variables)).filter())
           .isEqualTo(FunctionSettings.DEFAULT_FILTER);
 
-      variables.put("APIARIST_NOTIFY_RESULTS", "[\"failed\",\"at-minimum\"]");
-      variables.put("APIARIST_NOTIFY_KINDS", "[\"join\"]");
+      variables.put(
+          "APIARIST_SETTINGS",
+          """
+          {"notify": {"results": ["failed", "at-minimum"], "kinds": ["join"]}}
+          """);
       NotificationFilter filter =
           NotifyWiring.settings(new EnvironmentVariables(variables)).filter();
       assertThat(filter.results()).extracting(Enum::name).containsOnly("FAILED", "AT_MINIMUM");

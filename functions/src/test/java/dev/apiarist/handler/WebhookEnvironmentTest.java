@@ -62,7 +62,7 @@ class WebhookEnvironmentTest {
 
   @Test
   void servesThePathPrefix() {
-    environment.put("APIARIST_SERVER_PREFIX", "/scaler");
+    environment.put("APIARIST_SETTINGS", "{\"webhook\": {\"pathPrefix\": \"/scaler\"}}");
 
     assertThat(call("GET", "/scaler/v1/ping").status()).isEqualTo(200);
   }

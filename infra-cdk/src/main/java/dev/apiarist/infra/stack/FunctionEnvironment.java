@@ -6,9 +6,7 @@ import dev.apiarist.cluster.group.TargetGroupSettings;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ConfigException;
 import dev.apiarist.json.Json;
-import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.settings.CapacitySettings;
-import dev.apiarist.settings.Section;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,7 +86,8 @@ record FunctionEnvironment(
     if (paths.contains("services")) {
       variables.put("APIARIST_DEFAULT_WORKER_GROUP", config.defaultGroup().value());
     }
-    if (kind == FunctionKind.ENROLL || kind == FunctionKind.CONTROLLER) {
+    if (List.of(FunctionKind.ENROLL, FunctionKind.CONTROLLER, FunctionKind.WEBHOOK)
+        .contains(kind)) {
       variables.put("APIARIST_EVENTS_QUEUE_URL", eventsQueueUrl);
     }
     if (kind == FunctionKind.CONTROLLER) {
@@ -99,12 +98,6 @@ record FunctionEnvironment(
     }
     loadBalancer.ifPresent(balancer -> add(kind, variables, balancer));
     requireSize(kind, variables, settings);
-    addFormer(kind, variables);
-    if (kind == FunctionKind.WEBHOOK) {
-      // Settings that have fitted in version 0.6 must still fit. Only routers' wakes need the
-      // queue.
-      addIfItFits(variables, "APIARIST_EVENTS_QUEUE_URL", eventsQueueUrl);
-    }
     return variables;
   }
 
@@ -116,39 +109,6 @@ record FunctionEnvironment(
       role.keySet().retainAll(keys);
       roles.put(name, role);
       settings.put("roles", roles);
-    }
-  }
-
-  /**
-   * Adds variables of version 0.1 that differ from its defaults. During an update or its rollback,
-   * old code can start with new variables: it would remove nodes by force or refuse requests.
-   */
-  private void addFormer(FunctionKind kind, Map<String, String> variables) {
-    NodeLifecyclePolicy nodes = NodeLifecyclePolicy.read(Section.lenient("", config.settings()));
-    if (kind == FunctionKind.CONTROLLER) {
-      addFormer(variables, "APIARIST_DRAIN_TIMEOUT", nodes.drainTimeout().toString(), "PT15M");
-    }
-    if (kind == FunctionKind.CONTROLLER || kind == FunctionKind.ENROLL) {
-      addFormer(variables, "APIARIST_JOIN_TIMEOUT", nodes.joinTimeout().toString(), "PT10M");
-    }
-    if (kind == FunctionKind.WEBHOOK) {
-      addFormer(variables, "APIARIST_SERVER_PREFIX", config.webhook().pathPrefix(), "");
-      String topics = Json.write(config.webhook().snsTopics());
-      addFormer(variables, "APIARIST_SNS_TOPICS", topics, "[]");
-    }
-  }
-
-  private static void addFormer(
-      Map<String, String> variables, String name, String value, String fallback) {
-    if (!value.equals(fallback)) {
-      addIfItFits(variables, name, value);
-    }
-  }
-
-  private static void addIfItFits(Map<String, String> variables, String name, String value) {
-    int size = bytes(Json.write(variables)) + bytes(Json.write(Map.of(name, value)));
-    if (size + TOKEN_HASHES_BYTES <= LIMIT_BYTES) {
-      variables.put(name, value);
     }
   }
 

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,22 +24,18 @@ class FunctionContractTest {
   private static final Path SOURCES = Path.of("..", "functions", "src", "main", "java");
   private static final Pattern VARIABLE = Pattern.compile("\"(APIARIST_[A-Z0-9_]+)\"");
 
-  /** Those of the first version, which are set only for its code. */
-  private static final String FORMER = "FormerVariables.java";
-
-  private static Set<String> variables(Predicate<String> ofFile) {
+  private static Set<String> variables() {
     return VARIABLE
-        .matcher(code(ofFile))
+        .matcher(code())
         .results()
         .map((MatchResult found) -> found.group(1))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static String code(Predicate<String> ofFile) {
+  private static String code() {
     try (Stream<Path> files = Files.walk(SOURCES)) {
       return files
           .filter(file -> file.toString().endsWith(".java"))
-          .filter(file -> ofFile.test(file.getFileName().toString()))
           .sorted()
           .map(FunctionContractTest::read)
           .collect(Collectors.joining("\n"));
@@ -73,9 +68,6 @@ class FunctionContractTest {
       }
     }
 
-    assertThat(set)
-        .hasSizeGreaterThan(10)
-        .containsAll(variables(file -> !file.equals(FORMER)))
-        .isSubsetOf(variables(file -> true));
+    assertThat(set).hasSizeGreaterThan(10).isEqualTo(variables());
   }
 }

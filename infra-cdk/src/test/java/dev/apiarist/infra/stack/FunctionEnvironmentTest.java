@@ -20,7 +20,7 @@ class FunctionEnvironmentTest {
   private static final String TWO_HASHES = "f".repeat(64) + "," + "f".repeat(64);
 
   @Test
-  void refusesAnEnvironmentWithoutSpaceForTwoHashesOfEachToken() {
+  void refusesAnEnvironmentWithoutSpaceForTheQueueAndTwoHashesOfEachToken() {
     int longest = 0;
     Map<String, String> last = Map.of();
     try {
@@ -30,8 +30,7 @@ class FunctionEnvironmentTest {
       }
     } catch (ConfigException refused) {
       assertThat(longest).isBetween(4080, 4096);
-      assertThat(webhook(1)).containsKey("APIARIST_EVENTS_QUEUE_URL");
-      assertThat(last).doesNotContainKey("APIARIST_EVENTS_QUEUE_URL");
+      assertThat(last).containsKey("APIARIST_EVENTS_QUEUE_URL");
       return;
     }
     throw new AssertionError("nothing was refused");

@@ -296,8 +296,7 @@ class FunctionsTest {
               "APIARIST_TABLE",
               "APIARIST_PARAMETERS",
               QUEUE,
-              "APIARIST_SETTINGS",
-              "APIARIST_JOIN_TIMEOUT")
+              "APIARIST_SETTINGS")
           .containsEntry(
               "APIARIST_SETTINGS",
               """
@@ -310,7 +309,6 @@ class FunctionsTest {
     @Test
     void ofTheControllerContainTheRulesForNodesCapacityAndAlarms() {
       assertThat(environment(rich.function("apiarist-big-hive-controller")))
-          .containsEntry("APIARIST_DRAIN_TIMEOUT", "PT1H30M")
           .containsEntry(
               "APIARIST_SETTINGS",
               """
@@ -355,7 +353,7 @@ class FunctionsTest {
 
     @Test
     void containTheQueueUrlForFunctionsThatWakeTheController() {
-      for (String name : new String[] {"enroll", "controller"}) {
+      for (String name : new String[] {"enroll", "controller", "webhook"}) {
         Object queue = environment(stack.function("apiarist-demo-" + name)).get(QUEUE);
         assertThat(stack.referenced(queue).at("QueueName")).isEqualTo("apiarist-demo-events");
       }
