@@ -29,8 +29,7 @@ record CallerIdentity(
     if (name.equals("apiarist-" + cluster + "-manager")) {
       return of(userArn, arn.group(2), Node.Role.MANAGER);
     }
-    // Each worker group has a role of its own. In the first version they shared one.
-    if ((name + "-").startsWith("apiarist-" + cluster + "-worker-")) {
+    if (name.startsWith("apiarist-" + cluster + "-worker-")) {
       return of(userArn, arn.group(2), Node.Role.WORKER);
     }
     return Optional.empty();

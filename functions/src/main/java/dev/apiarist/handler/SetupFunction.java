@@ -148,8 +148,6 @@ public record SetupFunction(
               .formatted(requested, cluster));
     }
     stackCheck.requireVersion(request);
-    // First, because Parameter Store may answer with old values after a change.
-    work.encryptAgain(request);
     ClusterSetup.Digests digests =
         work.createSecrets(requested, SecretRotation.of(request.properties()));
     work.requireIdentity(request);

@@ -28,6 +28,7 @@ class InstanceAuthorizerTest {
           "arn:aws:sts::123456789012:assumed-role/apiarist-other-worker-web/i-0000000000000001a",
           "arn:aws:sts::123456789012:assumed-role/apiarist-demo-worker-web/somebody",
           "arn:aws:sts::123456789012:assumed-role/apiarist-demo-worker-web/i-0000000000000001a/x",
+          "arn:aws:sts::123456789012:assumed-role/apiarist-demo-worker/i-0000000000000001a",
           "arn:aws:sts::123456789012:assumed-role/apiarist-demo-lifecycle/i-0000000000000001a"
         })
     void withoutAnInstanceRoleOfThisClusterAreRefusedAndRecorded(String arn) {
@@ -55,19 +56,6 @@ class InstanceAuthorizerTest {
                 assertThat(decision.outcome()).isEqualTo(Outcome.REFUSED);
                 assertThat(decision.subject().name()).isEqualTo(unlisted.id().value());
               });
-    }
-
-    @Test
-    void withTheCommonRoleOfEarlierWorkersMayJoin() {
-      Instance worker = cluster.launch("web", Node.Role.WORKER, 1).getFirst();
-
-      assertThat(
-              cluster
-                  .enrollHandler()
-                  .handle(
-                      "arn:aws:sts::123456789012:assumed-role/apiarist-demo-worker/" + worker.id(),
-                      "{\"phase\":\"configure\"}"))
-          .isInstanceOf(EnrollResponse.Text.class);
     }
 
     @Test

@@ -324,19 +324,13 @@ class SetupFunctionTest {
   @Nested
   class TheKmsKey {
     @Test
-    void encryptsTheSecretsOfTheFirstVersionInALaterUpdate() throws Exception {
+    void isNotUsedByAnUpdateThatRotatesNothing() throws Exception {
       send("create");
       int writes = parameters.writes().size();
 
-      sendEvent(
-          parameters,
-          event("update").replaceFirst("(OldResourceProperties[^}]*)\"SecretsKey\": .*", "$1"));
-      assertThat(parameters.writes()).hasSize(writes);
+      assertThat(send("update")).containsEntry("Status", "SUCCESS");
 
-      send("update");
-      assertThat(parameters.writes().subList(writes, parameters.writes().size()))
-          .containsExactlyInAnyOrder(
-              "ca-key", "client-key", "webhook-token", "alert-token", "app-token-keys");
+      assertThat(parameters.writes()).hasSize(writes);
     }
 
     @Test

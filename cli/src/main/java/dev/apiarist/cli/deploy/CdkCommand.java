@@ -96,7 +96,6 @@ public final class CdkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    refuseFormerParameters();
     // The CDK would ignore both options of the other commands.
     others.remove("--aws");
     if (others.contains("--local")) {
@@ -358,16 +357,6 @@ public final class CdkCommand implements Callable<Integer> {
   /** Prints to standard error, because scripts read the template's path from standard output. */
   private void say(String text) {
     spec.commandLine().getErr().println(text);
-  }
-
-  /** Says where the machine images are set, which {@code --parameters ImageArm64=ami-…} did. */
-  private void refuseFormerParameters() {
-    for (String parameter : List.of("ImageArm64", "ImageX8664")) {
-      if (others.stream().anyMatch(argument -> argument.contains(parameter + "="))) {
-        throw new CommandException(
-            "the parameter " + parameter + " is now in the configuration: image: {from: ami-…}");
-      }
-    }
   }
 
   private int synthesise(ConfigurationFile file, List<String> options) throws IOException {

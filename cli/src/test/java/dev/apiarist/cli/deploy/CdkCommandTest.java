@@ -474,15 +474,6 @@ class CdkCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"deploy", "diff"})
-  void saysWhereTheMachineImageIsNow(String command) {
-    assertThatExceptionOfType(CommandException.class)
-        .isThrownBy(() -> run("", command, "--parameters", "ImageArm64=ami-1"))
-        .withMessage("the parameter ImageArm64 is now in the configuration: image: {from: ami-…}");
-    assertThat(started).isEmpty();
-  }
-
-  @ParameterizedTest
   @ValueSource(strings = {"bootstrap", "deploy"})
   void createsNothingInRegionsWithoutFunctionUrls(String command) {
     assertThatExceptionOfType(CommandException.class)

@@ -34,25 +34,20 @@ public record ClusterSetup(ParameterStore parameters, InstantSource clock) {
   private static final Duration UPDATE = Duration.ofMinutes(15);
 
   private static final String NO_MANAGERS = "[]";
-  private static final List<String> SECRETS =
+
+  /** The names of the parameters that the setup stores. */
+  public static final List<String> ALL =
       List.of(
           CA_KEY,
           CLIENT_KEY,
           WebhookTokens.CURRENT,
           WebhookTokens.PREVIOUS,
           DerivedSecrets.ALERT_TOKEN,
-          DerivedSecrets.APP_TOKEN_KEYS);
-
-  /** The names of the parameters that the setup stores. */
-  public static final List<String> ALL =
-      Stream.concat(
-              SECRETS.stream(),
-              Stream.of(
-                  CA_CERTIFICATE,
-                  CLIENT_CERTIFICATE,
-                  IdentityCheck.SINCE,
-                  ManagerDirectory.PARAMETER))
-          .toList();
+          DerivedSecrets.APP_TOKEN_KEYS,
+          CA_CERTIFICATE,
+          CLIENT_CERTIFICATE,
+          IdentityCheck.SINCE,
+          ManagerDirectory.PARAMETER);
 
   /**
    * The SHA-256 hashes of the valid tokens for the webhook's configuration, in hexadecimal,
@@ -89,18 +84,6 @@ public record ClusterSetup(ParameterStore parameters, InstantSource clock) {
       // EC2 reports launch times in whole seconds.
       Instant since = clock.instant().truncatedTo(ChronoUnit.SECONDS);
       parameters.put(IdentityCheck.SINCE, since.plus(updated ? UPDATE : Duration.ZERO).toString());
-    }
-  }
-
-  /**
-   * Encrypts all secrets with the cluster's key again. Those of the first version have AWS's key,
-   * which everyone with access to the parameters can use. An update that creates the cluster's key
-   * does not do it, because the functions could not read the secrets after a rollback.
-   */
-  public void encryptAgain(CustomResourceRequest request) {
-    if (request.change() == CustomResourceRequest.Change.UPDATE
-        && request.oldProperties().containsKey("SecretsKey")) {
-      parameters.get(SECRETS).forEach(parameters::putSecret);
     }
   }
 

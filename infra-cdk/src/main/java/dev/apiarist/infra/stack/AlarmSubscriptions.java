@@ -64,7 +64,7 @@ final class AlarmSubscriptions extends Construct {
   }
 
   /** Lets alarms of this account use the function as their action. */
-  static void allowAlarms(Function function) {
+  private static void allowAlarms(Function function) {
     Stack stack = Stack.of(function);
     function.addPermission(
         "AlarmActions",

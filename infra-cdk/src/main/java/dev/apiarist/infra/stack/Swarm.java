@@ -117,8 +117,6 @@ public final class Swarm extends Construct {
           output("DefaultDNSTarget", "The load balancer's DNS name", balancer.dnsName());
         });
     alarms = new AlarmSubscriptions(this, resourceNames, functions.of(FunctionKind.ALARMS));
-    // Alarms that were made for the first version have this function as their action.
-    AlarmSubscriptions.allowAlarms(functions.of(FunctionKind.WEBHOOK));
     if (config.notifications().hasTarget()) {
       new JournalStream(this, resourceNames, stateTable, functions.of(FunctionKind.NOTIFY));
     }

@@ -85,7 +85,7 @@ class AlarmSubscriptionsTest {
   }
 
   @Test
-  void alarmsOfThisAccountMayInvokeTheAlarmsFunctionAndTheWebhook() {
+  void alarmsOfThisAccountMayInvokeOnlyTheAlarmsFunction() {
     List<Resource> permissions =
         stack.all("AWS::Lambda::Permission").stream()
             .filter(it -> it.json("Principal").contains("lambda.alarms.cloudwatch"))
@@ -93,7 +93,7 @@ class AlarmSubscriptionsTest {
 
     assertThat(permissions)
         .extracting(permission -> stack.referenced(permission.at("FunctionName")))
-        .containsExactlyInAnyOrder(alarms, webhook);
+        .containsExactly(alarms);
     assertThat(permissions)
         .allSatisfy(
             permission -> {

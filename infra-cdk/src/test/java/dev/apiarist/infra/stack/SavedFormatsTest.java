@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Updates the stacks of released versions. */
 @Tag("slow")
 class SavedFormatsTest {
+  /** An update deletes this permission: alarms may not invoke the webhook. */
+  private static final String WITHDRAWN = "FunctionsWebhookFunctionAlarmActions53694D40";
+
   /**
    * CloudFormation replaces a resource when its logical ID or one of its fixed properties changes.
    * Data, machines and addresses would be lost. AWS also refuses a second resource with the same
@@ -68,6 +71,7 @@ class SavedFormatsTest {
                 }
               }
             });
+    replaced.remove(WITHDRAWN + " is missing");
     assertThat(replaced).isEmpty();
   }
 
