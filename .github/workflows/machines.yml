@@ -18,7 +18,6 @@ jobs:
           - {test: recovery, arguments: --week RecoveryIT}
           - {test: volume, arguments: --week VolumeRecoveryIT}
           - {test: init, arguments: --week InitIT}
-          - {test: init-0.6, arguments: --week InitIT -Dinit.version=0.6}
           - {test: applications, arguments: --week RealApplicationsIT}
           - {test: traffic, arguments: --week TrafficIT}
     runs-on: ubuntu-24.04

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Compares what users can write against with the lists in {@code compat/}. A line there works in
- * every later version.
+ * Compares what users can write against with the lists in {@code compat/}. A line there changes
+ * only together with an upgrade step.
  */
 public final class RecordedInterface {
   private static final Path FOLDER = Path.of("..", "compat");
@@ -83,13 +83,13 @@ public final class RecordedInterface {
       recorded.addAll(Files.readAllLines(file));
     }
     assertThat(recorded)
-        .as("%s lists what users rely on. What is renamed must also work under its old name", file)
+        .as("%s lists what users rely on. Remove a line only together with its upgrade step", file)
         .allMatch(present::contains);
     if (Boolean.getBoolean("compat.record") && recorded.addAll(present)) {
       Files.write(file, recorded);
     }
     assertThat(present)
-        .as("Once released, new lines stay for ever. Record them with -Dcompat.record=true")
+        .as("Users will rely on new lines. Record them with -Dcompat.record=true")
         .allMatch(recorded::contains);
   }
 }

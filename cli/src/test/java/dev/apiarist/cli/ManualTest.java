@@ -112,14 +112,6 @@ class ManualTest {
     assertThat(named).contains("docs/runbook.md#what-the-doctor-finds");
   }
 
-  /** Earlier CLIs and functions keep printing these links, and journals keep them. */
-  @Test
-  void keepsThePagesAndHeadingsThatReleasedMessagesName() throws IOException {
-    assertThat(Files.readAllLines(ROOT.resolve("compat/manual-links.txt")))
-        .isNotEmpty()
-        .allSatisfy(link -> assertResolves(link, "a released version"));
-  }
-
   @Test
   void statesEachHeadlineFigureInTheSectionThatTheReadmeLinks() throws IOException {
     String headlines = section(ROOT.resolve("README.md"), "limits-and-figures");

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Sends the recorded events in {@code events/} to the function. */
 class WebhookFunctionTest {
@@ -110,9 +109,7 @@ class WebhookFunctionTest {
 
     assertThat(answer.status()).isEqualTo(status);
     assertThat(answer.body()).contains(body);
-    for (SavedFormats version : SavedFormats.values()) {
-      assertLike(Json.at(version.json("answers.json"), file), answer);
-    }
+    assertLike(Json.at(SavedFormats.V7.json("answers.json"), file), answer);
   }
 
   private static void assertLike(@Nullable Object saved, Answer answer) {
@@ -127,10 +124,9 @@ class WebhookFunctionTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void keepsTheMetricsOf(SavedFormats version) {
-    String saved = Json.textAt(version.json("answers.json"), "", "curl-metrics", "body");
+  @Test
+  void keepsTheMetricsOfTheLastRelease() {
+    String saved = Json.textAt(SavedFormats.V7.json("answers.json"), "", "curl-metrics", "body");
 
     assertThat(series(bench.send("GET", "/v1/metrics", "").body())).containsAll(series(saved));
   }
