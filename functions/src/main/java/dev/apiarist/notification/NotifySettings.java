@@ -8,7 +8,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -36,10 +35,6 @@ public record NotifySettings(
   public static final List<String> KINDS =
       Stream.of(DecisionKind.values()).map(DecisionKind::word).toList();
 
-  private static final Map<String, String> FORMER_KINDS =
-      Map.of(
-          "scale-in", "scale-down", "sweep", "controller", "signal", "event", "message", "event");
-
   public static NotifySettings read(Section section) {
     return new NotifySettings(
         section.text("alertmanager", "ALERTMANAGER_ADDRESS").map(NotifySettings::requireAddress),
@@ -60,7 +55,7 @@ public record NotifySettings(
 
   private static Set<NotificationResult> readResults(Section section) {
     List<String> results =
-        section.texts("results", List.of("changed", "failed", "refused", "at-maximum"), "outcomes");
+        section.texts("results", List.of("changed", "failed", "refused", "at-maximum"));
     List<String> all =
         Stream.of(NotificationResult.values()).map(NotificationResult::word).toList();
     if (results.isEmpty() || !all.containsAll(results)) {
@@ -74,11 +69,10 @@ public record NotifySettings(
 
   private static Set<String> readKinds(Section section) {
     Set<String> kinds = new HashSet<>();
-    for (String written : section.texts("kinds", List.of(), "actions")) {
-      String kind = FORMER_KINDS.getOrDefault(written, written);
+    for (String kind : section.texts("kinds", List.of())) {
       if (!KINDS.contains(kind)) {
         String hint =
-            KeySuggestion.nearest(kind, KINDS)
+            KeySuggestion.forSetting(kind, KINDS)
                 .map(meant -> "; did you mean \"" + meant + "\"?")
                 .orElse(": name some of " + String.join(", ", KINDS));
         throw new IllegalArgumentException(

@@ -94,8 +94,8 @@ public record CapacitySettings(
     return new CapacitySettings(
         GroupPolicy.read(section, DEFAULT.standard.with(unset), saved, saved),
         Map.of(),
-        section.isOn("releaseStuckTasks", DEFAULT.releaseStuckTasks, "heal"),
-        section.duration("stuckAfter", DEFAULT.stuckAfter, ZERO, Duration.ofHours(1), "healAfter"),
+        section.isOn("releaseStuckTasks", DEFAULT.releaseStuckTasks),
+        section.duration("stuckAfter", DEFAULT.stuckAfter, ZERO, Duration.ofHours(1)),
         UsePolicy.read(section),
         section.isOn("autoUpgrade", DEFAULT.autoUpgrade),
         section.isOn("replaceFailingNodes", DEFAULT.replaceFailingNodes),
@@ -214,12 +214,8 @@ public record CapacitySettings(
           section.isOn("scaleUp", inherited.scaleUp),
           readScaleDown(section, inherited.scaleDown),
           section.duration(
-              "consolidateAfter",
-              inherited.consolidateAfter,
-              ZERO,
-              Duration.ofDays(7),
-              "sustainedFor"),
-          section.integer("maxUnavailable", inherited.maxUnavailable, 1, 500, "atOnce"),
+              "consolidateAfter", inherited.consolidateAfter, ZERO, Duration.ofDays(7)),
+          section.integer("maxUnavailable", inherited.maxUnavailable, 1, 500),
           isGroup
               ? section.integer(
                   "priority", inherited.priority, saved ? Integer.MIN_VALUE : -1000, 1000)
@@ -243,7 +239,7 @@ public record CapacitySettings(
     }
 
     private static ScaleDown readScaleDown(Section section, ScaleDown fallback) {
-      return section.choice("scaleDown", fallback, ScaleDown.values(), "scaleIn");
+      return section.choice("scaleDown", fallback, ScaleDown.values());
     }
 
     private Map<String, @Nullable Object> write(GroupPolicy inherited) {

@@ -3,12 +3,44 @@ package dev.apiarist.settings;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Suggests a known key for a misspelled one. */
+/** Suggests a known key for a misspelled or renamed one. */
 public final class KeySuggestion {
+  /**
+   * The successors of renamed keys and kinds, by the old name in lower case. The nearest spelling
+   * can mean the opposite: {@code scaleUp} for AWS's term {@code scaleIn}.
+   */
+  private static final Map<String, String> SUCCESSORS =
+      Map.ofEntries(
+          Map.entry("scalein", "scaleDown"),
+          Map.entry("sustainedfor", "consolidateAfter"),
+          Map.entry("atonce", "maxUnavailable"),
+          Map.entry("heal", "releaseStuckTasks"),
+          Map.entry("healafter", "stuckAfter"),
+          Map.entry("actions", "kinds"),
+          Map.entry("outcomes", "results"),
+          Map.entry("scale-in", "scale-down"),
+          Map.entry("sweep", "controller"),
+          Map.entry("signal", "event"),
+          Map.entry("message", "event"));
+
   private KeySuggestion() {}
+
+  /** Returns the successor of a renamed setting, or the nearest candidate for any other. */
+  public static Optional<String> forSetting(String written, Collection<String> candidates) {
+    Optional<String> successor = successor(written);
+    return successor.isPresent()
+        ? successor.filter(candidates::contains)
+        : nearest(written, candidates);
+  }
+
+  /** Returns the present name of a renamed key. */
+  static Optional<String> successor(String written) {
+    return Optional.ofNullable(SUCCESSORS.get(written.toLowerCase(Locale.ROOT)));
+  }
 
   /**
    * Returns the candidate with the smallest edit distance, if it is small enough for a typing error

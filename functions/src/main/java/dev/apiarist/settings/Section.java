@@ -64,7 +64,8 @@ public final class Section {
 
   /**
    * Returns settings that another version may have written. Unknown keys are ignored, because an
-   * update changes the code of a function and its variables one after the other.
+   * update changes the code of a function and its variables one after the other. A renamed key is
+   * refused, because its successor's default could do what the user has switched off.
    */
   public static Section lenient(String path, Map<String, @Nullable Object> values) {
     return new Section(path, values, false, null);
@@ -379,7 +380,8 @@ public final class Section {
   public void refuseUnknownKeys() {
     Set<String> names = new LinkedHashSet<>(known.values());
     for (String name : values.keySet()) {
-      if (isStrict && !known.containsKey(name)) {
+      if (!known.containsKey(name)
+          && (isStrict || KeySuggestion.successor(name).filter(names::contains).isPresent())) {
         throw unknown(name, names, " (known here: " + String.join(", ", names) + ")");
       }
     }
@@ -387,7 +389,7 @@ public final class Section {
 
   private SettingException unknown(String name, Set<String> candidates, String others) {
     String hint =
-        KeySuggestion.nearest(name, candidates)
+        KeySuggestion.forSetting(name, candidates)
             .map(meant -> "; did you mean \"" + meant + "\"?")
             .orElse("");
     return refusal(name, "is not a known key" + hint + others);
@@ -399,7 +401,7 @@ public final class Section {
     unset.removeAll(values.keySet());
     return values.keySet().stream()
         .filter(name -> !known.containsKey(name))
-        .filter(name -> KeySuggestion.nearest(name, unset).isPresent())
+        .filter(name -> KeySuggestion.forSetting(name, unset).isPresent())
         .findFirst()
         .map(name -> unknown(name, unset, ""));
   }

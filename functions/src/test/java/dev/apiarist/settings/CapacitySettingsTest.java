@@ -84,7 +84,7 @@ class CapacitySettingsTest {
     @CsvSource({
       "{}, {}, ON",
       "{scaleDown: advise}, {}, ADVISE",
-      "{scaleIn: off}, {}, OFF",
+      "{scaleDown: off}, {}, OFF",
       "{scaleDown: off}, {scaleDown: on}, ON",
       "{maxUnavailable: 2}, {scaleDown: advise}, ADVISE"
     })
@@ -114,19 +114,9 @@ class CapacitySettingsTest {
   }
 
   @Test
-  void readsTheKeysOfTheFirstVersion() {
-    assertThat(
-            policy(
-                """
-                {"scaleIn": "on", "sustainedFor": "1h", "heal": "off", "healAfter": "5s",
-                 "groups": {"web": {"atOnce": 2}}}
-                """))
-        .isEqualTo(
-            policy(
-                """
-                {"scaleDown": "on", "consolidateAfter": "1h", "releaseStuckTasks": "off",
-                 "stuckAfter": "5s", "groups": {"web": {"maxUnavailable": 2}}}
-                """));
+  void refusesARenamedKeyOfASnapshotWithItsSuccessor() {
+    assertThatThrownBy(() -> policy("{\"scaleIn\": \"off\"}"))
+        .hasMessageContaining("did you mean \"scaleDown\"?");
   }
 
   @Test

@@ -91,7 +91,7 @@ final class ConfigErrors {
     List<List<String>> elsewhere = known.named(name);
     // A key of another section is no typing error, except for a plural such as zones.
     Optional<String> meant =
-        KeySuggestion.nearest(name, here)
+        KeySuggestion.forSetting(name, here)
             .filter(key -> elsewhere.isEmpty() || name.equals(key + "s") || key.equals(name + "s"));
     doubtful.addAll(elsewhere);
     meant.ifPresent(key -> doubtful.add(child(path, key)));

@@ -174,7 +174,7 @@ class ConfigErrorsTest {
           """
           groups: {web: {max: 1}}, min: 1, ingress: {group: web} | "min" belongs in a group or in services
           groups: {web: , max: 1} | groups.max: 1: is not a known key; "max" belongs in a group or in services
-          groups: {web: {max: 1, scaleIn: on}} | "scaleIn" belongs in capacity or in a group's capacity
+          groups: {web: {max: 1, scaleDown: on}} | "scaleDown" belongs in capacity or in a group's capacity
           groups: {web: {max: 1, storage: {efs: true}}} | "storage" belongs at the top level
           groups: {web: {max: 1, labels: {disk: ssd}}} | node labels come from tags, as in tags: {docker.disk: ssd}
           groups: {web: {max: 1, labels: {prefixes: [a]}}} | "labels" belongs at the top level

@@ -186,7 +186,7 @@ class ConfigReaderTest {
 
     /** An update changes the code of a function and its variables one after the other. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(from = "V2")
     void isWhatTheVariablesOfAReleasedVersionSay(SavedFormats version) {
       List<Map<String, String>> variables =
           Json.objectAt(version.json("environment.json")).values().stream()
@@ -194,14 +194,7 @@ class ConfigReaderTest {
               .toList();
 
       assertThat(Stacks.functionSettings(variables))
-          .isEqualTo(
-              Stacks.functionSettings(
-                  read(
-                      version
-                          .text("apiarist.yaml")
-                          .replace(
-                              "concurrency: 9",
-                              version == SavedFormats.V1 ? "concurrency: 5" : "concurrency: 9"))));
+          .isEqualTo(Stacks.functionSettings(read(version.text("apiarist.yaml"))));
     }
 
     @Test
@@ -229,17 +222,6 @@ class ConfigReaderTest {
     }
 
     @Test
-    void acceptsFormerNamesOfKinds() {
-      assertThat(
-              read("{cluster: hive, groups: {web: {max: 1}},"
-                      + " notify: {eventBus: ops, kinds: [scale-in, sweep, signal, join]}}")
-                  .notifications()
-                  .filter()
-                  .kinds())
-          .containsExactlyInAnyOrder("scale-down", "controller", "event", "join");
-    }
-
-    @Test
     void acceptsADefaultThatNoNodeUses() {
       read(
           """
@@ -262,31 +244,6 @@ class ConfigReaderTest {
                   .notifications()
                   .alertmanager())
           .contains(URI.create("http://alertmanager:9093"));
-    }
-
-    @Test
-    void acceptsTheKeysOfEarlierVersions() {
-      String today =
-          """
-          cluster: hive
-          groups:
-            web: {max: 9, capacity: {scaleDown: on, consolidateAfter: 1h, maxUnavailable: 2}}
-          capacity:
-            {scaleDown: off, consolidateAfter: 5m, maxUnavailable: 3, releaseStuckTasks: off, stuckAfter: 1m}
-          notify: {eventBus: ops, results: [failed], kinds: [scale-down, controller]}
-          """;
-      String earlier =
-          today
-              .replace("scaleDown:", "scaleIn:")
-              .replace("consolidateAfter", "sustainedFor")
-              .replace("maxUnavailable", "atOnce")
-              .replace("releaseStuckTasks", "heal")
-              .replace("stuckAfter", "healAfter")
-              .replace("results", "outcomes")
-              .replace("kinds: [scale-down, controller]", "actions: [scale-in, sweep]");
-
-      assertThat(Stacks.functionSettings(read(earlier)))
-          .isEqualTo(Stacks.functionSettings(read(today)));
     }
 
     @Test
