@@ -191,7 +191,7 @@ public final class HttpApi {
       case METRICS -> metrics.handle();
       case ROUTES -> configurations.routes(request);
       case RULES -> configurations.rules(query.get("match[]"));
-      case PLAN -> reportEndpoints.plan(request);
+      case PLAN -> reportEndpoints.plan(query);
     };
   }
 

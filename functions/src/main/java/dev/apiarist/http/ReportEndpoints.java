@@ -4,7 +4,6 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.controller.capacity.ClusterObserver;
-import dev.apiarist.controller.capacity.StrictCliSnapshot;
 import dev.apiarist.controller.job.RunLog;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterClients;
@@ -87,18 +86,14 @@ record ReportEndpoints(ClusterClients clients, ClusterObserver observer, Request
    * cluster's name in remedies. With {@code snapshot=true} the response is {@code {"plan": ...,
    * "snapshot": ...}}.
    */
-  HttpResponse plan(HttpRequest request) {
-    QueryString query = request.query();
+  HttpResponse plan(QueryString query) {
     int orders = number(query, "orders", ClusterObserver.DEFAULT_ORDERS, MAX_ORDERS);
     boolean withSnapshot = query.isOn("snapshot", query.has("snapshot"));
     try {
       if (!withSnapshot) {
         return HttpResponse.json(named(observer.plan(clients.swarm(), orders)) + "\n");
       }
-      // CLIs after 0.4 name themselves.
-      boolean isStrictCli = request.header("user-agent").orElse("").startsWith("Java-http-client/");
-      ClusterObserver.Observation observation =
-          observer.observeText(clients.swarm(), isStrictCli ? StrictCliSnapshot::adapt : it -> it);
+      ClusterObserver.Observation observation = observer.observeText(clients.swarm());
       String text =
           observation
               .text()

@@ -140,7 +140,7 @@ class UseMetricsTest {
     assertThat(
             List.of(
                 observer.plan(cluster.swarm, 1),
-                observer.plan(observer.observeText(cluster.swarm, whole -> whole), 1)))
+                observer.plan(observer.observeText(cluster.swarm), 1)))
         .allSatisfy(it -> assertThat(it).contains("--reserve-cpu 0.3 --reserve-memory 480M web"));
   }
 

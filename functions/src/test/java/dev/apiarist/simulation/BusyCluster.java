@@ -40,8 +40,6 @@ final class BusyCluster {
 
   /** The seconds of the story at which the webhook is asked. */
   enum Moment {
-    /** The group cannot shrink. */
-    AT_MINIMUM(13_500),
     /** Only a short peak some hours ago keeps the nodes. */
     QUIET(15_000),
     /** Nodes are hot or silent, a task is pending, and an upgrade is paused. */

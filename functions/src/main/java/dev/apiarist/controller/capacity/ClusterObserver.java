@@ -57,7 +57,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -236,7 +235,7 @@ public final class ClusterObserver implements Snapshots {
   }
 
   /** Reads everything, including tasks that have ended, and keeps the text of the snapshot. */
-  public Observation observeText(SwarmClient swarm, UnaryOperator<ClusterSnapshot> forText) {
+  public Observation observeText(SwarmClient swarm) {
     SnapshotWriter writer = new SnapshotWriter(SnapshotWriter.MAX_RESPONSE_LENGTH);
     Observation observed =
         observe(
@@ -245,9 +244,7 @@ public final class ClusterObserver implements Snapshots {
             clients.memory(),
             PauseParameter.read(clients.parameters()));
     return new Observation(
-        observed.snapshot,
-        observed.memory,
-        writer.build(otherMembers(forText.apply(observed.snapshot))));
+        observed.snapshot, observed.memory, writer.build(otherMembers(observed.snapshot)));
   }
 
   /** Uses the state that a pass of the controller has already read. */

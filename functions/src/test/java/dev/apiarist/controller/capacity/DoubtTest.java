@@ -73,13 +73,12 @@ class DoubtTest {
   }
 
   @Test
-  void aSavedSnapshotKeepsItUnlessItIsForAnEarlierCli() {
+  void aSavedSnapshotKeepsIt() {
     ClusterSnapshot snapshot = cluster.observer().observe(cluster.swarm).snapshot();
     String policy = new SnapshotPolicy(snapshot.capacity(), snapshot.restrictions()).json();
 
     assertThat(new TestCluster().policy(policy).snapshot().restrictions().cautions())
         .containsKey("web")
         .isEqualTo(snapshot.restrictions().cautions());
-    assertThat(StrictCliSnapshot.adapt(snapshot).restrictions().cautions()).isEmpty();
   }
 }
