@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,11 @@ public enum SavedFormats {
   V5("0.5"),
   V6("0.6"),
   V7("0.7");
+
+  /** Copies of other members, which no manual has shown. They were written, and never read. */
+  private static final Pattern DROPPED =
+      Pattern.compile(
+          "\\.(scaleIn|heal|pending\\[\\d+]\\.verdict|decisions\\[\\d+]\\.inputs\\.askedBy)");
 
   private final String version;
 
@@ -93,8 +99,10 @@ public enum SavedFormats {
       Map<String, @Nullable Object> now = Json.asObject(present);
       members.forEach(
           (name, value) -> {
-            assertThat(now).as(path).containsKey(String.valueOf(name));
-            assertKept(path + "." + name, value, now.get(name));
+            if (!DROPPED.matcher(path + "." + name).matches()) {
+              assertThat(now).as(path).containsKey(String.valueOf(name));
+              assertKept(path + "." + name, value, now.get(name));
+            }
           });
     } else if (saved instanceof List<?> elements) {
       List<@Nullable Object> now = Json.listAt(present);

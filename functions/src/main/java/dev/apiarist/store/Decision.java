@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -89,9 +88,6 @@ public record Decision(
 
   /** Returns the members of the decision in {@code GET /v1/decisions}. */
   public Map<String, @Nullable Object> tree() {
-    Map<String, String> shown = new TreeMap<>(inputs);
-    // The former name, which scripts and rules may use.
-    Optional.ofNullable(inputs.get("requestedBy")).ifPresent(by -> shown.put("askedBy", by));
     Map<String, @Nullable Object> tree =
         Json.object(
             "at",
@@ -105,7 +101,7 @@ public record Decision(
             "reason",
             reason,
             "inputs",
-            shown);
+            new TreeMap<>(inputs));
     if (subject.type() != Subject.Type.OTHER) {
       tree.put(SUBJECT_TYPE, subject.type().word());
     }

@@ -433,7 +433,7 @@ class ReportEndpointsTest {
       assertThat(Json.textAt(decisions.get(1), "", "inputs", "to")).isEqualTo("2");
       assertThat(Json.objectAt(decisions.get(1), "inputs"))
           .containsEntry("requestedBy", "request")
-          .containsEntry("askedBy", "request");
+          .doesNotContainKey("askedBy");
     }
 
     @Test

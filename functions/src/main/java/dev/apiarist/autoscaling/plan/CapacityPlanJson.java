@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * "node", "service", "action"}], "replace": [{"pool", "nodes", "group", "moves", "why",
  * "adviceOnly", "dollarsPerMonth", "count", "startsAt", "waits"}], "unreserved": {"tasks",
  * "nothing", "partly", "services", "text"}}}; the last two only if they are not empty. Services,
- * nodes and tasks are identified by ID; sentences contain service names. Scripts may also use the
- * former names {@code scaleIn}, {@code heal} and {@code verdict}.
+ * nodes and tasks are identified by ID; sentences contain service names.
  */
 public final class CapacityPlanJson {
   private CapacityPlanJson() {}
@@ -49,9 +48,7 @@ public final class CapacityPlanJson {
             "scaleUp", list(plan.scaleUp(), CapacityPlanJson::growth),
             "scaleDown", list(plan.scaleDown(), CapacityPlanJson::removal),
             "releaseStuckTasks", list(plan.stuckTasks(), CapacityPlanJson::release),
-            "refused", list(plan.rejections(), CapacityPlanJson::rejection),
-            "scaleIn", list(plan.scaleDown(), CapacityPlanJson::removal),
-            "heal", list(plan.stuckTasks(), CapacityPlanJson::release));
+            "refused", list(plan.rejections(), CapacityPlanJson::rejection));
     if (!plan.replacements().isEmpty()) {
       tree.put("replace", list(plan.replacements(), CapacityPlanJson::replacement));
     }
@@ -97,7 +94,6 @@ public final class CapacityPlanJson {
         "task", it.task(),
         "service", it.service().value(),
         "schedulability", it.schedulability().word(),
-        "verdict", it.schedulability().word(),
         "reasons", it.reasons());
   }
 

@@ -46,8 +46,7 @@ class CapacityPlanJsonTest {
         .isEqualTo(
             """
             {"simulation":{"orders":10,"alwaysFits":true,"placed":{},"unplaced":[]},"pending":[],\
-            "scaleUp":[],"scaleDown":[],"releaseStuckTasks":[],"refused":[],\
-            "scaleIn":[],"heal":[]}\
+            "scaleUp":[],"scaleDown":[],"releaseStuckTasks":[],"refused":[]}\
             """);
   }
 }
