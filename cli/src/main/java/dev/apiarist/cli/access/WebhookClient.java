@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** Calls the webhook's HTTP API. */
 public final class WebhookClient implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final String CHECKLIST = "/v1/checklist";
   private static final String URL = "WEBHOOK_URL";
   private static final String TOKEN = "WEBHOOK_TOKEN";
 
@@ -85,13 +84,11 @@ public final class WebhookClient implements AutoCloseable {
     return call("GET", "/v1/run-log?service=" + URLEncoder.encode(service, StandardCharsets.UTF_8));
   }
 
-  /** A page of the journal. The first is small, because earlier versions refuse a higher limit. */
+  /** A page of the journal. The cursor is empty for the first. */
   public Map<String, @Nullable Object> journal(Instant since, String cursor) {
     String page =
-        cursor.isEmpty()
-            ? "100"
-            : "500&cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8);
-    return call("GET", "/v1/decisions?since=" + since + "&limit=" + page);
+        cursor.isEmpty() ? "" : "&cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8);
+    return call("GET", "/v1/decisions?since=" + since + "&limit=500" + page);
   }
 
   /** A snapshot of the cluster as JSON. */
@@ -116,7 +113,7 @@ public final class WebhookClient implements AutoCloseable {
   }
 
   Map<String, @Nullable Object> checklist() {
-    return call("GET", CHECKLIST);
+    return call("GET", "/v1/checklist");
   }
 
   @Override
@@ -129,7 +126,6 @@ public final class WebhookClient implements AutoCloseable {
         HttpRequest.newBuilder(URI.create(url + pathAndQuery))
             .timeout(TIMEOUT)
             .header("Authorization", "Bearer " + token)
-            // Java's own name would get a snapshot with only the keys of 0.3.
             .header("User-Agent", "apiarist/" + Version.current())
             .header("Accept-Encoding", "gzip")
             .method(method, HttpRequest.BodyPublishers.noBody())
@@ -138,10 +134,6 @@ public final class WebhookClient implements AutoCloseable {
       HttpResponse<byte[]> answer = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
       if (answer.statusCode() == 407) {
         throw new WebhookException(407, "the proxy needs a user and a password in HTTPS_PROXY");
-      }
-      if (answer.statusCode() == 404 && pathAndQuery.equals(CHECKLIST)) {
-        throw new CommandException(
-            "the cluster's functions have no checklist yet: update them with ./apiarist deploy");
       }
       String body = body(answer);
       // Lambda gives this answer for a function that did not return.

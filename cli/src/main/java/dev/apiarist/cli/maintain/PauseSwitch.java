@@ -59,7 +59,6 @@ public record PauseSwitch(
       return;
     }
     PauseParameter.write(parameters, pause);
-    withdrawUnlessRead();
     earlier.ifPresent(
         it -> out.println("This replaces a pause: Apiarist was " + it.describe() + "."));
     out.println(
@@ -84,24 +83,6 @@ public record PauseSwitch(
       out.println(
           "The controller continues within a minute. It was not woken: " + failed.getMessage());
     }
-  }
-
-  /** Asks after the pause is stored, so that CloudFormation can neither delay nor prevent it. */
-  private void withdrawUnlessRead() {
-    try {
-      if (outputs.get().containsKey("PauseParameter")) {
-        return;
-      }
-    } catch (DependencyException | UnknownNameException failed) {
-      out.println(
-          "Earlier versions of Apiarist ignore a pause, and the cluster's version is unknown: "
-              + failed.getMessage());
-      return;
-    }
-    parameters.delete(List.of(Pause.PARAMETER));
-    throw new CommandException(
-        "the cluster is not paused, because its version of Apiarist has no pauses: run ./apiarist"
-            + " deploy first");
   }
 
   /** A misspelt name must not look like a paused cluster. */

@@ -84,7 +84,7 @@ public final class JournalCommand implements Callable<Integer> {
   }
 
   void show(Supplier<WebhookClient> finder, String name, Instant from, BooleanSupplier pause) {
-    JournalReader reader = new JournalReader(from, InstantSource.system(), this::warn);
+    JournalReader reader = new JournalReader(from, InstantSource.system());
     Map<String, @Nullable Object> status;
     try (WebhookClient webhook = finder.get()) {
       List<@Nullable Object> decisions = reader.next(webhook);

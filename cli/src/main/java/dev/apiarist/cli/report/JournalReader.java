@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads all pages of the journal, and later what has been added. */
@@ -19,18 +18,15 @@ final class JournalReader {
   /** A function may write a decision after newer ones, but no function runs for this long. */
   private static final Duration OVERLAP = Duration.ofMinutes(5);
 
-  private final Consumer<String> warnings;
   private final InstantSource clock;
   private Instant lastAdded;
   private Instant since;
   private Set<@Nullable Object> seen = new HashSet<>();
-  private boolean hasWarned;
 
-  JournalReader(Instant since, InstantSource clock, Consumer<String> warnings) {
+  JournalReader(Instant since, InstantSource clock) {
     this.since = since;
     this.clock = clock;
     this.lastAdded = clock.instant();
-    this.warnings = warnings;
   }
 
   /**
@@ -44,14 +40,8 @@ final class JournalReader {
       page = webhook.journal(since, Json.textAt(page, "", "next"));
       read.addAll(Json.listAt(page, "decisions"));
     } while (!Json.textAt(page, "", "next").isEmpty());
-    if (!page.containsKey("next") && !hasWarned) {
-      hasWarned = true;
-      warnings.accept(
-          "the cluster's version returns only its latest 100 decisions. To read all,"
-              + " update it with ./apiarist deploy");
-    }
     List<@Nullable Object> added = new ArrayList<>(read.reversed());
-    added.removeIf(it -> seen.contains(it) || JournalText.time(it).isBefore(since));
+    added.removeIf(seen::contains);
     if (!added.isEmpty()) {
       lastAdded = clock.instant();
     }

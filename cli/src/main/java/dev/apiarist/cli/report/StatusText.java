@@ -65,10 +65,7 @@ public final class StatusText {
     return message.isEmpty() ? "" : words + Excerpt.printable(message) + "\n\n";
   }
 
-  /**
-   * One line on the whole cluster, and one for each operation. Earlier versions of its functions
-   * have none.
-   */
+  /** One line on the whole cluster, and one for each operation. */
   public static String summary(Map<String, @Nullable Object> status) {
     String text = Json.textAt(status, "", "summary", "text");
     Hostnames hostnames = hostnames(status);
@@ -129,7 +126,7 @@ public final class StatusText {
 
   /** What to do when the functions of the cluster have another version than this command. */
   static String otherVersion(Map<String, @Nullable Object> status) {
-    String functions = Json.textAt(status, "an earlier version", "version");
+    String functions = Json.textAt(status, "an unknown version", "version");
     return functions.equals(Version.current())
         ? ""
         : "apiarist: the cluster runs %s, and this command is %s\n  -> %s\n\n"

@@ -45,7 +45,7 @@ public final class Overview {
    *
    * @param json the answers of {@code /v1/status}, {@code /v1/decisions} and {@code
    *     /v1/plan?snapshot=true} as {@code status}, {@code decisions} and {@code plan}. Each may be
-   *     missing, or come from an earlier version
+   *     missing
    */
   public Overview(Map<String, @Nullable Object> json) {
     JsonValue tree = new JsonValue(json);
@@ -79,14 +79,14 @@ public final class Overview {
     summary = summary(reports.status, found.problems.size());
   }
 
-  /** Earlier versions of the webhook have no summary, and a plain snapshot has no status. */
+  /** A plain snapshot has no status. */
   private static Note summary(JsonValue status, int problems) {
     if (status.has("summary")) {
       return new Note(status.text("summary", "level"), status.text("summary", "text"));
     }
     return problems > 0
         ? new Note("problem", count(problems, "problem"))
-        : new Note("work", status.has("groups") ? "No problems" : "A saved swarm");
+        : new Note("work", "A saved swarm");
   }
 
   /** Returns the figures below the summary. A label is the address of a subject. */

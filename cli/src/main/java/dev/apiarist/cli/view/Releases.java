@@ -33,7 +33,7 @@ final class Releases {
                     false));
   }
 
-  /** The snapshot has them too, for a saved swarm and for functions of earlier versions. */
+  /** The snapshot has them too, for a saved swarm. */
   static Stream<Change> updates(Reports reports) {
     Stream<JsonValue> updates =
         reports.status.has("updates")

@@ -24,8 +24,7 @@ import picocli.CommandLine;
 class PauseCommandTest {
   private final TestCluster cluster = new TestCluster();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  private Supplier<Map<String, String>> outputs =
-      () -> Map.of("PauseParameter", "/apiarist/demo/pause", "EventQueueUrl", "queue");
+  private Supplier<Map<String, String>> outputs = () -> Map.of("EventQueueUrl", "queue");
   private final PauseSwitch pauses =
       new PauseSwitch(
           cluster.parameters,
@@ -88,15 +87,6 @@ class PauseCommandTest {
   }
 
   @Test
-  void refusesAClusterThatWouldIgnoreThePause() {
-    outputs = () -> Map.of("EventQueueUrl", "queue");
-
-    assertThatThrownBy(this::pause).hasMessageContaining("run ./apiarist deploy first");
-    assertThat(PauseParameter.read(cluster.parameters)).isEmpty();
-    assertThat(out.size()).isZero();
-  }
-
-  @Test
   void worksWithoutAccessToTheStack() {
     outputs =
         () -> {
@@ -108,8 +98,7 @@ class PauseCommandTest {
     pauses.resume("bob");
 
     assertThat(PauseParameter.read(cluster.parameters)).isEmpty();
-    assertThat(out.toString(StandardCharsets.UTF_8))
-        .contains("version is unknown", "continues within a minute");
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("continues within a minute");
   }
 
   @ParameterizedTest

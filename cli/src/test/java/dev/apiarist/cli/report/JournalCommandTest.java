@@ -41,7 +41,6 @@ class JournalCommandTest {
   private final StringWriter errors = new StringWriter();
   private final Queue<Runnable> betweenPolls = new ArrayDeque<>();
   private volatile String failing = "nothing";
-  private volatile boolean isEarlierVersion;
   private HttpServer server;
 
   @BeforeEach
@@ -51,12 +50,8 @@ class JournalCommandTest {
         "/",
         exchange -> {
           String target = exchange.getRequestURI().toString();
-          Answer answer =
-              cluster.send(
-                  "GET", isEarlierVersion ? target.replace("since", "ignored") : target, "");
-          byte[] body =
-              (isEarlierVersion ? answer.body().replace("\"next\"", "\"ignored\"") : answer.body())
-                  .getBytes(StandardCharsets.UTF_8);
+          Answer answer = cluster.send("GET", target, "");
+          byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
           exchange.sendResponseHeaders(
               target.contains(failing) ? 500 : answer.status(), body.length);
           exchange.getResponseBody().write(body);
@@ -176,19 +171,19 @@ class JournalCommandTest {
   void losesNothingWhenAPageFailsWhileItFollows() {
     failing = "cursor";
     betweenPolls.add(
-        () -> IntStream.range(0, 150).forEach(it -> record(it * 60, Subject.CLUSTER, "n" + it)));
+        () -> IntStream.range(0, 550).forEach(it -> record(it * 60, Subject.CLUSTER, "n" + it)));
     betweenPolls.add(() -> failing = "nothing");
 
-    assertThat(reasons("")).hasSize(150).doesNotHaveDuplicates();
+    assertThat(reasons("")).hasSize(550).doesNotHaveDuplicates();
     assertThat(errors.toString()).containsOnlyOnce("trying again");
   }
 
   @Test
   void stopsReadingABurstWhenNoDecisionCanBeLate() {
-    IntStream.range(0, 150).forEach(it -> record(it, Subject.CLUSTER, "n" + it));
-    JournalReader reader = new JournalReader(START, cluster.clock, errors::write);
+    IntStream.range(0, 550).forEach(it -> record(it, Subject.CLUSTER, "n" + it));
+    JournalReader reader = new JournalReader(START, cluster.clock);
     try (WebhookClient webhook = webhook()) {
-      assertThat(reader.next(webhook)).hasSize(150);
+      assertThat(reader.next(webhook)).hasSize(550);
       cluster.clock.advance(Duration.ofMinutes(6));
       assertThat(reader.next(webhook)).isEmpty();
 
@@ -204,17 +199,6 @@ class JournalCommandTest {
 
     assertThat(reasons("shop")).containsExactly("a");
     assertThat(errors.toString()).contains("some names may be unknown");
-  }
-
-  @Test
-  void saysWhatAnEarlierVersionCannotDo() {
-    isEarlierVersion = true;
-    record(-1, Subject.CLUSTER, "too old");
-    record(1, Subject.CLUSTER, "a");
-    betweenPolls.add(() -> record(2, Subject.CLUSTER, "b"));
-
-    assertThat(reasons("")).containsExactly("a", "b");
-    assertThat(errors.toString()).containsOnlyOnce("only its latest 100 decisions");
   }
 
   private void record(int second, Subject subject, String reason) {

@@ -15,7 +15,8 @@ class ProductionTextTest {
       ProductionReport.read(
           Json.parseObject(
               """
-      {"services": 3, "points": {"health-check": {"a": "unknown"}, "https": {"a": "accepted"}, "logs": {},
+      {"services": 3, "skippedStacks": ["ingress"], "wrongLabels": ["b"],
+        "points": {"health-check": {"a": "unknown"}, "https": {"a": "accepted"}, "logs": {},
         "memory-limit": {"a": "failed", "b": "failed", "c": "failed"}, "start-first": {"b": "failed", "a": "failed"}}}
       """));
 
@@ -24,7 +25,7 @@ class ProductionTextTest {
     assertThat(new ProductionText(report).text())
         .contains(Point.START_FIRST.reason + "\n  failed: a, b\n  -> " + Point.START_FIRST.line)
         .contains("failed: all 3 services", "unknown: a\n", "Accepted: https\n", "2 points failed")
-        .contains("apiarist.accept=POINT")
+        .contains("apiarist.accept=POINT", "own stacks: ingress\n", "an unknown point in: b\n")
         .doesNotContain("logs:");
   }
 

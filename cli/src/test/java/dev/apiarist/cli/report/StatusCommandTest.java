@@ -231,11 +231,19 @@ class StatusCommandTest {
   }
 
   @Test
+  void saysHowFullAVolumeIs() {
+    var volume = Map.of("volume", "data", "id", "vol-1", "instance", "i-1", "usedPercent", 84);
+
+    assertThat(VolumeText.table(Json.parseObject(Json.write(Map.of("volumes", List.of(volume))))))
+        .containsPattern("data .* 84%");
+  }
+
+  @Test
   void saysThatTheClusterHasAnotherVersion() {
     assertThat(StatusText.otherVersion(Map.of("version", Version.current()))).isEmpty();
     assertThat(StatusText.otherVersion(Map.of("version", "0.0.9")))
         .startsWith("apiarist: the cluster runs 0.0.9, and this command is " + Version.current());
-    assertThat(StatusText.otherVersion(Map.of())).contains("the cluster runs an earlier version");
+    assertThat(StatusText.otherVersion(Map.of())).contains("the cluster runs an unknown version");
   }
 
   @Test

@@ -11,15 +11,10 @@ import dev.apiarist.SavedFormats;
 import dev.apiarist.cli.report.StatusText;
 import dev.apiarist.cli.view.Problems.Problem;
 import dev.apiarist.json.Json;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class OverviewTest {
   private static final String API =
@@ -515,27 +510,5 @@ class OverviewTest {
         });
 
     assertThat(pages).contains("has a release in progress", "with status 5xx");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"0.1", "0.2"})
-  void showsAClusterWithTheFunctionsOfAnEarlierVersion(String version) throws IOException {
-    Object answers = Json.parse(Files.readString(Path.of("../compat", version, "answers.json")));
-    Overview cluster =
-        read(
-            "{\"status\": %s, \"decisions\": %s, \"plan\": {\"plan\": %s}}"
-                .formatted(
-                    Json.textAt(answers, "", "curl-status", "body"),
-                    Json.textAt(answers, "", "curl-decisions", "body"),
-                    Json.textAt(answers, "", "curl-plan", "body")));
-
-    assertThat(cluster.summary.text()).isEqualTo("4 problems");
-    assertThat(cluster.doing).map(Change::title).contains("group front grows from 0 to 1 node");
-    assertThat(cluster.groups.getLast().name()).isEqualTo("managers");
-    assertThat(says(cluster, "controller"))
-        .singleElement()
-        .asString()
-        .contains("no pass for 3 minutes");
-    assertThat(PageJson.write(cluster, false)).contains("\"name\":\"managers\"");
   }
 }
