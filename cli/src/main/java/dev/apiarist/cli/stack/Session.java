@@ -12,7 +12,6 @@ import dev.apiarist.cli.stack.release.ObservedKind;
 import dev.apiarist.cli.stack.release.Releases;
 import dev.apiarist.cli.stack.release.StackLock;
 import dev.apiarist.cli.stack.watch.Failure;
-import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.port.EngineCompatibility;
@@ -103,18 +102,15 @@ record Session(
         options.allowsEmptyVolumes());
   }
 
-  /** Decides the kinds of the services from version 0.4, before a write replaces their tasks. */
+  /**
+   * Saves the kinds that the releases of format 4 lack, before a write replaces the tasks that show
+   * them. A rollback to such a release needs them.
+   */
   Situation decideKinds(Situation situation) {
     Map<String, ObservedKind> kinds = ObservedKind.findNew(situation.history(), situation.state());
     if (!options.isDryRun()) {
       releases().saveKinds(kinds);
     }
-    kinds.forEach(
-        (name, it) -> {
-          if (it.kind() != it.guess()) {
-            TaskTexts.countsAs(name, it.kind()).ifPresent(out::line);
-          }
-        });
     return situation.with(situation.history().withKinds(kinds));
   }
 

@@ -24,6 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services whose restart policy or health check suggests the wrong kind. */
 class GuessedKindTest extends StackScenario {
+  private static final String SERVER = " label=apiarist.kind=server";
+  private static final String JOB = " label=apiarist.kind=job";
+
   private static String mailer(int tag) {
     return "mailer:" + tag + " restart=none";
   }
@@ -72,17 +75,22 @@ class GuessedKindTest extends StackScenario {
     }
 
     @Test
-    void staysUnchanged() {
-      assertThat(deploy(mailer(2), "web:2")).contains("as release 2", "counts as a server");
-      assertThat(deploy(mailer(2), "web:2")).doesNotContain("counts as");
+    void needsItsLabelWhichRestartsNothing() {
+      assertThat(failToDeploy(mailer(2), "web:3"))
+          .contains("shop_mailer: ", "apiarist.kind: server");
+      assertThat(stack.running()).containsExactly("mailer:2", "web:2");
+
+      deploy(mailer(2) + SERVER, "web:2");
       assertThat(stack.started()).containsOnlyOnce("mailer:2");
     }
 
     @Test
-    void getsANewImage() {
-      deploy(mailer(3), "web:3");
-
+    void returnsToAReleaseWithoutTheLabel() {
+      deploy(mailer(3) + SERVER, "web:3");
       assertThat(stack.running()).containsExactly("mailer:3", "web:3");
+
+      rollBack();
+      assertThat(stack.running()).containsExactly("mailer:2", "web:2");
     }
 
     @Test
@@ -95,20 +103,9 @@ class GuessedKindTest extends StackScenario {
     @ParameterizedTest
     @ValueSource(strings = {" crashes", " completes"})
     void failsAReleaseByExiting(String exit) {
-      failToDeploy(mailer(3) + exit, "web:3");
+      failToDeploy(mailer(3) + SERVER + exit, "web:3");
 
       assertThat(stack.running()).containsExactly("mailer:2", "web:2");
-    }
-
-    @Test
-    void outlivesTheOldRecords() {
-      for (int tag = 3; tag <= 15; tag++) {
-        deploy(mailer(tag), "web:2");
-      }
-      rollBack();
-
-      assertThat(new Releases(swarm()).read().find(2)).isEmpty();
-      assertThat(stack.running()).containsExactly("mailer:14", "web:2");
     }
 
     @Test
@@ -127,15 +124,16 @@ class GuessedKindTest extends StackScenario {
     }
 
     @Test
-    void staysUnchanged() {
-      deploy(migrate(2), "web:2");
+    void needsItsLabelWhichRunsNothing() {
+      assertThat(failToDeploy(migrate(2), "web:2")).contains("apiarist.kind: job");
 
+      deploy(migrate(2) + JOB, "web:2");
       assertThat(stack.started()).containsOnlyOnce("migrate:2");
     }
 
     @Test
     void getsANewImage() {
-      deploy(migrate(3), "web:3");
+      deploy(migrate(3) + JOB, "web:3");
 
       assertThat(stack.started()).containsOnlyOnce("migrate:3");
     }
@@ -149,19 +147,19 @@ class GuessedKindTest extends StackScenario {
     }
 
     @Test
-    void staysAJobAfterAFailedReleaseHasRemovedIt() {
-      failToDeploy(migrate(3) + " crashes", "web:3");
-      assertThat(stack.services()).containsExactly("web");
+    void doesNotRunAgainAfterAFailedRelease() {
+      failToDeploy(migrate(3) + JOB + " crashes", "web:3");
 
-      deploy(migrate(4), "web:4");
+      assertThat(stack.services()).containsExactly("web");
+      assertThat(stack.started()).containsOnlyOnce("migrate:2");
     }
 
     @Test
     void isNotStoppedWhileItRuns() {
-      deploy(migrate(3) + "=600", "web:2", "--detach");
+      stack.deployByHand(migrate(3) + "=600");
       stack.pass(10);
 
-      assertThat(failToDeploy(migrate(4), "web:2")).contains("its run has not ended");
+      assertThat(failToDeploy(migrate(4) + JOB, "web:2")).contains("its run has not ended");
     }
 
     @ParameterizedTest
@@ -205,15 +203,15 @@ class GuessedKindTest extends StackScenario {
       assertThat(stack.running()).containsExactly("mailer:1");
 
       stack.pass(24 * 3600);
-      assertThat(deploy(mailer(2))).contains("counts as a server");
+      assertThat(failToDeploy(mailer(2))).contains("apiarist.kind: server");
     }
 
     @Test
-    void aWorkerWithAHealthCheckMayExit() {
+    void aWorkerWithAHealthCheckNeedsItsLabel() {
       deployWithVersion04("queue:1 health completes=100");
       stack.pass(220);
 
-      assertThat(deploy("queue:2 health completes=3")).contains("counts as a worker");
+      assertThat(failToDeploy("queue:2 health completes=3")).contains("apiarist.kind: worker");
     }
 
     @Test
@@ -229,7 +227,7 @@ class GuessedKindTest extends StackScenario {
       deployWithVersion04(mailer(2));
       stack.pass(24 * 3600);
 
-      assertThat(deploy(mailer(3))).contains("counts as a server");
+      assertThat(failToDeploy(mailer(3))).contains("apiarist.kind: server");
     }
 
     @Test
@@ -248,7 +246,7 @@ class GuessedKindTest extends StackScenario {
       String broken = "api:2 restart=on-failure health unhealthy replicas=1";
       failToDeploy(broken, "--no-rollback");
 
-      assertThat(failToDeploy(broken)).doesNotContain("counts as a job");
+      assertThat(failToDeploy(broken)).doesNotContain("counts as a job", "apiarist.kind: job");
     }
   }
 

@@ -6,6 +6,7 @@ import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.Step.Remove.Purpose;
 import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.cluster.group.KeptDisk;
@@ -103,6 +104,7 @@ public final class DeploymentPlanner {
 
   private void accept(WantedService wanted) {
     refuse(wanted, SpecChecks.refusalOfLabels(wanted.spec()));
+    refuse(wanted, situation.history().observedKind(wanted.spec()).map(TaskTexts::needsKindLabel));
     refuse(wanted, Routes.loss(wanted.spec(), situation));
     new SpecChecks(situation).warnings(wanted.spec()).forEach(warnings::add);
     warnings.addAll(Routes.ignoredLabels(wanted.spec()));

@@ -15,7 +15,8 @@ import java.util.TreeMap;
 
 /**
  * The kind of a service that version 0.4 has deployed. That version judged by the tasks, so its
- * stack files need no label where the restart policy or the health check misleads.
+ * releases have no label where the restart policy or the health check misleads. A rollback uses
+ * this kind, and a deployment asks for the label.
  *
  * <p>Tasks that have run for a day, or ran without completing, show a server. A first task that
  * still runs may be a long job. Tasks that have completed for good show a job, and those that Swarm
@@ -60,7 +61,8 @@ public record ObservedKind(Kind kind, Kind guess, boolean restartsCompletedTasks
 
   /** Whether a version of the service still leads to the guess that this kind replaces. */
   boolean appliesTo(Service service) {
-    return Workload.guessedKind(service).equals(Optional.of(guess))
+    return kind != guess
+        && Workload.guessedKind(service).equals(Optional.of(guess))
         && service.restartsCompletedTasks() == restartsCompletedTasks;
   }
 }

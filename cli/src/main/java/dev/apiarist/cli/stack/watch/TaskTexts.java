@@ -66,6 +66,12 @@ public final class TaskTexts {
         .map(it -> service + " " + it + ". If that is wrong, set its label apiarist.kind");
   }
 
+  /** Asks for the label that tells alarms and moves what only the tasks have shown. */
+  public static String needsKindLabel(Kind seen) {
+    return "its tasks have run as those of a %s, but its stack file implies another kind. Add to its deploy.labels: apiarist.kind: %<s"
+        .formatted(seen.name().toLowerCase(Locale.ROOT));
+  }
+
   private static Optional<String> describe(Kind seen) {
     return switch (seen) {
       case SERVER -> Optional.of("keeps running, so it counts as a server");
