@@ -1,7 +1,6 @@
 package dev.apiarist.autoscaling.forecast;
 
 import dev.apiarist.autoscaling.plan.UnreservedTasks;
-import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
@@ -379,15 +378,8 @@ public final class PlanningContext {
     return service(task.service()).filter(it -> Removal.waitsFor(task, it, role, now)).isPresent();
   }
 
-  /** The takeover of an earlier version has only cordoned its node. */
   public static boolean waitsForRoom(Node node) {
-    return Removal.active(node)
-        .map(removal -> removal.cause().addsNodes())
-        .orElseGet(
-            () ->
-                node.availability() == Node.Availability.PAUSE
-                    && node.instance().isEmpty()
-                    && node.nodeLabels().containsKey(LabelKeys.CORDONED));
+    return Removal.active(node).filter(removal -> removal.cause().addsNodes()).isPresent();
   }
 
   private Scenario stateAfterStops(SwarmState state, List<Task> gone) {

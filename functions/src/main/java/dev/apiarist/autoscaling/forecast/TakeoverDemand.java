@@ -72,19 +72,18 @@ final class TakeoverDemand {
     return task.node().flatMap(context::node).flatMap(Removal::of);
   }
 
-  /** The takeover of an earlier version has only cordoned its node. */
   private boolean isAboutToMove(Task task) {
     return removal(task)
-        .map(
+        .filter(
             it ->
                 it.step() == Removal.Step.PAUSE
                     && (isTakenOver(task)
                         || (it.cause().addsNodes() && context.usage.isMeasured(task.service()))))
-        .orElse(true);
+        .isPresent();
   }
 
   private boolean isTakenOver(Task task) {
-    return removal(task).map(it -> it.cause() == Removal.Cause.TAKEOVER).orElse(true);
+    return removal(task).filter(it -> it.cause() == Removal.Cause.TAKEOVER).isPresent();
   }
 
   /** Returns the swarm in which the tasks on nodes reserve what they are assumed to need. */
