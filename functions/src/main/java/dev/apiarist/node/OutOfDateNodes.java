@@ -12,8 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Decides which instances an upgrade replaces: those with another launch template than their group,
@@ -34,12 +32,9 @@ public record OutOfDateNodes(
 
   /**
    * The oldest version that is up to date. Raise it only for a change that running nodes need,
-   * because the next upgrade replaces them all. {@link #whyOutdated} says what earlier ones lack.
+   * because the next upgrade replaces them all.
    */
   public static final int OLDEST_CURRENT_VERSION = 4;
-
-  /** The oldest version with which all features of the functions work. */
-  private static final int OLDEST_SUFFICIENT_VERSION = 2;
 
   /** Compares launch templates only. */
   public static final OutOfDateNodes BY_TEMPLATE = new OutOfDateNodes(Map.of(), Map.of());
@@ -53,41 +48,14 @@ public record OutOfDateNodes(
     return new OutOfDateNodes(reasons, Map.of());
   }
 
-  /**
-   * Returns the most important thing that a node's script lacks. Nodes without the label have
-   * version 1: their volume driver cannot format encrypted volumes, and their firewall ignores
-   * {@code swarm.dataPort}. Apiarist 0.5 and 0.6 both label their nodes with version 3.
-   */
   private static Optional<String> whyOutdated(Node node, boolean measuresUsage) {
-    int version = node.scriptVersion();
-    if (version < OLDEST_SUFFICIENT_VERSION) {
+    if (node.scriptVersion() < OLDEST_CURRENT_VERSION) {
       return Optional.of("the node script is too old for this version of Apiarist");
-    }
-    if (version == 2) {
-      return Optional.of(
-          "new nodes get grace periods at a reboot, higher kernel limits and protection from a"
-              + " full disk, and workers by default a memory reserve");
     }
     if (measuresUsage && !node.engineLabels().containsKey(LabelKeys.USAGE)) {
       return Optional.of("the node lacks the program that reports its use");
     }
-    if (version == 3) {
-      return Optional.of(whyVersion3IsOutdated(node, measuresUsage));
-    }
     return Optional.empty();
-  }
-
-  /** Names only what applies to the node's role, and to the cluster's settings. */
-  private static String whyVersion3IsOutdated(Node node, boolean measuresUsage) {
-    List<String> facts = new ArrayList<>(List.of("the node script is from Apiarist 0.5 or 0.6"));
-    if (measuresUsage) {
-      facts.add("new nodes wake the controller within seconds when a scaled service's load rises");
-      facts.add("nodes of 0.5 do not report how full block volumes are");
-    }
-    if (node.role() == Node.Role.MANAGER) {
-      facts.add("managers of 0.5 do not reconnect the gossip");
-    }
-    return String.join("; ", facts);
   }
 
   /** Adds all instances with a scheduled event, as an operator's upgrade does. */
@@ -98,13 +66,6 @@ public record OutOfDateNodes(
   /** Returns a copy with only these events. */
   public OutOfDateNodes withEvents(Map<InstanceId, ScheduledEvent> chosen) {
     return new OutOfDateNodes(outdatedScripts, chosen);
-  }
-
-  public static Set<InstanceId> withOldScripts(List<Node> nodes) {
-    return nodes.stream()
-        .filter(node -> node.scriptVersion() < OLDEST_SUFFICIENT_VERSION)
-        .flatMap(node -> boundInstance(node).stream())
-        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static Optional<InstanceId> boundInstance(Node node) {

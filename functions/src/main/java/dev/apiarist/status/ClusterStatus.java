@@ -255,7 +255,9 @@ public record ClusterStatus(
         costs = GroupCost.of(observation.snapshot().groups(), plan, instances);
         new ProblemDetector(clients, swarm, observation, plan, facts.journal(), problems).detect();
         problems.addAll(new RoleProblems(roles, state, observation.snapshot().groups()).find());
-        problems.addAll(new ExposedRoles(roles, state.nodes(), groups).find(clients.instances()));
+        new ExposedRoles(roles, state.nodes(), groups)
+            .find(clients.instances())
+            .ifPresent(problems::add);
         requests = RequestReport.read(state, facts.memory(), clients.now());
         problems.addAll(requests.problems());
         for (Service service : state.services()) {

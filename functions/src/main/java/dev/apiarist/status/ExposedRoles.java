@@ -3,7 +3,6 @@ package dev.apiarist.status;
 import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.Instances;
@@ -11,23 +10,17 @@ import dev.apiarist.settings.ServiceRole;
 import dev.apiarist.status.ClusterStatus.Problem;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds old nodes on which a container may get an AWS role that it should not have. */
 record ExposedRoles(List<ServiceRole> roles, List<Node> nodes, List<Group> groups) {
   private static final String SUBJECT = "roles";
   private static final String PAGE = "docs/roles.md#old-nodes";
-  private static final int SCRIPT_OF_0_4 = 2;
   private static final int MAX_NAMES = 5;
 
-  List<Problem> find(Instances ec2) {
-    return Stream.concat(openMetadata(ec2).stream(), oldEndpoints().stream()).toList();
-  }
-
   /** Asks about all instances, because a failed upgrade can make an old template current again. */
-  private Optional<Problem> openMetadata(Instances ec2) {
-    List<InstanceId> instances = instancesWith(_ -> true);
+  Optional<Problem> find(Instances ec2) {
+    List<InstanceId> instances = instancesWithRoles();
     if (instances.isEmpty()) {
       return Optional.empty();
     }
@@ -43,20 +36,9 @@ record ExposedRoles(List<ServiceRole> roles, List<Node> nodes, List<Group> group
     }
   }
 
-  /** They learn of a change only if STS refuses, which it does not while any entry has the ARN. */
-  private Optional<Problem> oldEndpoints() {
-    return problem(
-        "nodes of version 0.4 may keep serving a role's former ARN",
-        instancesWith(role -> role.arn().isPresent()).stream()
-            .flatMap(it -> nodeOf(it).stream())
-            .filter(it -> it.engineLabels().containsKey(LabelKeys.ROLES))
-            .filter(it -> it.scriptVersion() <= SCRIPT_OF_0_4)
-            .map(Node::name));
-  }
-
-  private List<InstanceId> instancesWith(Predicate<ServiceRole> kind) {
+  private List<InstanceId> instancesWithRoles() {
     return groups.stream()
-        .filter(group -> roles.stream().filter(kind).anyMatch(it -> it.isFor(group.pool())))
+        .filter(group -> roles.stream().anyMatch(it -> it.isFor(group.pool())))
         .flatMap(Group::allInstances)
         .map(Group.Member::instance)
         .toList();

@@ -17,32 +17,28 @@ class OutOfDateNodesTest {
 
   private final FakeSwarm swarm = new FakeSwarm(new MutableClock());
 
-  private String reason(Node.Role role, int script, boolean measuresUsage) {
+  private String reason(int script) {
     swarm.init(new InstanceId("i-000000000000001a1"), "10.0.0.1", Map.of());
     var labels = Map.of(LabelKeys.NODE_SCRIPT, "" + script, LabelKeys.USAGE, "true");
     swarm.changeNode(
-        swarm.join(INSTANCE, "10.0.0.2", role, labels),
+        swarm.join(INSTANCE, "10.0.0.2", Node.Role.WORKER, labels),
         NodeChange.labels(Map.of(LabelKeys.INSTANCE, INSTANCE.value())));
     List<Node> nodes = swarm.nodes();
-    return OutOfDateNodes.of(nodes, measuresUsage).outdatedScripts().getOrDefault(INSTANCE, "");
+    return OutOfDateNodes.of(nodes, true).outdatedScripts().getOrDefault(INSTANCE, "");
   }
 
   @Test
-  void aWorkerOfTheThirdScriptLacksTheWakeButNoProtection() {
-    assertThat(reason(Node.Role.WORKER, 3, true))
-        .contains("0.5 or 0.6", "wake the controller", "block volumes")
-        .doesNotContain("gossip", "memory reserve");
+  void aScriptFromBeforeTheLastReleaseIsOutOfDate() {
+    assertThat(reason(3)).contains("the node script is too old");
   }
 
   @Test
-  void withoutReportsOfUseNewNodesDoNotWakeTheControllerEither() {
-    assertThat(reason(Node.Role.MANAGER, 3, false))
-        .contains("gossip")
-        .doesNotContain("wake", "block volumes");
+  void theScriptOfTheLastReleaseIsUpToDate() {
+    assertThat(reason(4)).isEmpty();
   }
 
   @Test
   void theScriptOfALaterVersionIsUpToDate() {
-    assertThat(reason(Node.Role.WORKER, OutOfDateNodes.SCRIPT_VERSION + 1, true)).isEmpty();
+    assertThat(reason(OutOfDateNodes.SCRIPT_VERSION + 1)).isEmpty();
   }
 }

@@ -19,7 +19,6 @@ import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.controller.volume.VolumeNote.Handling;
 import dev.apiarist.controller.volume.VolumeStep.Action;
-import dev.apiarist.node.OutOfDateNodes;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.store.ControllerMemory;
@@ -264,18 +263,6 @@ public record VolumeReconciler(
     private boolean staysBlank(Volume volume) {
       if (volume.isBlank() && memory.has(VolumeRequests.VOLUME_WANTED, id)) {
         ec2.markUsed(id);
-        if (volume
-            .instance()
-            .filter(OutOfDateNodes.withOldScripts(state.nodes())::contains)
-            .isPresent()) {
-          String reason =
-              """
-              its node's driver is too old to format an encrypted volume. If the task fails with "wrong fs type", \
-              run ./apiarist upgrade, then: aws ec2 create-tags --resources %s --tags Key=apiarist:blank,Value=true\
-              """
-                  .formatted(id);
-          journal().recordOnce(Subject.other(subject), Outcome.FAILED, reason, Map.of());
-        }
         return false;
       }
       return volume.isBlank();

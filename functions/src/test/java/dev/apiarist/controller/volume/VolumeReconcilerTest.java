@@ -470,20 +470,6 @@ class VolumeReconcilerTest {
     }
 
     @Test
-    void isReportedWithItsFixWhenAnOldDriverGetsItFirst() {
-      cluster.swarm.useFirstNodeScript(cluster.volumes.only().instance().orElseThrow());
-
-      ask("");
-      cluster.run(MINUTE);
-
-      assertThat(cluster.journal.decisions(DecisionKind.VOLUME))
-          .anySatisfy(
-              it ->
-                  assertThat(it.reason())
-                      .contains("./apiarist upgrade", "create-tags --resources vol-1"));
-    }
-
-    @Test
     void reachesNoTaskWhileEc2StillCallsItBlank() {
       cluster.volumes.failing.add("markUsed vol-1");
 
