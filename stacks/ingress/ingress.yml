@@ -10,7 +10,7 @@ services:
       WEBHOOK_URL: "${WEBHOOK_URL:?must be the URL of the webhook}"
       ROUTES_TOKEN_FILE: /run/secrets/routes-token
       # The routes recognise the bundled router by this exact value: see TasksLookup.java.
-      ROUTERS: tasks.{{.Service.Name}}. # also tells the CLI that these routers wait for each other
+      ROUTERS: tasks.{{.Service.Name}}.
       # A Network Load Balancer sends new connections for up to 40 s after a health check has failed.
       LEAVE_SECONDS: "${LEAVE_SECONDS:-60}"
       # Whether a proxy in front of the load balancer sets X-Forwarded-For and similar headers. Otherwise visitors could.

@@ -21,7 +21,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import dev.apiarist.autoscaling.stay.RemovalCheck;
 import dev.apiarist.autoscaling.stay.RemovalRules;
 import dev.apiarist.cluster.InstanceId;
-import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.cluster.change.UnfinishedWork;
 import dev.apiarist.cluster.group.GroupName;
@@ -270,7 +269,6 @@ class ArchitectureTest {
   @Test
   void oneClassSaysWhetherANodeMayLeave() {
     assertThat(callersOf(RouterUpdate.class, "whyKeep")).containsExactly("RemovalRules");
-    assertThat(callersOf(LastRouter.class, "whyKeep")).containsExactly("RemovalRules");
     assertThat(callersOf(UnfinishedWork.class, "distantRuns")).containsExactly("RemovalRules");
     assertThat(callersOf(MissingNodes.class, "whyStay")).containsExactly("NodeFaults");
     assertThat(callersOf(RemovalRules.Faults.class, "whyMissing", "outageOf"))

@@ -9,7 +9,6 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.cluster.change.DataPin;
-import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.engine.DjangoImage;
 import dev.apiarist.local.engine.Docker;
@@ -145,7 +144,7 @@ class UpdateIT {
     await("the first router's stop", () -> command.isDone() || tasksOf(ROUTER).size() < 2);
     run("docker node ls -q | xargs -n 1 docker node update --label-add rack=1");
     String output = command.join();
-    checks.assertThat(stackOf(ROUTER).nodes()).noneMatch(LastRouter::awaitsActivation);
+    checks.assertThat(stackOf(ROUTER).nodes()).noneMatch(Node::isHeld);
     return output;
   }
 

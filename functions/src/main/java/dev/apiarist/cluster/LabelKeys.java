@@ -56,7 +56,7 @@ public final class LabelKeys {
   /** Node label: since when the node stays paused, because Swarm could otherwise stop its tasks. */
   public static final String HELD = "apiarist.held";
 
-  /** Node label: since when the node is paused, so that its router is updated last. */
+  /** Node label: a pause of {@code router} up to version 0.7. It becomes {@link #HELD}. */
   public static final String LAST_ROUTER = "apiarist.last-router";
 
   /** Node label: why the node is paused for failing its tasks. */

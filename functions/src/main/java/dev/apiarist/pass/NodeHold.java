@@ -4,6 +4,7 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Node.Availability;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.scheduler.NodeRecheck;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -29,7 +30,9 @@ public record NodeHold(JournalWriter.Factory journals, InstantSource clock) {
   /** Activates the held nodes when that is safe, or their time is over. */
   public void release(ClusterState state, Guard guard) {
     for (Node node : state.nodes()) {
-      if (node.isHeld() && (isOver(node) || state.riskOfWrite(node).isEmpty())) {
+      if (node.nodeLabels().containsKey(LabelKeys.LAST_ROUTER)) {
+        guard.run(Subject.of(node), () -> convertToHold(state, node));
+      } else if (node.isHeld() && (isOver(node) || state.riskOfWrite(node).isEmpty())) {
         guard.run(
             Subject.of(node),
             () -> state.change(node, NodeChange.availability(Availability.ACTIVE)));
@@ -39,6 +42,16 @@ public record NodeHold(JournalWriter.Factory journals, InstantSource clock) {
         guard.run(
             Subject.of(node), () -> state.change(node, NodeChange.withoutLabel(LabelKeys.HELD)));
       }
+    }
+  }
+
+  /** Converts a stored pause for a router. A leaving node must not become active again. */
+  private void convertToHold(ClusterState state, Node node) {
+    if (!Removal.isLeaving(node) && !state.mayStopTasks(node)) {
+      Map<String, String> held = Map.of(LabelKeys.HELD, clock.instant().toString());
+      state.change(
+          node,
+          new NodeChange(Optional.empty(), Optional.empty(), held, Set.of(LabelKeys.LAST_ROUTER)));
     }
   }
 

@@ -4,8 +4,8 @@ package dev.apiarist.routing;
 final class LongConnections {
   /**
    * At a reload, open connections stay with the old process, which takes about 20 MB. Only
-   * stacks/ingress/entrypoint.sh sets the variables. Before version 0.6, it did not limit its own
-   * wait for those processes.
+   * stacks/ingress/entrypoint.sh sets the variables. The defaults are for any other HAProxy that
+   * loads the routes.
    *
    * <p>Browsers open WebSockets over HTTP/1: https://github.com/haproxy/haproxy/issues/3355. With
    * the default window of HTTP/2, an upload sends only 64 KB in a round trip. HAProxy 3.1 enlarges

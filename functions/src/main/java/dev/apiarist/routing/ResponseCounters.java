@@ -9,7 +9,6 @@ import java.util.TreeMap;
 /**
  * A router's report about all services. In its {@link CounterSamples}, each backend has the
  * responses with a status 5xx, the requests that have ended, and the tasks that accept connections.
- * Routers of 0.4 do not send it, and those of 0.5 leave out the tasks.
  *
  * @param router the short ID of its container
  * @param responses by the name of the service

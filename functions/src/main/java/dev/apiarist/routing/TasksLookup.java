@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
  */
 record TasksLookup(TasksDomain bundled, TasksDomain others) {
   /**
-   * stacks/ingress/ingress.yml sets the variable since version 0.6. The escaped quotes keep a value
-   * with commas in one argument.
+   * stacks/ingress/ingress.yml sets the variable. The escaped quotes keep a value with commas in
+   * one argument.
    */
   private static final String IF_BUNDLED =
       "  .if streq(\\\"\"$ROUTERS\"\\\",tasks.%s.)\n".formatted(ServiceRoutes.ROUTER);

@@ -7,11 +7,9 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.use.Usage;
-import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.NodeRecheck;
 import java.time.Duration;
@@ -41,7 +39,6 @@ final class NodeProblemDetector {
   void detect() {
     swarm.state().nodes().forEach(this::checkDrained);
     checkStalledReleases();
-    swarm.state().nodes().forEach(this::checkLastRouter);
     swarm.state().services().stream().filter(Service::isGlobal).forEach(this::checkGlobal);
     checkReports();
   }
@@ -128,16 +125,6 @@ final class NodeProblemDetector {
             "a change of a node could stop %s. So some labels, reliefs and removals wait"
                 ::formatted)
         .forEach(what -> report.accept("nodes", what));
-  }
-
-  private void checkLastRouter(Node node) {
-    if (LastRouter.on(node).filter(it -> it.isOverdue(swarm.now())).isPresent()) {
-      swarm.add(
-          node.id().value(),
-          "it stays paused until the other routers are updated and run",
-          "see docker service ps --no-trunc %s. If there is no other router, add a node to its group, or accept a short outage: docker node update --availability active %s"
-              .formatted(ServiceRoutes.ROUTER, node.id()));
-    }
   }
 
   private void checkDrained(Node node) {

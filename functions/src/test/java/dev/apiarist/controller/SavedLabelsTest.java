@@ -16,7 +16,6 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.FailingNode;
-import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.change.Removal;
@@ -201,21 +200,17 @@ class SavedLabelsTest {
 
     @Test
     void ofTheLastRouter() {
-      Function<Node, Optional<Instant>> reader =
-          node -> LastRouter.on(node).flatMap(it -> it.node().time(LabelKeys.LAST_ROUTER));
-
-      assertThat(read(LabelKeys.LAST_ROUTER, reader, Instant::toString))
+      assertThat(
+              read(
+                  LabelKeys.LAST_ROUTER,
+                  node -> node.time(LabelKeys.LAST_ROUTER),
+                  Instant::toString))
           .containsExactly(time("08:07:07"), time("08:02:25"));
     }
 
     @ParameterizedTest
-    @CsvSource({
-      "V3, 2, grace periods",
-      "V4, 2, grace periods",
-      "V5, 3, how full block volumes are",
-      "V6, 3, wake the controller"
-    })
-    void ofAnEngineThatReportsItsUse(SavedFormats version, String script, String reason) {
+    @CsvSource({"V3, 2", "V4, 2", "V5, 3", "V6, 3"})
+    void ofAnEngineThatReportsItsUse(SavedFormats version, String script) {
       Map<String, String> saved =
           Json.textsAt(version.json("engine-labels.json")).stream()
               .map(label -> label.split("=", 2))
@@ -232,7 +227,7 @@ class SavedLabelsTest {
       assertThat(OutOfDateNodes.of(List.of(node), true).outdatedScripts().values())
           .singleElement()
           .asString()
-          .contains(reason);
+          .contains("the node script is too old");
       assertThat(saved).containsEntry(LabelKeys.NODE_SCRIPT, script);
     }
   }

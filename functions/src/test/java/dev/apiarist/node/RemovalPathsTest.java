@@ -39,7 +39,6 @@ class RemovalPathsTest {
   enum Situation {
     FREE,
     PROTECTED,
-    LAST_ROUTER,
     ROUTER_UPDATE,
     UNKNOWN,
     JUST_DOWN,
@@ -50,7 +49,6 @@ class RemovalPathsTest {
   @CsvSource({
     "FREE,        PLAN CALL ALARM ABOVE_MAXIMUM UPGRADE REPAIR",
     "PROTECTED,   ''",
-    "LAST_ROUTER, ''",
     "ROUTER_UPDATE, CALL",
     "UNKNOWN,     CALL",
     "JUST_DOWN,   CALL ABOVE_MAXIMUM REPAIR",
@@ -96,8 +94,6 @@ class RemovalPathsTest {
     switch (situation) {
       case FREE -> {}
       case PROTECTED -> label(cluster, node, LabelKeys.PROTECT, "true");
-      case LAST_ROUTER ->
-          label(cluster, node, LabelKeys.LAST_ROUTER, cluster.clock.instant().toString());
       case ROUTER_UPDATE -> beginAnUpdateThatHangs(cluster);
       case UNKNOWN -> cluster.swarm.state(node.id(), Node.State.UNKNOWN);
       case JUST_DOWN -> cluster.swarm.kill(node.id());

@@ -3,6 +3,8 @@ package dev.apiarist.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
@@ -10,11 +12,13 @@ import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
+import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.controller.LifecycleTestCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +61,51 @@ class RouterUpdateTest {
     cluster.run(Duration.ofMinutes(10));
     assertThat(outdated()).isEmpty();
     assertThat(cluster.swarm.node(node).isSchedulable()).isTrue();
+  }
+
+  /** Pauses a node with the label that {@code compat/0.7/labels.json} has. */
+  private void pauseAsLastRouter(NodeId node) {
+    cluster.swarm.changeNode(node, NodeChange.availability(Node.Availability.PAUSE));
+    cluster.swarm.changeNode(
+        node, NodeChange.labels(Map.of(LabelKeys.LAST_ROUTER, "2026-11-21T08:02:25Z")));
+  }
+
+  @Test
+  void aStoredPauseOfTheLastRouterBecomesAHold() {
+    NodeId node = outdated().getLast();
+    pauseAsLastRouter(node);
+
+    cluster.run(Duration.ofMinutes(2));
+    assertThat(outdated()).contains(node);
+    assertThat(cluster.swarm.node(node).isHeld()).isTrue();
+
+    cluster.run(Duration.ofMinutes(10));
+    assertThat(cluster.swarm.node(node).isSchedulable()).isTrue();
+    assertThat(cluster.swarm.node(node).nodeLabels())
+        .doesNotContainKeys(LabelKeys.LAST_ROUTER, LabelKeys.HELD);
+  }
+
+  @Test
+  void keepsTheOtherNodesWhileTheRouterOfAPausedNodeRestarts() {
+    NodeId late = outdated().getLast();
+    NodeId other = outdated().getFirst();
+    cluster.run(Duration.ofMinutes(20));
+    cluster.swarm.changeNode(late, NodeChange.availability(Node.Availability.PAUSE));
+    UpdateConfig quick = new UpdateConfig(1, Duration.ZERO, Duration.ZERO, 0);
+    cluster.swarm.edit(router, it -> it.updateConfig(quick).newRevision());
+    cluster.swarm.settle();
+    cluster.swarm.changeNode(late, NodeChange.availability(Node.Availability.ACTIVE));
+    cluster.swarm.orchestrate();
+    assertThat(cluster.swarm.service(router).isUpdating()).isFalse();
+
+    assertThat(whyKeep(other)).isPresent();
+    cluster.swarm.settle();
+    assertThat(whyKeep(other)).isEmpty();
+  }
+
+  private Optional<String> whyKeep(NodeId node) {
+    return RouterUpdate.whyKeep(
+        cluster.swarm.node(node), cluster.swarm.state(), cluster.clock.instant());
   }
 
   @Test

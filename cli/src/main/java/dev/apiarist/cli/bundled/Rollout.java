@@ -13,11 +13,12 @@ import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cli.stack.watch.Watch;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.Workload.Kind;
-import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.json.Json;
+import dev.apiarist.routing.ServiceRoutes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,11 +78,11 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
    * @throws CommandException when a service fails, a paused node keeps an old task, or after the
    *     timeout
    */
-  void await(StackState before, RouterHandover handover) {
+  void await(StackState before) {
     Waiter waiter = waiter(before);
     StackState state = watch(before, waiter);
-    if (state.nodes().stream().anyMatch(LastRouter::awaitsActivation)) {
-      awaitNone(waiter, handover::step);
+    if (state.nodes().stream().anyMatch(Node::isHeld)) {
+      awaitNone(waiter, Rollout::heldRouter);
       state = watch(before, waiter);
     }
     List<Failure> outdated =
@@ -92,6 +93,21 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
               "some tasks are not updated. Run the command again when their nodes are active",
               outdated));
     }
+  }
+
+  /** A node that the controller holds gets its new router when it becomes active. */
+  private static Optional<String> heldRouter(LiveService live) {
+    if (!live.name().equals(ServiceRoutes.ROUTER)) {
+      return Optional.empty();
+    }
+    return live.pausedOutdatedNodes()
+        .filter(Node::isHeld)
+        .findFirst()
+        .map(
+            it ->
+                "the controller activates "
+                    + it.name()
+                    + " when that is safe. See ./apiarist status");
   }
 
   private StackState watch(StackState before, Waiter waiter) {

@@ -1,6 +1,5 @@
 package dev.apiarist.cli.bundled;
 
-import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.ShutdownHook;
 import dev.apiarist.cli.stack.engine.Image;
@@ -64,18 +63,12 @@ record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
     keepDigestsWithoutRegistry(settings, before);
     settings.report().forEach(out::line);
     stack.pullAhead(settings.variables(), before, trial::run);
-    RouterHandover handover = new RouterHandover(swarm, out);
     // A node may have begun to leave meanwhile.
-    handover.begin(rollout.awaitTurn());
-    try {
-      lock.require(); // Docker's command does not write through the guarded swarm.
-      write.run();
-      printMovedTags(before);
-      rollout.await(before, handover);
-    } catch (CommandException failed) {
-      handover.abandon();
-      throw failed;
-    }
+    var _ = rollout.awaitTurn();
+    lock.require(); // Docker's command does not write through the guarded swarm.
+    write.run();
+    printMovedTags(before);
+    rollout.await(before);
   }
 
   /** Docker would drop the digest, and so restart tasks with a tag that their nodes cannot pull. */

@@ -10,7 +10,6 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.LastRouter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -187,12 +186,9 @@ record NodeView(
 
   /** Empty unless the controller will end the pause. */
   private static String whyPaused(Node node) {
-    if (node.isHeld()) {
-      return "Swarm could stop tasks on an active node. It becomes active when that is safe";
-    }
     return when(
-        LastRouter.awaitsActivation(node),
-        "its router serves while the others are updated. It becomes active afterwards");
+        node.isHeld(),
+        "Swarm could stop tasks on an active node. It becomes active when that is safe");
   }
 
   private static String disk(JsonValue use) {

@@ -4,11 +4,14 @@ import static dev.apiarist.cli.bundled.BundledTestStack.template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
+import dev.apiarist.fake.FakeSwarm;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -132,6 +135,21 @@ class RouterStackTest {
 
     assertThatThrownBy(() -> stack.deploy("MAXCONN=100"))
         .hasMessageContaining("keeps its earlier version on edge");
+  }
+
+  @Test
+  void waitsForTheRouterOfANodeThatTheControllerHolds() {
+    NodeId node = stack.nodeOf("router");
+    FakeSwarm swarm = stack.engine.swarm;
+    swarm.changeNode(node, NodeChange.availability(Node.Availability.PAUSE));
+    swarm.changeNode(node, NodeChange.labels(Map.of(LabelKeys.HELD, "2026-11-21T08:00:00Z")));
+    var _ =
+        stack.engine.time.repeat(
+            Duration.ofMinutes(8),
+            () -> swarm.changeNode(node, NodeChange.availability(Node.Availability.ACTIVE)));
+
+    assertThat(stack.deploy("MAXCONN=100")).contains("the controller activates edge");
+    assertThat(stack.running("router")).hasSize(2).allMatch(stack.live("router")::isCurrent);
   }
 
   @Test

@@ -59,12 +59,10 @@ class DetailsTest {
         read(
             """
             {"plan": {"snapshot": {"nodes": [
-              {"ID": "n1", "Spec": {"Availability": "pause", "Labels": {"apiarist.last-router": ""}}},
               {"ID": "n2", "Spec": {"Availability": "pause", "Labels": {"apiarist.held": ""}}},
               {"ID": "n3", "Spec": {"Availability": "pause"}}]}}}
             """);
 
-    assertThat(says(cluster, "n1")).anyMatch(it -> it.startsWith("Why | its router serves"));
     assertThat(says(cluster, "n2")).anyMatch(it -> it.startsWith("Why | Swarm could stop"));
     assertThat(says(cluster, "n3")).noneMatch(it -> it.startsWith("Why"));
   }

@@ -700,7 +700,7 @@ class HaproxyTest {
   }
 
   @Test
-  void writesRoutesThatARouterOfAnEarlierVersionAccepts() throws IOException {
+  void writesRoutesThatHaproxyAcceptsWithoutTheEntryPoint() throws IOException {
     service(
         "rpc",
         Map.of(

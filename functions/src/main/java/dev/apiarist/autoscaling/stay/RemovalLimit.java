@@ -24,7 +24,6 @@ public enum RemovalLimit {
   OUTAGE,
   /** A drain would cancel the next run of a repeating job on it. */
   REPEATING_JOB,
-  LAST_ROUTER,
   ROUTER_UPDATE,
 
   // ---- The limits from here on keep the capacity of a whole group.

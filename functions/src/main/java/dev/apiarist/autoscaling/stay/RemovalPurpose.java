@@ -65,7 +65,7 @@ public enum RemovalPurpose {
       case MANAGER ->
           groupLimitsAnd(
               RUN, LONG_JOB, REJECTED, LACKED_ROOM, MISSING_NODE, RECENTLY_DOWN, REPEATING_JOB);
-      // Nothing would repeat it, so it waits only for the last router.
+      // Nothing would repeat it, so it does not wait.
       case REQUEST ->
           groupLimitsAnd(
               ROLLBACK,

@@ -6,7 +6,6 @@ import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.SwarmState;
-import dev.apiarist.cluster.change.LastRouter;
 import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.cluster.change.UnfinishedWork;
 import dev.apiarist.scheduler.SimulationRuns;
@@ -155,7 +154,6 @@ public final class RemovalRules {
           withoutEnd(
               limit, EvictionBlockers.isDown(node) ? faults.outageOf(node) : Optional.empty());
       case REPEATING_JOB -> repeatingJob(node);
-      case LAST_ROUTER -> withoutEnd(limit, LastRouter.whyKeep(node));
       case ROUTER_UPDATE ->
           withoutEnd(limit, RouterUpdate.whyKeep(node, context.observed, context.now));
       default -> Optional.empty();

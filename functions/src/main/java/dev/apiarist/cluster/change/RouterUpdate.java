@@ -14,12 +14,11 @@ import java.util.stream.Stream;
  * Keeps the update of a router apart from planned changes of nodes. When a node changes, Swarm
  * replaces its outdated global tasks at once, whatever the update's parallelism (moby/swarmkit
  * {@code orchestrator/global}). A new leader changes every node, so all routers would stop
- * together. Only our own wait for each other, and only since version 0.6. Earlier ones get a {@link
- * LastRouter}.
+ * together. Only our own wait for each other.
  */
 public final class RouterUpdate {
   /** An update that takes longer may hang. */
-  static final Duration LONGEST = Duration.ofMinutes(15);
+  private static final Duration LONGEST = Duration.ofMinutes(15);
 
   private RouterUpdate() {}
 
@@ -39,15 +38,14 @@ public final class RouterUpdate {
         .filter(it -> it.updateStartedAt().filter(now.minus(LONGEST)::isBefore).isPresent());
   }
 
-  static boolean isRolling(Service router) {
+  private static boolean isRolling(Service router) {
     return router.updateStatus() == Service.UpdateStatus.IN_PROGRESS;
   }
 
   private static boolean hasLateTask(Service router, SwarmState swarm) {
     List<Task> outdated = outdatedTasksOf(router, swarm);
     return swarm.tasksOf(router.id()).stream().anyMatch(it -> it.isDesired() && !it.isRunning())
-        || swarm.nodes().stream()
-            .anyMatch(it -> LastRouter.awaitsActivation(it) && runsOneOf(it, outdated));
+        || swarm.nodes().stream().anyMatch(it -> it.isHeld() && runsOneOf(it, outdated));
   }
 
   /** Returns why the removal of a node must not begin yet. */
@@ -88,12 +86,7 @@ public final class RouterUpdate {
   }
 
   private static boolean runsOneOf(Node node, List<Task> tasks) {
-    return runningOn(node, tasks).isPresent();
-  }
-
-  static Optional<Task> runningOn(Node node, List<Task> tasks) {
     return tasks.stream()
-        .filter(it -> it.isRunning() && it.node().equals(Optional.of(node.id())))
-        .findFirst();
+        .anyMatch(it -> it.isRunning() && it.node().equals(Optional.of(node.id())));
   }
 }

@@ -13,7 +13,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskTemplate;
-import dev.apiarist.cluster.change.LastRouter;
+import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.port.Instances;
 import dev.apiarist.controller.CapacityTestCluster;
@@ -625,7 +625,7 @@ class GroupAutoscalerTest {
   }
 
   @Test
-  void keepsAnUnneededRouterWhileTheLastOneIsOutdated() {
+  void keepsAnUnneededRouterWhileTheRoutersAreUpdated() {
     cluster.policy("{\"scaleDown\": \"on\", \"consolidateAfter\": \"30s\"}");
     cluster.launchGroup("web", 1, 10);
     cluster.asg.setDesiredCapacity(CapacityTestCluster.name("web"), 2);
@@ -634,10 +634,8 @@ class GroupAutoscalerTest {
     ServiceId router = cluster.swarm.createGlobalService(ServiceRoutes.ROUTER, Map.of(), List.of());
     cluster.swarm.change(router, it -> it.hostPort(new TaskTemplate.HostPort("tcp", 80)));
     cluster.swarm.settle();
-    cluster.swarm.changeNode(
-        cluster.nodesOf("web").getLast().id(), LastRouter.begin(cluster.clock.instant()));
-    cluster.swarm.edit(router, it -> it.newRevision());
-    cluster.swarm.settle();
+    UpdateConfig slow = new UpdateConfig(1, Duration.ofMinutes(3), Duration.ZERO, 0);
+    cluster.swarm.edit(router, it -> it.updateConfig(slow).newRevision());
 
     cluster.runWithSwarm(Duration.ofMinutes(1));
     assertThat(cluster.nodesOf("web")).hasSize(2).noneMatch(Removal::isLeaving);
@@ -645,8 +643,11 @@ class GroupAutoscalerTest {
         .singleElement()
         .satisfies(
             it ->
-                assertThat(it.waits()).contains("waits, because ingress_router is being updated"));
+                assertThat(it.waits())
+                    .contains("waits for the end of the update of ingress_router"));
 
+    UpdateConfig quick = new UpdateConfig(1, Duration.ZERO, Duration.ZERO, 0);
+    cluster.swarm.edit(router, it -> it.updateConfig(quick).newRevision());
     cluster.runWithSwarm(Duration.ofMinutes(8));
     assertThat(cluster.desired("web")).isEqualTo(1);
   }

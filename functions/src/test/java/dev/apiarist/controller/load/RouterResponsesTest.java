@@ -2,7 +2,6 @@ package dev.apiarist.controller.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.SavedFormats;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.fake.TestWebhook;
@@ -13,7 +12,6 @@ import dev.apiarist.routing.RouterConfiguration;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,24 +81,15 @@ class RouterResponsesTest {
     assertThat(text()).contains(" 0.001% ");
   }
 
-  /** Its script finds the backends and the address of the counters in the routes. */
+  /** The script of a running router finds the backends and the address of the counters there. */
   @Test
-  void comeFromARouterOfVersionFive() {
+  void haveTheirSourcesInTheRoutes() {
     bench.service(
         "shop", it -> it.labels(Map.of("apiarist.port", "80", "apiarist.servicePath", "/")));
-    String routes = RouterConfiguration.haproxy(bench.swarm.services(), (_, _) -> {});
-    bench.storeRoutes(routes, "{}");
-    String[] header = SavedFormats.V5.text("router-report.txt").strip().split(": ", 2);
 
-    send(header[0].toLowerCase(Locale.ROOT), header[1]);
-
-    assertThat(text()).contains("(3 of 3 in 30 seconds)");
-    assertThat(List.of(SavedFormats.V5.text("routes.cfg"), routes))
-        .allSatisfy(
-            it ->
-                assertThat(it)
-                    .contains("\nbackend shop\n")
-                    .containsPattern("\nfrontend request\\.counters\n +bind \\S+\n"));
+    assertThat(RouterConfiguration.haproxy(bench.swarm.services(), (_, _) -> {}))
+        .contains("\nbackend shop\n")
+        .containsPattern("\nfrontend request\\.counters\n +bind \\S+\n");
   }
 
   @Test

@@ -7,10 +7,7 @@ import dev.apiarist.cluster.Hash;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.StackDeployment;
-import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.NodeChange;
-import dev.apiarist.docker.NodeEdit;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.io.PrintStream;
@@ -90,15 +87,6 @@ public final class Swarm {
     return SwarmReader.readNode(get("/nodes/" + id.value()));
   }
 
-  public void change(NodeId id, NodeChange change) {
-    String path = "/nodes/" + id.value();
-    Object node = get(path);
-    Map<String, @Nullable Object> spec = Json.objectAt(node, "Spec");
-    if (NodeEdit.apply(change, spec)) {
-      var _ = post(path + "/update?version=" + Json.longAt(node, 0, "Version", "Index"), "", spec);
-    }
-  }
-
   /** Takes three requests, however large the stack is. */
   public StackState state() {
     Instant now = now();
@@ -118,15 +106,6 @@ public final class Swarm {
       services.put(service.name(), service);
     }
     return new StackState(services, nodes, now);
-  }
-
-  /** Returns all nodes, and the services and tasks of all stacks. */
-  public SwarmState stateOfAllStacks() {
-    SwarmReader reader = new SwarmReader();
-    for (String list : List.of("nodes", "services", "tasks")) {
-      Json.listAt(get("/" + list)).forEach(it -> reader.accept(list, it));
-    }
-    return reader.state();
   }
 
   /** Returns the services of all stacks, without their tasks. */

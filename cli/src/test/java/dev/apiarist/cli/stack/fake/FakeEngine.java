@@ -10,19 +10,15 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
-import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.fake.FakeServiceApi;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.json.Json;
-import dev.apiarist.snapshot.SwarmReader;
 import java.net.URLDecoder;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +114,7 @@ public final class FakeEngine implements Engine {
       case "nodes" ->
           request.id().isEmpty()
               ? swarm.nodes().stream().map(FakeEngine::json).toList()
-              : node(request);
+              : json(swarm.node(new NodeId(request.id())));
       case "tasks" -> selected(request).flatMap(it -> services.tasks(it).stream()).toList();
       case "services" ->
           request.id().isEmpty()
@@ -136,21 +132,6 @@ public final class FakeEngine implements Engine {
     return swarm.services().stream()
         .map(Service::id)
         .filter(it -> request.selects(services.service(it)));
-  }
-
-  private Object node(Request request) {
-    Node node = swarm.node(new NodeId(request.id()));
-    if (request.method().equals("GET")) {
-      return json(node);
-    }
-    Node wanted = SwarmReader.readNode(Map.of("ID", request.id(), "Spec", request.spec()));
-    Set<String> removed = new HashSet<>(node.nodeLabels().keySet());
-    removed.removeAll(wanted.nodeLabels().keySet());
-    swarm.changeNode(
-        node.id(),
-        new NodeChange(
-            Optional.of(wanted.availability()), Optional.empty(), wanted.nodeLabels(), removed));
-    return Map.of();
   }
 
   private Object service(Request request) {
