@@ -71,13 +71,7 @@ class ManualTest {
   @ParameterizedTest
   @CsvSource({"functions, label", "functions, metric", "deployment, output"})
   void namesEachRecorded(String list, String kind) throws IOException {
-    StringBuilder manual = new StringBuilder();
-    try (Stream<Path> files = Files.list(ROOT.resolve("docs"))) {
-      for (Path page : files.filter(it -> it.toString().endsWith(".md")).toList()) {
-        manual.append(Files.readString(page));
-      }
-    }
-    String text = manual.toString();
+    String text = allPages();
 
     assertThat(Files.readAllLines(ROOT.resolve("compat/" + list + ".txt")))
         .filteredOn(line -> line.startsWith(kind + " "))
@@ -155,6 +149,25 @@ class ManualTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"README.md", "CHANGELOG.md", "CONTRIBUTING.md"})
+  void hasThePagesAndHeadingsThatAFrontPageLinks(String name) throws IOException {
+    List<MatchResult> links = LINK.matcher(Files.readString(ROOT.resolve(name))).results().toList();
+
+    assertThat(links).isNotEmpty();
+    for (MatchResult link : links) {
+      String page = link.group(1).isEmpty() ? name : link.group(1);
+      assertResolves(link.group(2) == null ? page : page + "#" + link.group(2), name);
+    }
+  }
+
+  @Test
+  void staysShortEnoughToRead() throws IOException {
+    assertThat(Pattern.compile("\\S+").matcher(allPages()).results().count())
+        .as("words in the manual. Drop repetition and rare cases, but do not compress sentences")
+        .isLessThanOrEqualTo(55_000);
+  }
+
+  @ParameterizedTest
   @CsvSource({"docs", "docs/adr"})
   void listsEachPage(String folder) throws IOException {
     String index = Files.readString(ROOT.resolve(folder).resolve("README.md"));
@@ -166,6 +179,16 @@ class ManualTest {
           .as("missing from %s/README.md", folder)
           .isEmpty();
     }
+  }
+
+  private static String allPages() throws IOException {
+    StringBuilder manual = new StringBuilder();
+    try (Stream<Path> files = Files.list(ROOT.resolve("docs"))) {
+      for (Path page : files.filter(it -> it.toString().endsWith(".md")).toList()) {
+        manual.append(Files.readString(page));
+      }
+    }
+    return manual.toString();
   }
 
   private static void assertResolves(String link, String source) throws IOException {
