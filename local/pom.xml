@@ -85,32 +85,6 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The judge of the local cloud's table. Its licence forbids distributing it. -->
-    <dependency>
-      <groupId>com.amazonaws</groupId>
-      <artifactId>DynamoDBLocal</artifactId>
-      <version>${dynamodb-local.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- Only its telemetry, which is switched off, and a stray test library. -->
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>cognitoidentity</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>cognitoidentityprovider</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>pinpoint</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.mockito</groupId>
-          <artifactId>mockito-core</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>

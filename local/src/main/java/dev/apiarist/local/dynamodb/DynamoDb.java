@@ -45,7 +45,7 @@ public final class DynamoDb implements AwsService, AutoCloseable {
   private final Map<String, Table> tables = new HashMap<>();
   private final Optional<Pessimism> pessimism;
 
-  /** Without pessimism, pages are full and reads are current, as in DynamoDB Local. */
+  /** Without pessimism, pages are full and reads are current. */
   DynamoDb(Optional<Pessimism> pessimism) {
     this.pessimism = pessimism;
   }

@@ -8,7 +8,6 @@ import dev.apiarist.cluster.port.InstanceDescriptions;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.local.autoscaling.GroupDefinition.Placement;
 import dev.apiarist.local.autoscaling.GroupDefinition.TemplateVersion;
-import dev.apiarist.local.aws.AwsService;
 import dev.apiarist.local.aws.TestEndpoint;
 import dev.apiarist.local.dynamodb.DynamoDb;
 import dev.apiarist.local.ec2.Ec2;
@@ -117,11 +116,6 @@ class LocalPortsTest extends AwsPortsContract {
                   .keySchema(key("pk", "HASH"), key("sk", "RANGE")));
     }
     return name;
-  }
-
-  /** Replaces the local cloud's DynamoDB. */
-  final void use(AwsService other) {
-    endpoint.add(other);
   }
 
   private static AttributeDefinition text(String attribute) {
