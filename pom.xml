@@ -30,33 +30,40 @@
     <!-- Most tests are short or wait for other programs, so the optimising JIT compiler costs more CPU time than it saves. -->
     <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.options>
 
+    <!-- The latest version in which autoscaling, cloudformation and lambda resolve. All modules need the same version. -->
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <aws-lambda-core.version>1.4.0</aws-lambda-core.version>
     <aws-lambda-events.version>3.16.1</aws-lambda-events.version>
     <aws-lambda-tests.version>1.1.2</aws-lambda-tests.version>
-    <aws-lambda-ric.version>2.9.0</aws-lambda-ric.version>
+    <aws-lambda-ric.version>2.10.1</aws-lambda-ric.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <docker-java.version>3.7.1</docker-java.version>
-    <immutables.version>2.10.1</immutables.version>
+    <immutables.version>2.12.3</immutables.version>
     <cdk.version>2.263.0</cdk.version>
     <constructs.version>10.8.1</constructs.version>
+    <jsii.version>1.140.0</jsii.version>
     <cdk-nag.version>2.37.55</cdk-nag.version>
-    <jackson.version>2.22.1</jackson.version>
+    <!-- Not Jackson 3: the CDK needs Jackson 2, and the functions share the copy of Jackson 2 inside the AWS SDK. -->
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
-    <jmustache.version>1.16</jmustache.version>
-    <commonmark.version>0.27.1</commonmark.version>
-    <dynamodb-local.version>2.6.1</dynamodb-local.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <jmustache.version>1.17</jmustache.version>
+    <commonmark.version>0.33.0</commonmark.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <!-- 4.14 objects to the console's nodes, whose accessible names lack some of their visible text. -->
     <axe-core.version>4.11.0</axe-core.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
-    <error-prone.version>2.50.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.35.0</google-java-format.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <!--
+      1.37.0 lacks a method that Spotless calls. 2.0.0 lays out the lambdas of a fifth of the files differently:
+      take it with spotless:apply while no branch is open.
+    -->
+    <google-java-format.version>1.36.1</google-java-format.version>
 
     <!-- Tests tagged "integration" start engines or functions. Modules that have some set the phase. -->
     <integration.phase>none</integration.phase>
@@ -302,6 +309,12 @@
         <artifactId>constructs</artifactId>
         <version>${constructs.version}</version>
       </dependency>
+      <!-- cdk-nag names a range, for which Maven would download the description of every version. -->
+      <dependency>
+        <groupId>software.amazon.jsii</groupId>
+        <artifactId>jsii-runtime</artifactId>
+        <version>${jsii.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.github.cdklabs</groupId>
         <artifactId>cdknag</artifactId>
@@ -447,7 +460,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -461,7 +474,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <executions>
             <execution>
               <id>slow</id>
@@ -507,12 +520,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <!-- Other modules need the jar of the tests to exist, even if no test is compiled. -->
             <skip>false</skip>
@@ -521,7 +534,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -531,12 +544,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -546,12 +554,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
           <dependencies>
             <dependency>
               <groupId>com.guardsquare</groupId>
               <artifactId>proguard-base</artifactId>
-              <version>7.8.2</version>
+              <version>7.10.0</version>
             </dependency>
           </dependencies>
         </plugin>
@@ -559,7 +567,7 @@
           <!-- target/THIRD-PARTY.txt: the jars that ship, for cli/notices.sh. Fails on a licence that is not allowed. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.0</version>
+          <version>2.11.1</version>
           <executions>
             <execution>
               <id>licenses</id>
@@ -577,7 +585,6 @@
                 <failOnMissing>true</failOnMissing>
                 <licenseMerges>
                   <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
-                  <licenseMerge>BSD-3-Clause|The (New) BSD License</licenseMerge>
                   <licenseMerge>MIT|MIT License|Bouncy Castle Licence</licenseMerge>
                 </licenseMerges>
               </configuration>
@@ -590,7 +597,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>toolchain</id>
@@ -600,10 +607,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.6,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -613,7 +620,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <googleJavaFormat>
@@ -654,7 +661,8 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</arg>
+                  <!-- MixedMutabilityReturnType objects to an early `return List.of()`, and suggests Guava's collections. -->
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:MixedMutabilityReturnType:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -686,82 +694,6 @@
         <spotless.check.skip>true</spotless.check.skip>
         <maven.test.skip>true</maven.test.skip>
       </properties>
-    </profile>
-    <profile>
-      <!-- Maven itself runs on an older Java: the compiler and the tests run on an installed JDK 25. -->
-      <id>older-java</id>
-      <activation>
-        <jdk>[17,25)</jdk>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <!-- For Error Prone, as .mvn/jvm.config has them for a compiler inside of Maven. -->
-                <compilerArgs combine.children="append">
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                  <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-                </compilerArgs>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>older-java</id>
-                <inherited>false</inherited>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <level>WARN</level>
-                      <version>[25,)</version>
-                      <message>Maven runs on Java ${java.specification.version}: it compiles and tests with a JDK 25 that is installed beside it, and does not check the format. If it says &quot;Cannot find matching toolchain&quot;, install a JDK 25 from https://adoptium.net/.</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.2.0</version>
-            <executions>
-              <execution>
-                <id>jdk</id>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- Only the tests against an AWS emulator: where AWS_ENDPOINT_URL says, else LocalStack. -->

@@ -187,16 +187,12 @@
             <phase>${lambda.phase}</phase>
             <configuration>
               <target>
-                <property file="${project.build.directory}/toolchain.properties" prefix="toolchain" />
-                <condition property="jdk.home" value="${java.home}" else="${toolchain.java.home}">
-                  <javaversion atleast="${maven.compiler.release}" />
-                </condition>
                 <!-- The JDK's own classes, as files, which ProGuard reads to know what overrides what. -->
-                <exec executable="${jdk.home}/bin/jimage" failonerror="true">
+                <exec executable="${java.home}/bin/jimage" failonerror="true">
                   <arg line="extract --include regex:/java.(base|logging|xml)/.*\.class" />
                   <arg value="--dir" />
                   <arg file="${project.build.directory}/jdk" />
-                  <arg file="${jdk.home}/lib/modules" />
+                  <arg file="${java.home}/lib/modules" />
                 </exec>
                 <java classname="proguard.ProGuard" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
                   <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" />
@@ -226,36 +222,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>older-java</id>
-      <activation>
-        <jdk>[17,25)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- Asks the compiler's JDK for its folder. -->
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>jdk</id>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <phase>test-compile</phase>
-                <configuration>
-                  <executable>java</executable>
-                  <commandlineArgs>-XshowSettings:properties -version</commandlineArgs>
-                  <outputFile>${project.build.directory}/toolchain.properties</outputFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>
