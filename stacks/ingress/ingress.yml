@@ -15,7 +15,7 @@ services:
       LEAVE_SECONDS: "${LEAVE_SECONDS:-60}"
       # Whether a proxy in front of the load balancer sets X-Forwarded-For and similar headers. Otherwise visitors could.
       TRUST_FORWARDED_HEADERS: "${TRUST_FORWARDED_HEADERS:-false}"
-      # Defaults for all services: see docs/applications.md. The timeouts are in seconds.
+      # Defaults for all services: see docs/traffic.md. The timeouts are in seconds.
       MAXCONN: "${MAXCONN:-}"
       BALANCE: "${BALANCE:-}"
       TIMEOUT_CLIENT: "${TIMEOUT_CLIENT:-}"

@@ -1,5 +1,5 @@
 # All logs of the swarm in one place: VictoriaLogs, and Vector on every node, which reads them from the engine.
-# ./apiarist logging deploys it, keeps its settings and sets CONFIG_VERSION. docs/logs.md says more.
+# ./apiarist logging deploys it, keeps its settings and sets CONFIG_VERSION. docs/monitoring.md#logs says more.
 # docker stack deploy works too, but resets each missing variable, and may move VictoriaLogs away from its data.
 version: "3.8"
 

@@ -60,7 +60,7 @@ final class DevelopmentCommands {
                 "`bench warm` measures requests to a running webhook, first in memory and then"
                     + " over HTTP with fake AWS and Docker APIs. It takes two minutes.",
                 "`bench plan` measures plans for up to 5,000 nodes in 512 MB. It takes seven"
-                    + " minutes. See docs/plan-format.md#speed.",
+                    + " minutes. See docs/benchmarks.md#the-speed-of-plans.",
                 "`bench busy` checks that the CPU time of removals, reliefs, repairs and `status` grows linearly up to 5,000 nodes.",
                 "`bench router` compares the router's CPU time with plain HAProxy. It needs `wrk`.",
                 "`bench load` doubles the load of services in a local cloud, and measures the seconds to their new tasks. It needs Docker, and takes about ten minutes.",

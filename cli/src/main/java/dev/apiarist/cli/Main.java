@@ -165,7 +165,7 @@ public final class Main {
                 "Write the CloudFormation template. Needs no AWS account.",
                 "`--out` sets the folder for the template and its assets (default: `cdk.out`).",
                 "`--artifact` names a zip file with the functions' code (default: the code of this version)."),
-            cdk("diff", "Show what `deploy` would change.", "docs/deploy.md"),
+            cdk("diff", "Show what `deploy` would change.", "docs/upgrade.md#change-the-cluster"),
             CommandGroup.describe(
                 CommandSpec.forAnnotatedObject(new CdkCommand("deploy")),
                 "deploy [CLUSTER] [--config FILE] [--skip-preflight] [--allow-unchecked-nodes] [arguments for cdk deploy]",
@@ -174,7 +174,7 @@ public final class Main {
                 "At a terminal, it asks before an update that would cost nodes or data, unless you add `--yes`.",
                 "It refuses to remove a group while one of its nodes has data, or cannot be checked. `--allow-unchecked-nodes` goes on if the check is impossible.",
                 "`CLUSTER` must be the cluster that the file describes.",
-                "See docs/deploy.md."),
+                "See docs/upgrade.md#change-the-cluster."),
             new UpgradeCommand(),
             new PauseCommand(),
             new ResumeCommand(),
@@ -182,7 +182,7 @@ public final class Main {
             cdk(
                 "destroy",
                 "Remove the cluster from your AWS account.",
-                "docs/deploy.md#remove-it")),
+                "docs/upgrade.md#remove-the-cluster")),
         CommandGroup.of(
             "Deploy services",
             new ReleaseCommand(),

@@ -195,7 +195,7 @@ class IngressTest {
     }
   }
 
-  /** Follows docs/local.md#deploy-an-application with {@code stacks/demo}. */
+  /** Follows docs/local.md#the-example-application with {@code stacks/demo}. */
   private static void doesMoreWithMoreWorkers(SmallCloud cloud, WebhookApi page) {
     new BundledCommands(cloud)
         .deploy(

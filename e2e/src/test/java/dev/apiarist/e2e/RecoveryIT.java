@@ -32,8 +32,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Loses the managers of a shop under steady writes, and follows docs/recovery.md. {@code ./apiarist
- * test --week RecoveryIT} runs this class.
+ * Loses the managers of a shop under steady writes, and follows
+ * docs/runbook.md#recover-the-managers. {@code ./apiarist test --week RecoveryIT} runs this class.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -384,7 +384,7 @@ public final class SwarmJoiner {
 
   private void alarm(List<String> tried) {
     String reason =
-        "none of %s answers as a manager with a leader. Apiarist does not create a second swarm. %s: see docs/recovery.md"
+        "none of %s answers as a manager with a leader. Apiarist does not create a second swarm. %s: see docs/runbook.md#recover-the-managers"
             .formatted(tried, FormerManagers.ADVICE);
     clients
         .journals()

@@ -120,7 +120,7 @@ public final class Reconciler {
             Subject.other("controller"),
             Outcome.FAILED,
             "it was killed twice in a row: planning and rebalancing are skipped for 10 minutes;"
-                + " see docs/runbook.md#the-controller-is-killed",
+                + " see docs/runbook.md#the-controller-does-not-run",
             Map.of());
   }
 

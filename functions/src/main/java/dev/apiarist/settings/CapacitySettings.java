@@ -77,7 +77,8 @@ public record CapacitySettings(
   }
 
   /**
-   * Reads the policy of a snapshot (docs/planning.md). Its groups have no section {@code capacity}.
+   * Reads the policy of a snapshot (docs/scaling-nodes.md). Its groups have no section {@code
+   * capacity}.
    */
   public static CapacitySettings readPolicy(Section policy) {
     CapacitySettings cluster = cluster(policy, DEFAULT.standard.scaleDown, true);

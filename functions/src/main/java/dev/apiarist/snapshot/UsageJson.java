@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The member {@code usage} of a snapshot (docs/plan-format.md). */
+/** The member {@code usage} of a snapshot (docs/api.md#plans-and-snapshots). */
 public final class UsageJson {
   private static final String USE = "\"milliCpus\": 0, \"memoryMiB\": 0";
 

@@ -426,12 +426,12 @@ public record ClusterStatus(
           "managers",
           failed.reason(),
           "wait if the cluster is new. Otherwise ./apiarist restore CLUSTER brings the swarm back; ",
-          "docs/recovery.md#all-managers-are-lost");
+          "docs/runbook.md#all-managers-are-lost");
     }
     return Problem.see(
         "managers",
         failed.reason(),
         "their group still has " + instances + ". " + FormerManagers.ADVICE + "; ",
-        "docs/recovery.md#most-managers-are-lost");
+        "docs/runbook.md#most-managers-are-lost");
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Finds old nodes on which a container may get an AWS role that it should not have. */
 record ExposedRoles(List<ServiceRole> roles, List<Node> nodes, List<Group> groups) {
   private static final String SUBJECT = "roles";
-  private static final String PAGE = "docs/roles.md#old-nodes";
+  private static final String PAGE = "docs/secrets.md#nodes-with-metadatahops";
   private static final int MAX_NAMES = 5;
 
   /** Asks about all instances, because a failed upgrade can make an old template current again. */

@@ -65,11 +65,11 @@ final class ProblemDetector {
   /** In percent. Without memory, a manager no longer answers the others in time. */
   private static final int MOST_MEMORY = 90;
 
-  private static final String DOES_NOT_JOIN = "docs/runbook.md#a-node-does-not-join-join-enroll";
+  private static final String DOES_NOT_JOIN = "docs/runbook.md#a-node-does-not-join";
 
-  private static final String NO_RETURN = "docs/recovery.md#workers-do-not-return";
+  private static final String NO_RETURN = "docs/runbook.md#workers-do-not-return";
 
-  private static final String LASTING = "docs/runbook.md#lasting-problems";
+  private static final String LASTING = "docs/runbook.md#alarms";
 
   /** The topics of alarms whose problems the checks here usually find too. */
   private static final Set<String> CHECKED_TOPICS =
@@ -306,13 +306,9 @@ final class ProblemDetector {
     switch (kind) {
       case "route" ->
           swarm.see(
-              service, why, "change its labels: ", "docs/applications.md#routing-by-host-and-path");
+              service, why, "change its labels: ", "docs/traffic.md#routing-by-host-and-path");
       case "port", "ingress" ->
-          swarm.see(
-              service,
-              why,
-              "",
-              "docs/runbook.md#a-service-is-not-reachable-from-outside-ingress-route");
+          swarm.see(service, why, "", "docs/runbook.md#the-site-does-not-answer");
       default -> swarm.see(service, why, "", "docs/labels.md#service-labels");
     }
   }
@@ -399,7 +395,7 @@ final class ProblemDetector {
                     "",
                     member.isLaunching()
                         ? DOES_NOT_JOIN
-                        : "docs/runbook.md#a-node-does-not-leave-leave-scale-down"));
+                        : "docs/runbook.md#a-node-does-not-leave"));
   }
 
   /** Returns the reason of the latest matching decision, in brackets. */

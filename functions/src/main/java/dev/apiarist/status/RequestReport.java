@@ -97,7 +97,7 @@ public record RequestReport(List<Service> routed, List<RouterResponses> routers,
                     "its label %s has no effect, because no router reports its requests"
                         .formatted(it.labelKey(ErrorAlarm.LABEL)),
                     "if this lasts, run ./apiarist router; ",
-                    "docs/applications.md#failed-requests"))
+                    "docs/traffic.md#failed-requests"))
         .toList();
   }
 

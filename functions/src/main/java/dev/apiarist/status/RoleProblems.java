@@ -90,6 +90,8 @@ record RoleProblems(List<ServiceRole> roles, SwarmState swarm, List<Group> group
   }
 
   private static Optional<Problem> problem(Service service, String what, String action) {
-    return Optional.of(Problem.see(service.name(), what, action + ": ", "docs/roles.md"));
+    return Optional.of(
+        Problem.see(
+            service.name(), what, action + ": ", "docs/secrets.md#an-aws-role-for-a-service"));
   }
 }

@@ -47,7 +47,7 @@ record ServiceProblemDetector(
 
   private static final int MAX_NAMES = 5;
 
-  private static final String CAPACITY = "docs/runbook.md#capacity-does-not-change-capacity";
+  private static final String CAPACITY = "docs/runbook.md#a-group-does-not-grow";
 
   /** How long a service may run fewer tasks than it should, whatever the cause. */
   private static final Duration INCOMPLETE = Duration.ofMinutes(2);
@@ -92,7 +92,7 @@ record ServiceProblemDetector(
             "a task may be killed for lack of memory: it reserves %dM, but %s"
                 .formatted(small.wanted().memoryMib(), small.describe()),
             small.remedy() + "; ",
-            "docs/runbook.md#a-task-reserves-more-than-it-can-use");
+            "docs/runbook.md#a-task-lacks-memory");
       }
     }
   }
@@ -129,7 +129,7 @@ record ServiceProblemDetector(
           "its runs have left local volumes on %d nodes, which therefore stay (%s)"
               .formatted(nodes.size(), ResourceText.some(nodes, MAX_NAMES)),
           "pin the job to one node, and release the others; ",
-          "docs/planning.md#nodes-with-scheduled-jobs");
+          "docs/jobs.md#jobs-with-a-local-volume");
     }
   }
 
@@ -150,7 +150,7 @@ record ServiceProblemDetector(
                 ? "make the service run on any node, and deploy it. If a task keeps failing on another node, keep it away from there with docker node update --availability pause NODE. Set that node to active once the task runs, because a paused node starts no tasks at all"
                 : "make room for its tasks on other nodes. If they only start slowly, raise timeouts.drain")
             + ". An upgrade or takeover that you start tries again at once; ",
-        "docs/rescheduling.md#when-a-node-comes-back");
+        "docs/rules.md#when-a-node-comes-back");
   }
 
   /**

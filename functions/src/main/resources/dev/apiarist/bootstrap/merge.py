@@ -1,4 +1,4 @@
-"""Prints a node's daemon.json, merged with the image's and with the GPUs. docs/bootstrap.md has the rules."""
+"""Prints a node's daemon.json, merged with the image's and with the GPUs. docs/rules.md#inside-a-node has the rules."""
 import json
 import sys
 

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The losses from which a cluster recovers without a backup (docs/recovery.md). */
+/**
+ * The losses from which a cluster recovers without a backup (docs/runbook.md#recover-the-managers).
+ */
 class ReconcilerRecoveryTest {
   private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
   private ServiceId service;

@@ -252,8 +252,8 @@ class ReportEndpointsTest {
                   + " action=docker service ps --no-trunc web,"
                   + " docs=docs/runbook.md#what-the-doctor-finds}",
               "{subject=api, problem=/api/ belongs to the older service web, action=change its"
-                  + " labels: see docs/applications.md#routing-by-host-and-path,"
-                  + " docs=docs/applications.md#routing-by-host-and-path}");
+                  + " labels: see docs/traffic.md#routing-by-host-and-path,"
+                  + " docs=docs/traffic.md#routing-by-host-and-path}");
     }
 
     private void publish(String service, HostPort port) {

@@ -6,35 +6,35 @@ package dev.apiarist.simulation;
  */
 enum Excuse {
   /** A pass does not see what changes after it has read the state. */
-  JUST_CHANGED("concepts.md#what-starts-the-controller"),
+  JUST_CHANGED("rules.md#what-starts-the-controller"),
   /** A single replica stops, then starts elsewhere. */
-  ONE_REPLICA("rescheduling.md#when-a-node-leaves"),
+  ONE_REPLICA("rules.md#when-a-node-leaves"),
   /** A task with a local volume stops, then starts elsewhere. */
-  LOCAL_VOLUME("rescheduling.md#when-a-node-leaves"),
+  LOCAL_VOLUME("rules.md#when-a-node-leaves"),
   /** A task that has a block volume, or uses its slot, stops, then starts elsewhere. */
-  BLOCK_VOLUME("rescheduling.md#when-a-node-leaves"),
+  BLOCK_VOLUME("rules.md#when-a-node-leaves"),
   /** A node that must go waits only three minutes for an update. */
-  UPDATING("rescheduling.md#nodes-that-cannot-come-back"),
+  UPDATING("rules.md#nodes-that-cannot-come-back"),
   /** A node that must go is drained although a move has failed. The journal must record that. */
-  LEFT_TO_THE_DRAIN("rescheduling.md#nodes-that-cannot-come-back"),
+  LEFT_TO_THE_DRAIN("rules.md#nodes-that-cannot-come-back"),
   /** A service needs only as many running tasks as before the move. */
-  AS_BEFORE("rescheduling.md#the-watch"),
+  AS_BEFORE("rules.md#the-watch"),
   /** An update waits if the group cannot grow for the additional tasks of a surge. */
-  UPDATE_WAITS("rescheduling.md#what-you-will-notice"),
+  UPDATE_WAITS("rules.md#what-you-will-notice"),
   /** The additional tasks keep running while an update is paused. */
-  SURGE_OF_PAUSED_UPDATE("rescheduling.md#what-you-will-notice"),
+  SURGE_OF_PAUSED_UPDATE("rules.md#what-you-will-notice"),
   /** A surge stays while Swarm would keep its failing tasks in place of running ones. */
-  FAILING_SURGE("rules.md#the-end-of-a-surge"),
+  FAILING_SURGE("rules.md#what-you-will-notice"),
   /** The end of a surge may stop as many tasks on other nodes as the leaving node had. */
-  END_OF_SURGE("rescheduling.md#when-a-node-leaves"),
+  END_OF_SURGE("rules.md#when-a-node-leaves"),
   /** The drain starts within 90 seconds of a Spot warning. */
-  SPOT("rescheduling.md#behind-the-load-balancer"),
+  SPOT("rules.md#behind-the-load-balancer"),
   /** EC2 interrupts a Spot instance. */
-  INTERRUPTED("rescheduling.md#nodes-that-cannot-come-back"),
+  INTERRUPTED("rules.md#nodes-that-cannot-come-back"),
   /** No other node can serve a port before the drain. */
-  ONLY_HOST("rescheduling.md#behind-the-load-balancer"),
+  ONLY_HOST("rules.md#behind-the-load-balancer"),
   /** Each wait for the load balancer lasts at most a third of {@code timeouts.drain}. */
-  LONGEST_WAIT("rescheduling.md#behind-the-load-balancer"),
+  LONGEST_WAIT("rules.md#behind-the-load-balancer"),
   /** While the functions do not run, no group grows, and a worker is terminated without a drain. */
   FUNCTIONS_FAIL("rules.md#without-the-functions"),
   /** A single replica waits while the node with its data is gone, or takes no tasks. */
@@ -57,7 +57,7 @@ enum Excuse {
    * A node that needs or releases a block volume wakes the controller. One pass for each request,
    * and only for tasks that keep failing.
    */
-  VOLUME_NEEDED("concepts.md#what-starts-the-controller"),
+  VOLUME_NEEDED("rules.md#what-starts-the-controller"),
   /** A service is not scaled while its update is running or paused. */
   NOT_DURING_UPDATE("service-rules.md#scaling"),
   /** A group keeps its nodes while requests for more keep coming. */
@@ -85,11 +85,11 @@ enum Excuse {
    */
   STUCK_IN_UPDATE("rules.md#stuck-tasks"),
   /** An update waits for a task on a Down node for as long as that node stays. */
-  UPDATE_GOES_ON("rescheduling.md#nodes-that-cannot-come-back"),
+  UPDATE_GOES_ON("rules.md#nodes-that-cannot-come-back"),
   /**
    * A service whose update is paused gets no additional tasks. Only on an instance that must go.
    */
-  PAUSED_UPDATE("rescheduling.md#when-a-node-leaves"),
+  PAUSED_UPDATE("rules.md#when-a-node-leaves"),
   /** A node that Apiarist has paused becomes active after an hour. The journal must announce it. */
   HELD_FOR_AN_HOUR("rules.md#stalled-releases"),
   /**
@@ -101,27 +101,27 @@ enum Excuse {
    */
   UNKNOWN_JOB("rules.md#long-jobs"),
   /** A run that has lasted for an hour is stopped like any other task. */
-  ENDLESS_RUN("rules.md#sleeping-jobs"),
+  ENDLESS_RUN("rules.md#repeating-jobs"),
   /** A leaving node stays paused during the first hour of a run. */
-  AWAITS_RUN("rules.md#scheduled-runs"),
+  AWAITS_RUN("rules.md#nodes-with-jobs"),
   /** An upgrade waits for a job for up to a day. */
-  AWAITS_JOB("rules.md#waiting-for-a-job"),
+  AWAITS_JOB("rules.md#nodes-with-jobs"),
   /** The failures of a service that was failing before the move do not bring the node back. */
-  FAILS_REPEATEDLY("rules.md#what-the-watch-counts"),
+  FAILS_REPEATEDLY("rules.md#the-watch"),
   /** The tasks of a service may complete, if they did so before the move. */
-  COMPLETES("rescheduling.md#the-watch"),
+  COMPLETES("rules.md#the-watch"),
   /** A rollback cannot help a single replica that no longer starts even on its own node. */
-  STARTS_NOWHERE("rescheduling.md#when-a-node-comes-back"),
+  STARTS_NOWHERE("rules.md#when-a-node-comes-back"),
   /** After a rollback, Apiarist keeps that node, and the others of the service that failed. */
-  CAME_BACK("rescheduling.md#when-a-node-comes-back"),
+  CAME_BACK("rules.md#when-a-node-comes-back"),
   /**
    * A node comes back when the time runs out, because no group can add room, or an update lasts.
    */
-  OUT_OF_TIME("rescheduling.md#when-a-node-comes-back"),
+  OUT_OF_TIME("rules.md#when-a-node-comes-back"),
   /** A foreign node comes back if its tasks would still overload other nodes after 15 minutes. */
   WOULD_OVERLOAD("rules.md#takeovers"),
   /** A node keeps the availability that an operator has chosen. */
-  OPERATOR("rescheduling.md#when-a-node-comes-back"),
+  OPERATOR("rules.md#when-a-node-comes-back"),
   /** A node stays with a task that a paused or failing release might not replace. */
   FAILED_RELEASE("rules.md#nodes-that-stay"),
   /** Managers are not replaced or taken over while a release has stalled. */
@@ -135,11 +135,11 @@ enum Excuse {
    */
   DOWN_FOR_LONG("rules.md#nodes-that-stay"),
   /** A node stays while it is the last healthy target of a port. */
-  LAST_TARGET("rescheduling.md#behind-the-load-balancer"),
+  LAST_TARGET("rules.md#behind-the-load-balancer"),
   /** A group with sizes keeps three nodes for a service with three or more replicas. */
   THREE_NODES("rules.md#sizes"),
   /** Nodes whose tasks reserve nothing rarely leave, and rarely take other tasks. */
-  UNKNOWN_NEED("rules.md#tasks-that-are-not-measured"),
+  UNKNOWN_NEED("rules.md#peaks"),
   /** A group that may not get a working node keeps those that it has. */
   IN_DOUBT("rules.md#a-group-in-doubt"),
   /** A node that fails its tasks stays paused if it must stay, or if no other does its work. */

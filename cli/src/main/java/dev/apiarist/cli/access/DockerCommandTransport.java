@@ -44,7 +44,7 @@ public final class DockerCommandTransport implements DockerHttpClient {
       """
       the manager finds no leader, so the swarm cannot be read or changed. Tasks that run keep running
         A leader needs more than half of the managers: they must run, and reach each other on port 2377
-        -> start the other managers. If they are gone, see docs/recovery.md#most-managers-are-lost\
+        -> start the other managers. If they are gone, see docs/runbook.md#most-managers-are-lost\
       """;
 
   /** Any timeout of a manager looks like this, also its first wait for a leader that is gone. */

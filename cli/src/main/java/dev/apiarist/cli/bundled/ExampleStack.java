@@ -6,7 +6,7 @@ import dev.apiarist.local.engine.DemoImages;
 import java.util.Map;
 import java.util.Optional;
 
-/** The application of docs/local.md#deploy-an-application. */
+/** The application of docs/local.md#the-example-application. */
 public record ExampleStack() implements BundledStack {
   private static final String IMAGE = "PYTHON_IMAGE";
 

@@ -73,7 +73,7 @@ public abstract class StackCommand implements Callable<Integer> {
             + " to open the search. Set `LOGS_USER` and `LOGS_PASSWORD` the first time. Run the"
             + " command again after you upgrade Apiarist.",
         SETTINGS,
-        "See docs/logs.md#search-all-logs."
+        "See docs/monitoring.md#search-all-logs."
       })
   public static final class Logging extends StackCommand {
     public Logging() {
@@ -91,7 +91,7 @@ public abstract class StackCommand implements Callable<Integer> {
             + " command again after you upgrade Apiarist.",
         SETTINGS,
         "`--remove` also removes the network `proxy`, unless a service uses it.",
-        "See docs/applications.md#routing-by-host-and-path."
+        "See docs/traffic.md#routing-by-host-and-path."
       })
   public static final class Router extends StackCommand {
     public Router() {
@@ -107,7 +107,7 @@ public abstract class StackCommand implements Callable<Integer> {
         "The application's page shows what its replicas are doing. The command creates"
             + " a Docker context, as `connect` does, and deploys `stacks/demo` behind the"
             + " router. Run the command again after you change a file in that folder.",
-        "See docs/local.md#deploy-an-application."
+        "See docs/local.md#the-example-application."
       })
   public static final class Example extends StackCommand {
     public Example() {

@@ -49,7 +49,7 @@ record BootstrapOffer(Cdk cdk, CdkArguments arguments, String qualifier) {
     return """
       The account %s is not bootstrapped for the CDK in %s.
       The bootstrap creates a bucket, an image repository, and roles with administrator permissions.
-      To restrict these roles, answer no, and see docs/deploy.md#permissions.
+      To restrict these roles, answer no, and see docs/access.md#who-may-deploy-the-cluster.
       Bootstrap it now?\
       """
         .formatted(account, region);

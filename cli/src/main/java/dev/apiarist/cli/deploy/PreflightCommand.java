@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
       "The command only reads. It prints each problem with the command or the line of YAML that"
           + " fixes it. The exit status is 1 if the deployment would fail. For a cluster that"
           + " exists, the command only warns.",
-      "See docs/deploy.md#check-your-account."
+      "See docs/production.md#check-your-account."
     })
 public final class PreflightCommand implements Callable<Integer> {
   private final AwsAccess shell;

@@ -24,7 +24,7 @@ record DirectCommand(List<String> words) implements PipedCommand {
       throw new CommandException(
           """
           the command has succeeded, but Docker may have dropped the end of its output
-            -> check the output. Apiarist can do so only with the task's sh: see docs/exec.md#large-output
+            -> check the output. Apiarist can do so only with the task's sh: see docs/access.md#large-output
           """);
     }
     return status;

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Like `docker exec`, for any node in the swarm of your Docker context."
           + " The exit status is the command's, or 125 if Apiarist has not seen its end.",
-      "See docs/exec.md."
+      "See docs/access.md#a-command-in-a-running-task."
     },
     exitCodeOnExecutionException = 125)
 public final class ExecCommand implements Callable<Integer> {

@@ -20,7 +20,7 @@ public final class NodeAccess {
   private static final String OPTION = "--node-host";
 
   static final String USE_PATTERN =
-      "add " + OPTION + " 'ssh://USER@{address}'. See docs/exec.md#other-nodes";
+      "add " + OPTION + " 'ssh://USER@{address}'. See docs/access.md#other-nodes";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();

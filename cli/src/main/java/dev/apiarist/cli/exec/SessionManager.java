@@ -47,7 +47,7 @@ record SessionManager(String host, String cluster) {
 
   private String remedy(String error, Node node) {
     if (error.contains("AccessDenied")) {
-      return "ask an administrator for the IAM policy apiarist-%s-%s. See docs/exec.md#permissions"
+      return "ask an administrator for the IAM policy apiarist-%s-%s. See docs/access.md#permissions"
           .formatted(cluster, node.role() == Node.Role.MANAGER ? "deploy" : "exec");
     }
     if (error.contains("Permission denied (")) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** The files of a service that only its own tasks get, and the way to them. */
 public final class UnsharedFiles {
   private static final Pattern OWN_PATH = Pattern.compile("\\{\\{[^}]*\\.(Service|Task)\\.");
-  private static final String PAGE = "docs/exec.md#the-files-of-a-service-that-does-not-start";
+  private static final String PAGE = "docs/access.md#the-files-of-a-service-that-does-not-start";
 
   private UnsharedFiles() {}
 

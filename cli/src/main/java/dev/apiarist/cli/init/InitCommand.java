@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     description = {
       "The command writes the cluster's file, a stack file, a GitHub workflow and a start script. It needs neither AWS nor Docker, and overwrites nothing.",
       "It asks for each answer that no flag gives. Without a terminal, it uses the defaults, and names the flag of an answer that has none.",
-      "See docs/first-application.md."
+      "See docs/get-started.md."
     })
 public final class InitCommand implements Callable<Integer> {
   @Parameters(

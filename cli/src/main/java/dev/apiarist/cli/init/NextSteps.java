@@ -129,7 +129,8 @@ record NextSteps(
       notes.add(
           "Move the workflow to .github at the top of your repository, and give its last step a working-directory.");
     }
-    notes.add("The workflow needs the variable APIARIST_URL on GitHub: see docs/ci.md.");
+    notes.add(
+        "The workflow needs the variable APIARIST_URL on GitHub: see docs/releases.md#deploy-from-ci.");
     return notes;
   }
 

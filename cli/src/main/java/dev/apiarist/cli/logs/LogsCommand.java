@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Like `docker service logs`, in the swarm of your Docker context. With `logs.containers: cloudwatch`, it reads from CloudWatch,"
           + " and also shows tasks whose node is gone. To search the logs of all services, deploy `logging`.",
-      "See docs/logs.md."
+      "See docs/monitoring.md#logs."
     })
 public final class LogsCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "SERVICE", description = "The service's name.")
@@ -124,7 +124,7 @@ public final class LogsCommand implements Callable<Integer> {
       int status = client.onExit().join().exitValue();
       if (status == 1) {
         say(
-            "if a node is not available, only its own lines are missing. To keep such lines, see docs/logs.md#containers");
+            "if a node is not available, only its own lines are missing. To keep such lines, see docs/monitoring.md#containers");
       }
       return status;
     }

@@ -5,7 +5,6 @@ import dev.apiarist.bootstrap.BackupScheduler;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.BackupStore;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Mixin;
       "A backup contains the swarm's services, networks, secrets and configs. It does"
           + " not contain volumes or images. Once the swarm has a service, the managers also"
           + " create a backup after each change, and every six hours.",
-      "See docs/recovery.md#backups."
+      "See docs/runbook.md#backups."
     })
 public final class BackupCommand implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -42,7 +41,7 @@ public final class BackupCommand implements Callable<Integer> {
   /** Waits for a new backup of a cluster, and prints the names of all. */
   public static void run(Cluster cluster) throws InterruptedException {
     AwsClients aws = cluster.aws();
-    String bucket = bucket(LostManagers.of(cluster).group(), cluster.name());
+    String bucket = BackupStore.bucket(LostManagers.of(cluster).group());
     String table = cluster.names().table();
     Instant started = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     System.out.println("waiting for a manager, up to two minutes");
@@ -58,18 +57,6 @@ public final class BackupCommand implements Callable<Integer> {
       Thread.sleep(PAUSE);
     }
     aws.backups().list(bucket).forEach(backup -> System.out.println(backup.name()));
-  }
-
-  /** Returns the cluster's bucket, which clusters of the first versions do not have. */
-  static String bucket(Group managers, String cluster) {
-    String bucket = BackupStore.bucket(managers);
-    if (bucket.isEmpty()) {
-      throw new CommandException(
-          "the managers are older than this command: run ./apiarist deploy, then ./apiarist upgrade"
-              + " "
-              + cluster);
-    }
-    return bucket;
   }
 
   private static void refuseIfFailed(List<Decision> decisions, Instant started) {

@@ -145,7 +145,7 @@ record LaterChanges(
           "warning: unless they have only restarted, these workers cannot return, and each service on them may run twice:");
       lines.add(uncertain.describe());
       lines.add(
-          "If one has come from a warm pool since then, replace it before you restore: see docs/recovery.md#workers-do-not-return");
+          "If one has come from a warm pool since then, replace it before you restore: see docs/runbook.md#workers-do-not-return");
     }
     return lines;
   }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
           + " The old swarm's services, networks, secrets and configs are lost.",
       "The command refuses to run while any instance may still have the swarm's"
           + " state. It asks you to confirm with the cluster's name.",
-      "See docs/recovery.md."
+      "See docs/runbook.md#recover-the-managers."
     })
 public final class NewSwarmCommand implements Callable<Integer> {
   @Mixin private ClusterOptions.RequiredName options = new ClusterOptions.RequiredName();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     header = "Keep Apiarist from stopping or moving tasks.",
     description = {
       "Changes that have begun finish or roll back. Growth and repair continue.",
-      "See docs/pausing.md."
+      "See docs/scaling-nodes.md#pauses-and-windows."
     })
 public final class PauseCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

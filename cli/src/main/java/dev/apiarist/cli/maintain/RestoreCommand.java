@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
           + " It first lists the changes that the backup lacks, and asks at a terminal if there are any. It then waits for the workers.",
       "The command refuses to run while any instance may still have the swarm's"
           + " state. If a manager is left, use `--from-survivor`. You can run the command again at any time.",
-      "See docs/recovery.md#all-managers-are-lost."
+      "See docs/runbook.md#all-managers-are-lost."
     })
 public final class RestoreCommand implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);

@@ -6,7 +6,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Ends a pause. */
-@Command(name = "resume", header = "End a pause.", description = "See docs/pausing.md.")
+@Command(
+    name = "resume",
+    header = "End a pause.",
+    description = "See docs/scaling-nodes.md#pauses-and-windows.")
 public final class ResumeCommand implements Callable<Integer> {
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
 

@@ -44,7 +44,7 @@ record SurvivorWait(LeaseStore leases, InstantSource clock, Runnable pause, Prin
   private static void requireTime(Duration waited, Optional<Answer> last) {
     if (last.isEmpty() && waited.compareTo(FIRST_ANSWER) > 0) {
       throw new CommandException(
-          "the controller does not run, or is older than this command. See docs/recovery.md#without-the-controller");
+          "the controller does not run, or is older than this command. See docs/runbook.md#most-managers-are-lost");
     }
     if (waited.compareTo(TIMEOUT) > 0) {
       throw new CommandException("the swarm was not recovered within 15 minutes: try again");

@@ -95,7 +95,7 @@ record WorkerReturn(
     }
     if (returned.isEmpty() && !absent.isEmpty()) {
       throw new CommandException(
-          "the managers are restored, but no worker has returned. See docs/recovery.md#workers-do-not-return");
+          "the managers are restored, but no worker has returned. See docs/runbook.md#workers-do-not-return");
     }
   }
 }

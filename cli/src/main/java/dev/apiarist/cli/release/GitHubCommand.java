@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
     description = {
       "Creates or updates the IAM role for the repository and the branch that the destination's key `github` names, and stores it in a variable of the repository."
           + " Anyone who can push to that branch is then root on the swarm. You need GitHub's CLI `gh`.",
-      "See docs/ci.md."
+      "See docs/releases.md#deploy-from-ci."
     })
 public final class GitHubCommand implements Callable<Integer> {
   @Mixin private ProjectOptions options = new ProjectOptions();

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
     description = {
       "Reads the destinations from `x-apiarist` in the stack file, and creates the image repository, the queues, the generated secrets and the router if they are missing."
           + " It then deploys as `stack deploy` does, with your registry login. A release that fails is rolled back.",
-      "See docs/destinations.md."
+      "See docs/releases.md."
     })
 public final class ReleaseCommand implements Callable<Integer> {
   @Mixin private ProjectOptions options = new ProjectOptions();

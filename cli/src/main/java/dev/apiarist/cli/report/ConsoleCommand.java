@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
           + " programs on this machine can open the page. The console changes nothing.",
       "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
           + " your Docker context.",
-      "See docs/console.md."
+      "See docs/monitoring.md#the-console."
     })
 public final class ConsoleCommand implements Callable<Integer> {
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
     name = "output",
     header = "Print an output of the cluster's stack, such as `WebhookUrl`.",
     description = {
-      "For example, run `output my-cluster WebhookUrl`, or `output WebhookUrl` for the local cloud.",
+      "For example, run `output shop WebhookUrl`, or `output WebhookUrl` for the local cloud.",
       "See docs/labels.md#stack-outputs."
     })
 public final class OutputCommand implements Callable<Integer> {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
           + " always gives the same plan.",
       "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
           + " your Docker context.",
-      "See docs/planning.md."
+      "See docs/scaling-nodes.md."
     })
 public final class PlanCommand implements Callable<Integer> {
   private static final int MAX_ORDERS = 10_000;
@@ -64,7 +64,9 @@ public final class PlanCommand implements Callable<Integer> {
           "Print only the reservations that fit, for all services, as lines for their stack files.")
   private boolean onlyAdvice;
 
-  @Option(names = "--json", description = "The same as `--format json` (docs/plan-format.md).")
+  @Option(
+      names = "--json",
+      description = "The same as `--format json` (docs/api.md#plans-and-snapshots).")
   private boolean hasJsonFlag;
 
   private int orders;
@@ -76,7 +78,7 @@ public final class PlanCommand implements Callable<Integer> {
       defaultValue = "10",
       description =
           "How many different orderings of the pending tasks to simulate (default: 10)."
-              + " See docs/plan-format.md#orders.")
+              + " See docs/api.md#orders.")
   void orders(String digits) {
     orders = digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : 0;
     if (orders < 1 || orders > MAX_ORDERS) {

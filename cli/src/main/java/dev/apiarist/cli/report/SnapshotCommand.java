@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
       "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
           + " your Docker context. In a plain swarm, it groups workers by their labels, size and"
           + " platform.",
-      "See docs/plan-format.md#the-snapshot."
+      "See docs/api.md#the-snapshot."
     })
 public final class SnapshotCommand implements Callable<Integer> {
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();

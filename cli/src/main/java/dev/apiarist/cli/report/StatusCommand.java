@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     description = {
       "With NAME, the command explains one service, stack, node or group: why tasks"
           + " are pending, why a node stays, and what has happened. For example, run `status"
-          + " shop_web`, or `status my-cluster shop_web` for a cluster on AWS. The command"
+          + " shop_web`, or `status shop shop_web` for a cluster on AWS. The command"
           + " changes nothing.",
       "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
           + " your Docker context."

@@ -75,13 +75,12 @@ final class StatusNotes {
     return note(
         "a group of a higher priority could run work that stays on ",
         Json.textsAt(status, "fallbackGroups"),
-        "See docs/outages.md#back-to-the-preferred-group");
+        "See docs/costs.md#spot-instances");
   }
 
   /** Names the services that one failure would stop, although there is room elsewhere. */
   static String unspread(Map<String, @Nullable Object> status) {
-    String advice =
-        " has room. To spread them, see docs/rescheduling.md#when-replicas-share-a-node";
+    String advice = " has room. To spread them, see docs/rules.md#when-replicas-share-a-node";
     return note(
             "one node runs all replicas of ",
             Json.textsAt(status, "onOneNode"),
@@ -154,8 +153,7 @@ final class StatusNotes {
         "for several minutes, at least 5% of the requests have got a status 5xx from ",
         Json.textsAt(status, "failingRequests"),
         StatusText.remedy(
-            status,
-            "./apiarist status NAME has the share. See docs/applications.md#failed-requests"));
+            status, "./apiarist status NAME has the share. See docs/traffic.md#failed-requests"));
   }
 
   /** Names the requests that keep a group's nodes, because a forgotten alarm costs money. */

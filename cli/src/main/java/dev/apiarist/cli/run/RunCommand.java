@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
     },
     description = {
       "The task has the service's image, variables, secrets, networks and role, but gets no requests. Ctrl-C stops it.",
-      "Returns the command's exit status, or 125 if there is none. Works on the swarm of your Docker context. See docs/exec.md."
+      "Returns the command's exit status, or 125 if there is none. Works on the swarm of your Docker context. See docs/access.md#a-command-in-a-running-task."
     },
     exitCodeOnExecutionException = 125)
 public final class RunCommand implements Callable<Integer> {

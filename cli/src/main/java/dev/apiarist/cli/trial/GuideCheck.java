@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Follows docs/first-application.md with the sample of {@code init}. The project has the trial's
- * name, by which {@link Leftovers} finds what {@code release} has created.
+ * Follows docs/get-started.md with the sample of {@code init}. The project has the trial's name, by
+ * which {@link Leftovers} finds what {@code release} has created.
  */
 record GuideCheck(TrialCluster cluster) {
   private static final String POSTGRES_IMAGE = "POSTGRES_IMAGE";

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
     description = {
       "The result and the evidence are saved in the current folder. The exit status is 0 only if"
           + " all checks pass and nothing is left.",
-      "See docs/first-run.md."
+      "See docs/get-started.md#the-trial."
     })
 public final class TrialCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

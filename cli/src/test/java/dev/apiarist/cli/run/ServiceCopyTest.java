@@ -87,7 +87,8 @@ class ServiceCopyTest {
       })
   void refusesFilesThatBelongToANodeOrATask(String mount) {
     assertThatThrownBy(() -> copyWith(mount))
-        .hasMessageContainingAll("/data", "./apiarist exec db", "docs/exec.md#");
+        .hasMessageContainingAll(
+            "/data", "./apiarist exec db", "docs/access.md#a-command-in-a-running-task#");
   }
 
   @ParameterizedTest

@@ -68,7 +68,7 @@ public final class RemovalRules {
   public record Wait(RemovalLimit limit, String why, Optional<Instant> until) {
     /** Returns a sentence about the node. */
     public String describe(Node node) {
-      String help = limit == RemovalLimit.REPEATING_JOB ? ": see docs/rules.md#sleeping-jobs" : "";
+      String help = limit == RemovalLimit.REPEATING_JOB ? ": see docs/rules.md#repeating-jobs" : "";
       return node.name() + " waits, because " + why + help;
     }
   }

@@ -37,7 +37,7 @@ public enum Point {
       "Routes redirect to HTTPS.",
       "Otherwise the site also answers without encryption.",
       "deploy: {labels: {apiarist.httpsOnly: \"true\"}}",
-      "Only Apiarist's router reads it, and the cluster needs a certificate first: docs/applications.md#https"),
+      "Only Apiarist's router reads it, and the cluster needs a certificate first: docs/traffic.md#https"),
   NET_RAW(
       "Services in groups with roles drop NET_RAW.",
       "It lets a container intercept another's AWS credentials.",
@@ -56,7 +56,7 @@ public enum Point {
       "The replicas of web services run on several nodes and in several zones.",
       "Otherwise one failure stops them all.",
       "deploy: {placement: {preferences: [{spread: node.labels.apiarist.zone}]}}",
-      "Its group also needs a min of 2. See docs/rescheduling.md#when-replicas-share-a-node"),
+      "Its group also needs a min of 2. See docs/rules.md#when-replicas-share-a-node"),
   START_FIRST(
       "Web services start a new task before they stop an old one.",
       "Otherwise a release takes capacity away.",

@@ -303,7 +303,6 @@ public final class Swarm extends Construct {
         "ParameterPrefix",
         "The prefix of the cluster's SSM parameters",
         resourceNames.parameters());
-    // Without this output, ./apiarist pause concludes that the functions ignore a pause.
     output(
         "PauseParameter",
         "The SSM parameter that holds a pause",

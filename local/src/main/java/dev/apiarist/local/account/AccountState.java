@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** What an imitated account has and allows. */
 final class AccountState {
-  /** Every account has the VPC of the example in docs/deploy.md. */
+  /** Every account has the VPC of the example in docs/without-init.md. */
   static final String VPC = "vpc-0123456789abcdef0";
 
   /** Every account has this hosted zone for {@link #DOMAIN}. */

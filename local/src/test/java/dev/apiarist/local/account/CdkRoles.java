@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * Signatures are not checked.
  */
 public final class CdkRoles implements Authenticator, AwsService {
-  /** The access key of a user who has only the permissions that docs/deploy.md asks for. */
+  /** The access key of a user who has only the permissions that docs/without-init.md asks for. */
   public static final String DEVELOPER = "developer";
 
   static final String ADMINISTRATOR = "administrator";

@@ -60,7 +60,7 @@ public record ProjectFiles(
   private static ReleaseSettings readSettings(Map<String, @Nullable Object> tree, Path file) {
     if (!tree.containsKey(ReleaseSettings.KEY)) {
       throw new CommandException(
-          "%s has no section %s with the destinations\n  If another file has it, name that file first. To add the section, see docs/destinations.md"
+          "%s has no section %s with the destinations\n  If another file has it, name that file first. To add the section, see docs/releases.md"
               .formatted(file, ReleaseSettings.KEY));
     }
     return Section.of("", tree).section(ReleaseSettings.KEY, ReleaseSettings::read);
