@@ -70,8 +70,12 @@ public final class LabelKeys {
   /** Node label: the volumes and folders on the node that have data of services. */
   public static final String DATA = "apiarist.data";
 
-  /** Service label: the limit of one task on a node belongs to the service's pin. */
-  public static final String DATA_PIN_LIMIT = "apiarist.dataPinLimit";
+  /**
+   * Service label: the limit of one task on a node belongs to the service's pin. The CLI also
+   * writes it on a cluster of 0.7, which would drop a route for an unknown label with the usual
+   * prefix.
+   */
+  public static final String DATA_PIN_LIMIT = "dev.apiarist.dataPinLimit";
 
   /**
    * Label of a node, an engine or a service that protects nodes from scale-down. The value is

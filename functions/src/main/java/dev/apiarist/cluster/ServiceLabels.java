@@ -24,7 +24,7 @@ public final class ServiceLabels {
       """
       scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter autoscale sleepAfter
       requests cpu memory warmUp cron runTimeout reschedule protect evacuate kind migration accept
-      evacuating surge relieved previousImage promotedFrom resumed runUntil dataPin dataPinLimit disposable
+      evacuating surge relieved previousImage promotedFrom resumed runUntil dataPin disposable
       scrapePort scrapeInterval scrapeTimeout scrapeType metricsPath errorAlarm
       notify distribute shortName nodeInfo\
       """;
