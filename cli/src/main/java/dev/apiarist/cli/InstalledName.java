@@ -1,35 +1,25 @@
 package dev.apiarist.cli;
 
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
+import picocli.CommandLine;
 
-/**
- * Prints advice with the command {@code apiarist} in a folder that has no {@code ./apiarist}. Much
- * of that advice comes from the functions, which cannot know how the command is installed.
- */
+/** Advises the command {@code apiarist} in a folder that has no {@code ./apiarist}. */
 final class InstalledName {
   private static final Pattern IN_ADVICE = Pattern.compile("(?<![\\w./])\\./(?=apiarist )");
-
-  /** What these print is data, or comes from the user's programs. */
-  private static final Set<String> VERBATIM =
-      Set.of("exec", "run", "logs", "snapshot", "completion", "--json", "json", "--format=json");
 
   private InstalledName() {}
 
   /** The launcher sets the variable. */
-  static boolean isWanted(Map<String, String> shell, List<String> arguments) {
-    return shell.containsKey("APIARIST_ON_PATH") && printsAdvice(arguments);
+  static boolean isWanted() {
+    return System.getenv("APIARIST_ON_PATH") != null;
   }
 
-  /** Whether the command's output is text for people, which may be edited. */
-  static boolean printsAdvice(List<String> arguments) {
-    return Collections.disjoint(VERBATIM, arguments);
+  static String shorten(String message) {
+    return IN_ADVICE.matcher(message).replaceAll("");
   }
 
-  static String shorten(String text) {
-    return IN_ADVICE.matcher(text).replaceAll("");
+  static void useInHelpOf(CommandLine command) {
+    command.getHelpSectionMap().replaceAll((_, section) -> help -> shorten(section.render(help)));
+    command.getSubcommands().values().forEach(InstalledName::useInHelpOf);
   }
 }

@@ -1,5 +1,6 @@
 package dev.apiarist.cli;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -91,14 +92,14 @@ public final class Main {
     System.exit(runWithRemedies(arguments));
   }
 
-  /** Runs a command, and edits the remedies that it prints so that users can paste them. */
+  /** Runs a command, whose remedies users can paste. */
   static int runWithRemedies(String... arguments) {
-    CommandLine commands = commands();
-    if (InstalledName.isWanted(System.getenv(), List.of(arguments))) {
-      EditedOutput.use(
-          commands, text -> InstalledName.shorten(CommandCluster.putInto(text, commands)));
-    } else if (InstalledName.printsAdvice(List.of(arguments))) {
-      EditedOutput.use(commands, text -> CommandCluster.putInto(text, commands));
+    CommandLine commands = commands().setErr(Advice.errWriter());
+    if (InstalledName.isWanted()) {
+      InstalledName.useInHelpOf(commands);
+      Advice.adaptWith(it -> InstalledName.shorten(CommandCluster.putInto(it, commands)));
+    } else {
+      Advice.adaptWith(it -> CommandCluster.putInto(it, commands));
     }
     return run(commands, arguments);
   }

@@ -218,6 +218,29 @@ class ContextClusterTest {
   }
 
   @Test
+  void adaptsRemediesToAnInstalledCommandButLeavesLogsAndData() throws IOException {
+    shell.export(Map.of("APIARIST_ON_PATH", "true"));
+    webhook =
+        HttpAnswer.text(
+            200,
+            "application/json",
+            """
+            {"problems":[{"subject":"dump","problem":"has failed","action":"./apiarist restore CLUSTER"}],
+             "services":[{"service":"dump","failedRun":{"at":"2027-01-01T03:00:00Z","state":"failed"}}],
+             "lines":["+ ./apiarist backup now"]}
+            """);
+
+    assertThat(shell.run("status shop dump").output())
+        .contains("-> apiarist restore shop\n", "| + ./apiarist backup now\n");
+    for (String command : List.of("status shop", "doctor shop")) {
+      assertThat(shell.run(command).output()).as(command).contains("-> apiarist restore shop\n");
+    }
+    assertThat(shell.run("doctor shop --json").output()).contains("./apiarist restore CLUSTER");
+    assertThat(shell.run("stack deploy --help").output()).contains("Usage: apiarist stack deploy");
+    assertThat(shell.run("exec web").errors()).contains(" apiarist exec").doesNotContain("./api");
+  }
+
+  @Test
   void readsTheSwarmWithoutCredentials() throws IOException {
     shell.unset("AWS_ACCESS_KEY_ID");
 

@@ -1,15 +1,11 @@
 package dev.apiarist.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,26 +32,10 @@ class InstallCommandTest {
   }
 
   @Test
-  void editsAFormattedTextAsAWhole() {
-    ByteArrayOutputStream screen = new ByteArrayOutputStream();
-
-    new EditedOutput(screen, text -> text.replace("upgrade shop", "upgrade shop --profile me"))
-        .printf("upgrade %s", "shop");
-
-    assertThat(screen.toString(UTF_8)).isEqualTo("upgrade shop --profile me");
-  }
-
-  @Test
   void adviceNamesTheInstalledCommand() {
-    ByteArrayOutputStream screen = new ByteArrayOutputStream();
-
-    new EditedOutput(screen, InstalledName::shorten)
-        .printf("./apiarist up, %s", "./apiarist.yaml, ../apiarist x, ")
-        .println("(./apiarist down)");
-
-    assertThat(screen.toString(UTF_8))
-        .isEqualTo("apiarist up, ./apiarist.yaml, ../apiarist x, (apiarist down)\n");
-    assertThat(InstalledName.isWanted(Map.of("APIARIST_ON_PATH", "true"), List.of("exec", "db")))
-        .isFalse();
+    assertThat(
+            InstalledName.shorten(
+                "./apiarist up, ./apiarist.yaml, ../apiarist x, (./apiarist down)"))
+        .isEqualTo("apiarist up, ./apiarist.yaml, ../apiarist x, (apiarist down)");
   }
 }

@@ -9,7 +9,9 @@ import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Prints progress. Every line starts with the seconds since the start. */
+/**
+ * Prints progress, with adapted {@link Advice}. Every line starts with the seconds since the start.
+ */
 public final class Terminal {
   private final PrintStream out;
   private final InstantSource clock;
@@ -24,22 +26,27 @@ public final class Terminal {
   /** Prints a heading. */
   public void heading(String text) {
     out.println();
-    out.println(stamp() + "== " + text);
+    out.println(stamp() + "== " + Advice.adapt(text));
   }
 
   /** Prints what is being done, or an intermediate state. */
   public void line(String text) {
+    quote(Advice.adapt(text));
+  }
+
+  /** Prints a line of the user's, such as one of a log, as it is. */
+  public void quote(String text) {
     out.println(stamp() + "   " + text);
   }
 
   /** Prints an expected state that has been reached. */
   public void success(String text) {
-    out.println(stamp() + " ✔ " + text);
+    out.println(stamp() + " ✔ " + Advice.adapt(text));
   }
 
   /** Prints text without a time, such as a table. */
   public void plain(String text) {
-    out.println(text);
+    out.println(Advice.adapt(text));
   }
 
   /** Time since the start. */

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.adopt;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -51,7 +52,7 @@ public final class AdoptCommand implements Callable<Integer> {
     AwsAccess aws = new AwsAccess(System.getenv());
     ParameterStore parameters = aws.clients().parameters("/apiarist/" + cluster);
     Path file = Path.of(cluster + ".yaml");
-    System.out.print(prepare(swarm, swarm.dataPort(), aws, parameters, file));
+    Advice.out().print(prepare(swarm, swarm.dataPort(), aws, parameters, file));
     return 0;
   }
 

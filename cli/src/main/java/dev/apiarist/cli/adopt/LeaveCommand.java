@@ -1,6 +1,7 @@
 package dev.apiarist.cli.adopt;
 
 import dev.apiarist.autoscaling.plan.ResourceText;
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -39,7 +40,7 @@ public final class LeaveCommand implements Callable<Integer> {
         cluster.leases(),
         InstantSource.system(),
         Terminal::pause,
-        System.out);
+        Advice.out());
     return 0;
   }
 

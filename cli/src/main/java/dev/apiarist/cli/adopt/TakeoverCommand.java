@@ -1,5 +1,6 @@
 package dev.apiarist.cli.adopt;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -75,7 +76,12 @@ public final class TakeoverCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Cluster cluster = options.cluster();
-    run(cluster.snapshot(), cluster.leases(), InstantSource.system(), Terminal::pause, System.out);
+    run(
+        cluster.snapshot(),
+        cluster.leases(),
+        InstantSource.system(),
+        Terminal::pause,
+        Advice.out());
     return 0;
   }
 

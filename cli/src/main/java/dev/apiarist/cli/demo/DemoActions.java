@@ -1,5 +1,6 @@
 package dev.apiarist.cli.demo;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Endpoints;
@@ -118,7 +119,7 @@ final class DemoActions {
       CommandLine.populateCommand(new UpgradeCommand(), cluster, "--local").call();
       return true;
     } catch (CommandException failed) {
-      System.out.println("apiarist: " + failed.getMessage());
+      Advice.out().println("apiarist: " + failed.getMessage());
       return false;
     }
   }

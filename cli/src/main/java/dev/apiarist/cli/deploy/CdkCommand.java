@@ -1,5 +1,6 @@
 package dev.apiarist.cli.deploy;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterStack.StackResource;
@@ -341,7 +342,7 @@ public final class CdkCommand implements Callable<Integer> {
   }
 
   private void print(String text) {
-    spec.commandLine().getOut().append(text).flush();
+    spec.commandLine().getOut().append(Advice.adapt(text)).flush();
   }
 
   private void preflight(ConfigurationFile file, AwsAccess aws) {

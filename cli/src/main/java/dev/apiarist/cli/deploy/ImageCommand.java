@@ -1,5 +1,6 @@
 package dev.apiarist.cli.deploy;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
@@ -39,7 +40,11 @@ public final class ImageCommand implements Callable<Integer> {
       throw new CommandException(
           "the local cloud builds no images. For a cluster on AWS, add --aws");
     }
-    run(new AwsAccess(System.getenv()), cluster.name(), () -> Polling.pause(INTERVAL), System.err);
+    run(
+        new AwsAccess(System.getenv()),
+        cluster.name(),
+        () -> Polling.pause(INTERVAL),
+        Advice.err());
     return 0;
   }
 

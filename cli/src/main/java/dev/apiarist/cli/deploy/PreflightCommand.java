@@ -1,5 +1,6 @@
 package dev.apiarist.cli.deploy;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.ClusterStack.StackResource;
 import dev.apiarist.cli.access.ConfigurationFile;
@@ -96,7 +97,7 @@ public final class PreflightCommand implements Callable<Integer> {
   private int check(ClusterConfig cluster, AwsAccess aws) {
     PrintWriter out = spec.commandLine().getOut();
     Report report = Preflight.run(aws, cluster, qualifier, stack -> defaults(cluster, aws, stack));
-    out.print(report.text());
+    out.print(Advice.adapt(report.text()));
     out.flush();
     return report.stops() ? 1 : 0;
   }

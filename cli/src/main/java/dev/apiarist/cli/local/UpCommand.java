@@ -1,5 +1,6 @@
 package dev.apiarist.cli.local;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ConfigurationFile;
 import dev.apiarist.cli.access.Endpoints;
@@ -48,7 +49,8 @@ public final class UpCommand implements Callable<Integer> {
     CloudStarter starter = new CloudStarter(checkout, terminal, List.of());
     Thread interrupted =
         new Thread(
-            () -> System.err.println("\nInterrupted. To remove what has started: ./apiarist down"));
+            () ->
+                Advice.err().println("\nInterrupted. To remove what has started: ./apiarist down"));
     Runtime.getRuntime().addShutdownHook(interrupted);
     EndpointsFile local;
     try {

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.maintain;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -38,7 +39,7 @@ public final class NewSwarmCommand implements Callable<Integer> {
     State state =
         new State(
             LostManagers.of(cluster), cluster.aws().firstManagerLease(cluster.names().table()));
-    run(cluster.name(), state, Prompt.standard().in(), System.out);
+    run(cluster.name(), state, Prompt.standard().in(), Advice.out());
     return 0;
   }
 

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.maintain;
 
 import dev.apiarist.aws.AwsClients;
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.UnknownNameException;
@@ -46,7 +47,7 @@ public record PauseSwitch(
             new ControllerTrigger(
                 aws.controllerLease(table), aws.messages(url), InstantSource.system()),
         InstantSource.system(),
-        System.out);
+        Advice.out());
   }
 
   /** Keeps an earlier pause that ends later. */

@@ -2,6 +2,7 @@ package dev.apiarist.cli.maintain;
 
 import dev.apiarist.aws.AwsClients;
 import dev.apiarist.bootstrap.SwarmJoiner;
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -98,13 +99,14 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private void useSurvivor(Cluster cluster, LostManagers managers) {
     var _ = managers.group(); // refuses an unknown cluster
-    System.out.println(
-        "If the swarm has no leader, one manager will go on alone, and the others are terminated and replaced. Changes that had not reached it are lost, and its own tasks restart.");
+    Advice.out()
+        .println(
+            "If the swarm has no leader, one manager will go on alone, and the others are terminated and replaced. Changes that had not reached it are lost, and its own tasks restart.");
     if (!isDryRun && !isConfirmed) {
-      System.out.println("In a script, pass --yes.");
+      Advice.out().println("In a script, pass --yes.");
       Prompt.standard().requireName(cluster.name(), "recover from its last manager");
     }
-    new SurvivorWait(managers.leases(), InstantSource.system(), RestoreCommand::pause, System.out)
+    new SurvivorWait(managers.leases(), InstantSource.system(), RestoreCommand::pause, Advice.out())
         .run(new SurvivorOrder(UUID.randomUUID().toString(), lost, isDryRun));
     if (!isDryRun) {
       awaitWorkers(cluster, managers.workers(), _ -> {});
@@ -119,12 +121,12 @@ public final class RestoreCommand implements Callable<Integer> {
     checkManagers(managers);
     Journal journal = cluster.aws().journal(cluster.names().table());
     LaterChanges changes = LaterChanges.read(journal, backup, managers.workers());
-    System.out.println("The backup " + backup.name() + " is from " + backup.createdAt() + ".");
-    changes.describe().forEach(System.out::println);
+    Advice.out().println("The backup " + backup.name() + " is from " + backup.createdAt() + ".");
+    changes.describe().forEach(Advice.out()::println);
     KnownManagers known = KnownManagers.read(managers, changes.olderWorkers(), backups);
     List<String> warnings = known.warnings(backup, changes.olderWorkers());
-    warnings.forEach(System.out::println);
-    changes.staleKeys(Instant.now()).ifPresent(System.out::println);
+    warnings.forEach(Advice.out()::println);
+    changes.staleKeys(Instant.now()).ifPresent(Advice.out()::println);
     if (isDryRun) {
       return;
     }
@@ -154,14 +156,14 @@ public final class RestoreCommand implements Callable<Integer> {
       if (!isDryRun) {
         throw refused;
       }
-      System.out.println(
-          "warning: a restore would be refused now, because " + refused.getMessage());
+      Advice.out()
+          .println("warning: a restore would be refused now, because " + refused.getMessage());
     }
   }
 
   private static void restoreManager(LostManagers managers, Backup backup, KnownManagers known) {
     managers.launchInAllSubnets();
-    Restore restore = new Restore(managers, managers.leases(), backup, known, System.out);
+    Restore restore = new Restore(managers, managers.leases(), backup, known, Advice.out());
     Instant end = Instant.now().plus(TIMEOUT);
     while (!restore.step(Instant.now())) {
       if (Instant.now().isAfter(end)) {
@@ -174,20 +176,22 @@ public final class RestoreCommand implements Callable<Integer> {
   private static void printNextSteps(List<Decision> decisions, LaterChanges changes) {
     decisions.stream()
         .filter(it -> it.is(DecisionKind.RESTORE))
-        .forEach(it -> System.out.println(it.subject().name() + ": " + it.reason()));
+        .forEach(it -> Advice.out().println(it.subject().name() + ": " + it.reason()));
     List<String> stacks = new ArrayList<>(changes.stacks());
     changes.doubt().ifPresent(_ -> stacks.add("any that you have changed since the backup"));
     if (!stacks.isEmpty()) {
-      System.out.println(
-          "Deploy these stacks again when the workers are back: " + String.join(", ", stacks));
-      System.out.println(
-          "Use ./apiarist stack deploy --no-rollback -c FILE STACK, because their restored releases may no longer work. After \"Address already in use\", deploy once more.");
+      Advice.out()
+          .println(
+              "Deploy these stacks again when the workers are back: " + String.join(", ", stacks));
+      Advice.out()
+          .println(
+              "Use ./apiarist stack deploy --no-rollback -c FILE STACK, because their restored releases may no longer work. After \"Address already in use\", deploy once more.");
     }
   }
 
   private static void awaitWorkers(
       Cluster cluster, Workers workers, Consumer<InstanceId> onAbsent) {
-    new WorkerReturn(cluster::status, InstantSource.system(), Terminal::pause, System.out)
+    new WorkerReturn(cluster::status, InstantSource.system(), Terminal::pause, Advice.out())
         .await(workers, onAbsent);
   }
 

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.maintain;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -78,7 +79,7 @@ public final class UpgradeCommand implements Callable<Integer> {
         cluster::status,
         InstantSource.system(),
         Terminal::pause,
-        System.out);
+        Advice.out());
     return 0;
   }
 

@@ -3,6 +3,7 @@ package dev.apiarist.cli.report;
 import static java.util.stream.Collectors.joining;
 
 import dev.apiarist.autoscaling.plan.ResourceText;
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.ClusterReports;
 import dev.apiarist.cli.access.UnknownNameException;
 import dev.apiarist.cli.view.Change;
@@ -79,7 +80,7 @@ final class DetailsText {
             : List.of(details, Details.of(cluster, details.other(), reports::decisions));
     StringBuilder text = new StringBuilder();
     for (Details part : parts) {
-      text.append(parts.size() > 1 ? titled(part, limit) : text(part, limit));
+      text.append(Advice.adapt(parts.size() > 1 ? titled(part, limit) : text(part, limit)));
       if (part.subject().kind().equals("service")) {
         text.append(
             RunLogText.of(reports, Json.objectAt(answers, "status"), part.subject().name()));

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -93,8 +94,8 @@ public final class DoctorCommand implements Callable<Integer> {
       unchecked.ifPresent(it -> answer.put("unchecked", it.text()));
       System.out.println(Json.write(answer));
     } else {
-      System.out.print(new ProductionText(report).text());
-      unchecked.ifPresent(it -> System.out.println(it.text()));
+      Advice.out().print(new ProductionText(report).text());
+      unchecked.ifPresent(it -> Advice.out().println(it.text()));
     }
     boolean functionsFail = unchecked.filter(UncheckedCluster::isProblem).isPresent();
     return report.points(Verdict.FAILED).isEmpty() && !functionsFail ? 0 : 1;
@@ -117,24 +118,25 @@ public final class DoctorCommand implements Callable<Integer> {
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
     String problems = StatusText.problems(status);
     String lastLine = cluster.unchecked().map(UncheckedCluster::text).orElse("no problems found");
-    System.out.print(
-        StatusText.summary(status)
-            + StatusNotes.incompleteServices(status)
-            + StatusNotes.fallbackGroups(status)
-            + StatusNotes.urgent(status)
-            + StatusNotes.missingReserves(status)
-            + StatusNotes.ignoredAlertLabels(status)
-            + StatusNotes.spotOnly(status)
-            + StatusNotes.unspread(status)
-            + StatusNotes.idleConnections(status)
-            + StatusNotes.publicNames(status)
-            + KeptDiskText.note(status)
-            + StatusText.unreserved(reports)
-            + (isOnAws(cluster) ? new MailSubscription(cluster).note() : "")
-            + UpgradeNote.of(status)
-            + oldImages(cluster, status)
-            + AdviceText.brief(Json.at(reports, "plan", "plan", "advice"))
-            + (problems.isEmpty() ? lastLine + "\n" : problems));
+    Advice.out()
+        .print(
+            StatusText.summary(status)
+                + StatusNotes.incompleteServices(status)
+                + StatusNotes.fallbackGroups(status)
+                + StatusNotes.urgent(status)
+                + StatusNotes.missingReserves(status)
+                + StatusNotes.ignoredAlertLabels(status)
+                + StatusNotes.spotOnly(status)
+                + StatusNotes.unspread(status)
+                + StatusNotes.idleConnections(status)
+                + StatusNotes.publicNames(status)
+                + KeptDiskText.note(status)
+                + StatusText.unreserved(reports)
+                + (isOnAws(cluster) ? new MailSubscription(cluster).note() : "")
+                + UpgradeNote.of(status)
+                + oldImages(cluster, status)
+                + AdviceText.brief(Json.at(reports, "plan", "plan", "advice"))
+                + (problems.isEmpty() ? lastLine + "\n" : problems));
     return problems.isEmpty() ? 0 : 1;
   }
 

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.UnknownNameException;
@@ -142,7 +143,7 @@ public final class JournalCommand implements Callable<Integer> {
         .forEach(shownById::add);
     decisions.stream()
         .filter(filter::matches)
-        .map(it -> json ? Json.write(it) : JournalText.line(it, filter.nodes()))
+        .map(it -> json ? Json.write(it) : Advice.adapt(JournalText.line(it, filter.nodes())))
         .forEach(spec.commandLine().getOut()::println);
   }
 

@@ -4,6 +4,7 @@ import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.autoscaling.advice.AdviceJson;
 import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.plan.CapacityPlanJson;
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -103,7 +104,7 @@ public final class PlanCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    System.out.print(render());
+    System.out.print(isJson() ? render() : Advice.adapt(render()));
     System.out.flush();
     return 0;
   }

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.ClusterReports;
@@ -79,7 +80,7 @@ public final class StatusCommand implements Callable<Integer> {
     if (watch) {
       StatusWatch.run(reports, name);
     } else if (name.isEmpty()) {
-      System.out.print(text(reports.read(), cluster.isLocal()));
+      Advice.out().print(text(reports.read(), cluster.isLocal()));
     } else {
       showDetails(cluster, reports, name);
     }
@@ -92,7 +93,7 @@ public final class StatusCommand implements Callable<Integer> {
     Overview overview = new Overview(answers);
     // Last, because a connection through Session Manager takes seconds.
     if (overview.isStack(name)) {
-      System.out.print(LastReleaseText.of(cluster, name, overview.nodeIds()));
+      Advice.out().print(LastReleaseText.of(cluster, name, overview.nodeIds()));
     }
   }
 

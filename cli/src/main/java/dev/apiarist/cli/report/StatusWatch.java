@@ -1,5 +1,6 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.ClusterReports;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
@@ -40,7 +41,7 @@ public final class StatusWatch {
     boolean terminal = Terminal.isAttached();
     Supplier<String> screen =
         name.isEmpty()
-            ? () -> screen(reports.read())
+            ? () -> Advice.adapt(screen(reports.read()))
             : () -> DetailsText.of(reports, name, DETAILS_DECISIONS);
     // A wrong name ends the command. Later failures are shown until the cluster answers again.
     Supplier<String> next = name.isEmpty() ? () -> orFailure(screen) : screen;
@@ -59,7 +60,7 @@ public final class StatusWatch {
     try {
       return screen.get();
     } catch (CommandException | DependencyException failed) {
-      return "No answer: " + failed.getMessage() + "\n";
+      return Advice.adapt("No answer: " + failed.getMessage() + "\n");
     }
   }
 
@@ -96,7 +97,9 @@ public final class StatusWatch {
     }
     shown = Math.max(0, shown - 2);
     return String.join("\n", lines.subList(0, shown))
-        + "\n… and %d more lines: ./apiarist console shows all\n".formatted(lines.size() - shown);
+        + Advice.adapt(
+            "\n… and %d more lines: ./apiarist console shows all\n"
+                .formatted(lines.size() - shown));
   }
 
   /** Java does not know the terminal's size. */

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -59,7 +60,7 @@ public final class VolumesCommand implements Callable<Integer> {
     if (json) {
       System.out.println(json(ec2.volumes(), disks, cluster::status, ec2::snapshots));
     } else {
-      print(ec2.volumes(), disks, cluster::status, ec2::snapshots, System.out);
+      print(ec2.volumes(), disks, cluster::status, ec2::snapshots, Advice.out());
     }
     return 0;
   }
@@ -172,7 +173,7 @@ public final class VolumesCommand implements Callable<Integer> {
     try {
       return Optional.of(reading.get());
     } catch (CommandException | DependencyException failed) {
-      System.err.println("apiarist: cannot read " + what + ": " + failed.getMessage());
+      Advice.err().println("apiarist: cannot read " + what + ": " + failed.getMessage());
       return Optional.empty();
     }
   }

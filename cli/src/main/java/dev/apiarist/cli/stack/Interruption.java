@@ -1,5 +1,6 @@
 package dev.apiarist.cli.stack;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.OvertakenException;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ final class Interruption {
   }
 
   void happen() {
-    System.err.println("apiarist: interrupted. " + advice);
+    Advice.err().println("apiarist: interrupted. " + advice);
     cleanUp.run();
   }
 }

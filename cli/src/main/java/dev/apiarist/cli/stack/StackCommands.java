@@ -1,5 +1,6 @@
 package dev.apiarist.cli.stack;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Prompt;
 import dev.apiarist.cli.access.Terminal;
@@ -191,7 +192,7 @@ public final class StackCommands {
         }
         ReleaseList list = new ReleaseList(history);
         System.out.println(list.table());
-        list.notes().forEach(System.err::println);
+        list.notes().forEach(Advice.err()::println);
         return 0;
       }
     }

@@ -30,7 +30,7 @@ final class TaskOutput {
     }
     lastTask = task.id();
     tasksWithLines.add(task.id());
-    redaction.apply(lines).lines().forEach(it -> out.line("| " + Excerpt.printable(it)));
+    redaction.apply(lines).lines().forEach(it -> out.quote("| " + Excerpt.printable(it)));
   }
 
   /**

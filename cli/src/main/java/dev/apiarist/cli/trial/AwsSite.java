@@ -1,6 +1,7 @@
 package dev.apiarist.cli.trial;
 
 import dev.apiarist.aws.AwsClients;
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
@@ -25,7 +26,7 @@ record AwsSite(String name, TrialSize size, AwsAccess aws, Path folder, Programs
   @Override
   public void prepare(ConfigurationFile configuration) {
     requirePrograms();
-    System.out.print(offer(new TrialPreflight(aws, size).require(configuration)));
+    Advice.out().print(offer(new TrialPreflight(aws, size).require(configuration)));
   }
 
   private String offer(Report report) {

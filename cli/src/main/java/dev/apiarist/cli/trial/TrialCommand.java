@@ -1,5 +1,6 @@
 package dev.apiarist.cli.trial;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
@@ -82,7 +83,7 @@ public final class TrialCommand implements Callable<Integer> {
     }
     List<Check> checks = selected();
     if (list) {
-      checks.forEach(check -> System.out.println(check.line()));
+      checks.forEach(check -> Advice.out().println(check.line()));
       return 0;
     }
     if (clean != null && !clean.matches("trial-[0-9a-f]{6}")) {
@@ -146,7 +147,7 @@ public final class TrialCommand implements Callable<Integer> {
     if (small || only.contains(Checks.GUIDE)) {
       throw new CommandException(why.get() + "\n  Start Docker, or add --skip " + Checks.GUIDE);
     }
-    System.out.println("Warning: the check " + Checks.GUIDE + " is left out: " + why.get());
+    Advice.out().println("Warning: the check " + Checks.GUIDE + " is left out: " + why.get());
     return Runner.select(checks, List.of(), List.of(Checks.GUIDE));
   }
 
@@ -179,9 +180,10 @@ public final class TrialCommand implements Callable<Integer> {
   /** The process ends when this returns. Until then, it ignores further signals. */
   private static void interrupt(TrialRun run, CompletableFuture<Boolean> ended) {
     if (!ended.isDone()) {
-      System.err.printf(
-          "%nInterrupted. Removing the cluster. If you cannot wait: kill -9 %d, and later %s%n",
-          ProcessHandle.current().pid(), run.cleanCommand());
+      Advice.err()
+          .printf(
+              "%nInterrupted. Removing the cluster. If you cannot wait: kill -9 %d, and later %s%n",
+              ProcessHandle.current().pid(), run.cleanCommand());
       run.stop("interrupted");
       var _ = ended.join();
     }

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.trial;
 
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ConfigurationFile;
@@ -18,7 +19,7 @@ record TrialPreflight(AwsAccess aws, TrialSize size) {
    */
   Report require(ConfigurationFile configuration) {
     Report report = run(configuration);
-    System.out.print(report.text());
+    Advice.out().print(report.text());
     if (report.stops()) {
       throw new CommandException("fix these problems first. Nothing was created");
     }
