@@ -2,6 +2,7 @@ package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.StackDeployment.Bundled;
 import dev.apiarist.local.engine.DemoImages;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,7 @@ public record ExampleStack() implements BundledStack {
 
   @Override
   public String name() {
-    return "example";
+    return Bundled.EXAMPLE.stack();
   }
 
   @Override

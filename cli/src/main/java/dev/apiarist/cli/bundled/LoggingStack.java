@@ -3,6 +3,7 @@ package dev.apiarist.cli.bundled;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.StackDeployment.Bundled;
 import dev.apiarist.local.engine.DemoImages;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
  * it is not reserved.
  */
 public record LoggingStack() implements BundledStack {
-  private static final String STORE = "logging_victorialogs";
+  private static final String STORE = Bundled.LOGGING.service();
   private static final String COLLECTOR = "logging_vector";
   private static final String CONSTRAINT = "LOGGING_CONSTRAINT";
   private static final String USER = "LOGS_USER";
@@ -31,7 +32,7 @@ public record LoggingStack() implements BundledStack {
 
   @Override
   public String name() {
-    return "logging";
+    return Bundled.LOGGING.stack();
   }
 
   /** The local cloud has no images for this stack, and its nodes may lack IPVS. */

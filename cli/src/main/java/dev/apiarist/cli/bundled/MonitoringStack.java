@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.StackDeployment.Bundled;
 import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.local.engine.DemoImages;
 import dev.apiarist.scheduler.Constraint;
@@ -25,7 +26,7 @@ public record MonitoringStack() implements BundledStack {
 
   @Override
   public String name() {
-    return "monitoring";
+    return Bundled.MONITORING.stack();
   }
 
   @Override

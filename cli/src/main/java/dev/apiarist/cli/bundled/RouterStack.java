@@ -6,6 +6,7 @@ import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.StackDeployment.Bundled;
 import dev.apiarist.local.engine.DemoImages;
 import dev.apiarist.routing.ServiceRoutes;
 import java.util.List;
@@ -24,7 +25,7 @@ public record RouterStack() implements BundledStack {
 
   @Override
   public String name() {
-    return "ingress";
+    return Bundled.ROUTER.stack();
   }
 
   @Override
