@@ -45,6 +45,8 @@
     <cdk-nag.version>2.37.55</cdk-nag.version>
     <!-- Not Jackson 3: the CDK needs Jackson 2, and the functions share the copy of Jackson 2 inside the AWS SDK. -->
     <jackson.version>2.23.1</jackson.version>
+    <httpclient.version>5.7</httpclient.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <picocli.version>4.7.7</picocli.version>
     <jmustache.version>1.17</jmustache.version>
     <commonmark.version>0.33.0</commonmark.version>
@@ -324,6 +326,21 @@
         <groupId>com.samskivert</groupId>
         <artifactId>jmustache</artifactId>
         <version>${jmustache.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5-h2</artifactId>
+        <version>${httpcore.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

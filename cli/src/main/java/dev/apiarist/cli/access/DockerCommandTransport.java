@@ -7,22 +7,26 @@ import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
 import dev.apiarist.program.ProgramException;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.message.MessageSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -191,60 +195,35 @@ public final class DockerCommandTransport implements DockerHttpClient {
 
   /** Reads the whole response, so that the connection is free for the next request. */
   private static DockerResponse exchange(Process process, Request request) throws IOException {
-    OutputStream out = process.getOutputStream();
-    try {
-      StringBuilder head = new StringBuilder(request.method() + " " + request.path());
-      head.append(" HTTP/1.1\r\nHost: docker\r\n");
-      request.headers().forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
-      byte[] body = Objects.requireNonNullElse(request.bodyBytes(), new byte[0]);
-      head.append(body.length == 0 ? "\r\n" : "Content-Length: " + body.length + "\r\n\r\n");
-      out.write(head.toString().getBytes(StandardCharsets.US_ASCII));
-      out.write(body);
-      out.flush();
-      return DockerResponse.read(process.getInputStream());
-    } catch (IOException | NumberFormatException broken) {
+    var http = new DefaultBHttpClientConnection(StreamSocket.DOCKER_HTTP);
+    http.bind(new StreamSocket(process.getInputStream(), process.getOutputStream()));
+    ClassicHttpRequest message = message(request);
+    try (http) {
+      http.sendRequestHeader(message);
+      http.sendRequestEntity(message);
+      http.flush();
+      ClassicHttpResponse response = http.receiveResponseHeader();
+      byte[] body = {};
+      if (MessageSupport.canResponseHaveBody(request.method(), response)) {
+        http.receiveResponseEntity(response);
+        body = response.getEntity().getContent().readAllBytes();
+      }
+      return new DockerResponse(response, body);
+    } catch (IOException | HttpException broken) {
       throw new IOException(dockerError(process), broken);
     }
   }
 
-  /** Reads a line of an HTTP message. */
-  public static String line(InputStream in) throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
-      line.append((char) next);
+  private static ClassicHttpRequest message(Request request) {
+    ClassicHttpRequest message = new BasicClassicHttpRequest(request.method(), request.path());
+    message.setHeader("Host", "docker");
+    request.headers().forEach(message::setHeader);
+    byte[] body = request.bodyBytes();
+    if (body != null && body.length > 0) {
+      message.setHeader("Content-Length", body.length);
+      message.setEntity(new ByteArrayEntity(body, null));
     }
-    return line.toString().strip();
-  }
-
-  /** Reads the headers of an HTTP message. Their names have no letter case. */
-  public static Map<String, String> headers(InputStream in) throws IOException {
-    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    for (String line = line(in); !line.isEmpty(); line = line(in)) {
-      String[] header = line.split(":", 2);
-      headers.put(header[0], header.length > 1 ? header[1].strip() : "");
-    }
-    return headers;
-  }
-
-  /** Reads the body that the headers announce. */
-  public static byte[] body(InputStream in, Map<String, String> headers) throws IOException {
-    if (!headers.containsKey("Transfer-Encoding")) {
-      return bytes(in, Integer.parseInt(headers.getOrDefault("Content-Length", "0")));
-    }
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    int size;
-    do {
-      size = Integer.parseInt(line(in), 16);
-      body.write(bytes(in, size));
-      line(in);
-    } while (size > 0);
-    return body.toByteArray();
-  }
-
-  private static byte[] bytes(InputStream in, int count) throws IOException {
-    byte[] bytes = new byte[count];
-    new DataInputStream(in).readFully(bytes);
-    return bytes;
+    return message;
   }
 
   private static String dockerError(Process process) throws IOException {
@@ -261,11 +240,11 @@ public final class DockerCommandTransport implements DockerHttpClient {
 
   /** The engine's own message suggests {@code docker swarm init}, which is wrong here. */
   private static Response checked(DockerResponse response) {
-    if (response.status == 503
-        && response.body.toString(StandardCharsets.UTF_8).contains("not a swarm manager")) {
+    String error =
+        response.getStatusCode() >= 500 ? new String(response.body, StandardCharsets.UTF_8) : "";
+    if (response.getStatusCode() == 503 && error.contains("not a swarm manager")) {
       throw new CommandException("docker is not connected to a swarm manager\n  " + CHOOSE);
     }
-    String error = response.status >= 500 ? response.body.toString(StandardCharsets.UTF_8) : "";
     if (error.contains("does not have a leader")) {
       throw new CommandException(NO_QUORUM);
     }
@@ -283,41 +262,32 @@ public final class DockerCommandTransport implements DockerHttpClient {
     }
   }
 
-  private record DockerResponse(int status, Map<String, String> headers, ByteArrayOutputStream body)
-      implements Response {
-    /** Finds the end of the body as in https://www.rfc-editor.org/rfc/rfc9112#section-6.3. */
-    static DockerResponse read(InputStream in) throws IOException {
-      int status = Integer.parseInt(line(in).replaceFirst("^HTTP/\\S+ (\\d{3}).*", "$1"));
-      Map<String, String> headers = DockerCommandTransport.headers(in);
-      boolean hasLength =
-          status == 204
-              || headers.containsKey("Transfer-Encoding")
-              || headers.containsKey("Content-Length");
-      ByteArrayOutputStream body = new ByteArrayOutputStream();
-      body.write(hasLength ? DockerCommandTransport.body(in, headers) : in.readAllBytes());
-      return new DockerResponse(status, headers, body);
+  private static final class DockerResponse implements Response {
+    private final ClassicHttpResponse head;
+    private final byte[] body;
+
+    DockerResponse(ClassicHttpResponse head, byte[] body) {
+      this.head = head;
+      this.body = body;
     }
 
     @Override
     public int getStatusCode() {
-      return status;
+      return head.getCode();
     }
 
     @Override
     public Map<String, List<String>> getHeaders() {
       Map<String, List<String>> lists = new TreeMap<>();
-      headers.forEach((name, value) -> lists.put(name.toLowerCase(Locale.ROOT), List.of(value)));
+      for (Header header : head.getHeaders()) {
+        lists.put(header.getName().toLowerCase(Locale.ROOT), List.of(header.getValue()));
+      }
       return lists;
     }
 
     @Override
-    public @Nullable String getHeader(String name) {
-      return headers.get(name);
-    }
-
-    @Override
     public InputStream getBody() {
-      return new ByteArrayInputStream(body.toByteArray());
+      return new ByteArrayInputStream(body);
     }
 
     @Override

@@ -1,11 +1,18 @@
 package dev.apiarist.cli.access;
 
+import dev.apiarist.cli.release.site.PageCheck;
+import dev.apiarist.cli.release.site.Proof;
+import dev.apiarist.cli.release.site.Site;
+import dev.apiarist.cli.stack.fake.SimulatedTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Makes calls in a process of its own, because the SDK reads the environment of the process. */
 final class AwsProcess {
@@ -35,6 +42,14 @@ final class AwsProcess {
     }
   }
 
+  /** Connects as the check of a release does, to a load balancer on this machine. */
+  private static String reach(URI address) {
+    Site site = new Site.OnAws(address, Optional.of("localhost"));
+    new PageCheck(site, "/", Set.of(), Set.of(), Proof.NEW_PAGE, new SimulatedTime())
+        .requireConnection();
+    return "reached";
+  }
+
   public static void main(String[] calls) {
     HttpsSettings.apply(System.getenv());
     AwsAccess aws = new AwsAccess(System.getenv());
@@ -46,6 +61,7 @@ final class AwsProcess {
               case "ec2" -> aws.describe("DescribeVpcs", "vpcSet").size() + " VPCs";
               case "chosen" -> aws.withProfile("default").describe("DescribeVpcs", "vpcSet");
               case "unasked" -> aws.clientsIfLoggedIn().isPresent() ? "logged in" : "not logged in";
+              case "site" -> reach(URI.create(System.getenv("SITE")));
               default -> WebhookClient.of(System.getenv()).post(call);
             });
       } catch (RuntimeException failed) {

@@ -3,12 +3,15 @@ package dev.apiarist.cli.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.apiarist.local.aws.HttpAnswer;
 import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -19,6 +22,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
@@ -48,6 +52,7 @@ class HttpsSettingsTest {
                   200,
                   "application/json",
                   "{\"message\": \"%s\"}".formatted(call.header("authorization").orElse(""))));
+      aws.on("GET /.apiarist/health", _ -> HttpAnswer.text(200, "text/plain", "OK"));
       aws.on("POST /refused", _ -> HttpAnswer.text(401, "text/plain", "wrong token"));
       Map<String, String> shell = aws.shell();
       int port = URI.create(aws.shell().getOrDefault("AWS_ENDPOINT_URL", "")).getPort();
@@ -58,12 +63,14 @@ class HttpsSettingsTest {
               "AWS_CA_BUNDLE", bundle.toString(),
               "AWS_ENDPOINT_URL", "https://aws.localhost:" + port,
               "WEBHOOK_URL", "https://aws.localhost:" + port,
+              "SITE", "https://aws.localhost:" + port,
               "WEBHOOK_TOKEN", "token"));
 
-      assertThat(AwsProcess.run(shell, "stack", "ec2", "/token", "/refused").lines())
+      assertThat(AwsProcess.run(shell, "stack", "ec2", "site", "/token", "/refused").lines())
           .containsExactly(
               "CREATE_COMPLETE",
               "1 VPCs",
+              "reached",
               "Bearer token",
               "POST /refused returned status 401: wrong token");
       assertThat(aws.calls()).noneMatch(call -> call.header("proxy-authorization").isPresent());
@@ -71,6 +78,28 @@ class HttpsSettingsTest {
       shell.put("HTTPS_PROXY", "127.0.0.1:" + proxy.getLocalPort());
       assertThat(AwsProcess.run(shell, "ec2", "/token"))
           .contains("407", "needs a user and a password");
+    }
+  }
+
+  @Test
+  void aSitesLoadBalancerNeedsATrustedCertificateForTheDomain() throws Exception {
+    Path bundle = folder.resolve("ca.pem");
+    HttpsServer balancer =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    balancer.setHttpsConfigurator(new HttpsConfigurator(createCertificate(bundle)));
+    balancer.start();
+    int port = balancer.getAddress().getPort();
+    try {
+      Map<String, String> shell = new HashMap<>(Map.of("SITE", "https://aws.localhost:" + port));
+      assertThat(AwsProcess.run(shell, "site")).contains("cannot reach", "SSLHandshakeException");
+
+      shell.put("AWS_CA_BUNDLE", bundle.toString());
+      assertThat(AwsProcess.run(shell, "site").lines()).containsExactly("reached");
+
+      shell.put("SITE", "https://other.localhost:" + port);
+      assertThat(AwsProcess.run(shell, "site")).contains("cannot reach", "SSL", "other.localhost");
+    } finally {
+      balancer.stop(0);
     }
   }
 

@@ -2,7 +2,6 @@ package dev.apiarist.cli.exec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.apiarist.cli.access.DockerCommandTransport;
 import dev.apiarist.cli.stack.engine.Engine;
 import dev.apiarist.json.Json;
 import java.io.DataOutputStream;
@@ -15,6 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpServerConnection;
 
 /**
  * A Docker API with fixed answers. Each command ends with the status 3. Without a terminal, it
@@ -74,26 +78,30 @@ final class EchoEngine implements Engine, AutoCloseable {
   private void serve() {
     try (Socket client = server.accept()) {
       Thread.startVirtualThread(this::serve);
-      answer(client.getInputStream(), new DataOutputStream(client.getOutputStream()));
-    } catch (IOException closed) {
+      answer(client);
+    } catch (IOException | HttpException closed) {
       // The client or the test has ended.
     }
   }
 
-  private void answer(InputStream in, DataOutputStream out) throws IOException {
-    for (String line = DockerCommandTransport.line(in);
-        !line.isEmpty();
-        line = DockerCommandTransport.line(in)) {
-      String[] request = line.split(" ", -1);
-      byte[] body = DockerCommandTransport.body(in, DockerCommandTransport.headers(in));
-      if (request[1].endsWith("/start")) {
+  private void answer(Socket client) throws IOException, HttpException {
+    var http = new DefaultBHttpServerConnection("http", Http1Config.DEFAULT);
+    http.bind(client);
+    DataOutputStream out = new DataOutputStream(client.getOutputStream());
+    for (ClassicHttpRequest request = http.receiveRequestHeader();
+        request != null;
+        request = http.receiveRequestHeader()) {
+      http.receiveRequestEntity(request);
+      HttpEntity entity = request.getEntity();
+      byte[] body = entity == null ? new byte[0] : entity.getContent().readAllBytes();
+      if (request.getPath().endsWith("/start")) {
         out.writeBytes(UPGRADED);
         if (!hasTerminal()) {
-          echo(in, out);
+          echo(client.getInputStream(), out);
         }
         return;
       }
-      Answer answer = send(request[0], request[1], "", body);
+      Answer answer = send(request.getMethod(), request.getPath(), "", body);
       out.writeBytes(
           "HTTP/1.1 %d Answer\r\nApi-Version: 1.44\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
               .formatted(answer.status(), answer.body().length(), answer.body()));

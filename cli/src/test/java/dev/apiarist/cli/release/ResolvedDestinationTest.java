@@ -72,7 +72,7 @@ class ResolvedDestinationTest {
   void theCheckAsksTheLoadBalancerInPlaceOfTheDomain() {
     URI page = URI.create("https://shop.example.com/up");
 
-    assertThat(target("123456789012", "shop.example.com").site().orElseThrow().curlArguments(page))
-        .containsExactly("--connect-to", "::LB.example:", "--url", page.toString());
+    assertThat(target("123456789012", "shop.example.com").site().orElseThrow().endpoint(page))
+        .hasToString("https://LB.example");
   }
 }

@@ -1,7 +1,6 @@
 package dev.apiarist.infra.config;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -15,6 +14,8 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Parses YAML, and reports a syntax error with its line. */
 public final class YamlSyntax {
+  private static final Pattern JSON_START = Pattern.compile("\\A\\s*+\\{");
+
   private YamlSyntax() {}
 
   /**
@@ -29,14 +30,13 @@ public final class YamlSyntax {
   /** Returns the document; empty if the text has none. */
   static Optional<Node> compose(String file, String yaml) {
     try {
-      return new Compose(settings(file)).composeString(yaml);
+      // JSON allows tabs before its first brace, and the parser does not.
+      String text = JSON_START.matcher(yaml).replaceFirst(it -> it.group().replace('\t', ' '));
+      return new Compose(settings(file)).composeString(text);
     } catch (MarkedYamlEngineException malformed) {
       int line = malformed.getProblemMark().map(Mark::getLine).orElse(0) + 1;
       String problem = String.valueOf(malformed.getMessage()).strip();
-      return compose(
-          file,
-          withoutTab(yaml, malformed)
-              .orElseThrow(() -> notYaml(file + ":" + line, problem, malformed)));
+      throw notYaml(file + ":" + line, problem, malformed);
     } catch (ReaderException malformed) {
       String character = Character.toString(malformed.getCodePoint());
       long line = yaml.substring(0, yaml.indexOf(character) + 1).lines().count();
@@ -59,30 +59,5 @@ public final class YamlSyntax {
 
   private static ConfigException notYaml(String place, String problem, Exception cause) {
     return new ConfigException(place + ": is not YAML: " + problem, cause);
-  }
-
-  /**
-   * Replaces tabs that SnakeYAML Engine refuses although YAML allows them: between tokens, and at
-   * the start of lines of JSON.
-   */
-  private static Optional<String> withoutTab(String yaml, MarkedYamlEngineException malformed) {
-    int at =
-        malformed
-            .getProblemMark()
-            .map(mark -> yaml.offsetByCodePoints(0, mark.getIndex()))
-            .orElse(yaml.length());
-    Matcher space = Pattern.compile("[ \t]*\t[ \t]*").matcher(yaml);
-    while (space.find()) {
-      if (space.start() <= at && at <= space.end()) {
-        boolean indentation = space.start() == 0 || yaml.charAt(space.start() - 1) == '\n';
-        return indentation && !yaml.stripLeading().startsWith("{")
-            ? Optional.empty()
-            : Optional.of(
-                yaml.substring(0, space.start())
-                    + space.group().replace('\t', ' ')
-                    + yaml.substring(space.end()));
-      }
-    }
-    return Optional.empty();
   }
 }

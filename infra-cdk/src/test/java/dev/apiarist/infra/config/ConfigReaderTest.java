@@ -397,6 +397,8 @@ class ConfigReaderTest {
     @ValueSource(
         strings = {
           "cluster:\thive\ngroups:\t# all\n  web:\n    max:\t4\n    tags: {a: 'xy'}\n",
+          "cluster:\t'hive'\t\r\ngroups:\t\r\n  web:\t&a\t{max:\t4}\t# all\r\n",
+          "\n\t{cluster: hive,\n\t\tgroups: {web: {max: 4}}\n\t}\n",
           "{\n\t\"cluster\": \"hive\",\n\t\"groups\": {\n\t\t\"web\": {\"max\": 4,\n\t\t\t\"tags\":"
               + " {\"a\": \"xy\"}}\n\t}\n}\n"
         })

@@ -1,50 +1,60 @@
 package dev.apiarist.cli.release.site;
 
-import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.stack.files.CallerEnvironment;
-import dev.apiarist.program.Command;
-import dev.apiarist.program.ProgramException;
 import dev.apiarist.routing.ServiceRoutes;
+import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.hc.client5.http.classic.methods.HttpGet;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.auth.SystemDefaultCredentialsProvider;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.DefaultProxyRoutePlanner;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.util.Timeout;
 
 /**
  * What a site has answered to one request.
  *
  * @param status 0 without an answer
  * @param text the status with its reason, or why there is no answer
+ * @param location has one character for each byte of the header
  * @param service the one to which the router has sent the request; empty if it does not say so
  */
 record Answer(int status, String text, Optional<String> location, Optional<String> service) {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final int LIMIT_SECONDS = 30;
 
-  /** Uses curl, because Java's client cannot ask another address than that of the host's name. */
+  /** It leaves time for another address of the load balancer. */
+  private static final ConnectionConfig CONNECTION =
+      ConnectionConfig.custom().setConnectTimeout(Timeout.ofSeconds(10)).build();
+
+  /** An application may send more than the defaults allow, such as a long security policy. */
+  private static final Http1Config HEADERS =
+      Http1Config.custom().setMaxLineLength(1 << 17).setMaxHeaderCount(1000).build();
+
+  /** Uses HttpClient, because Java's client cannot ask another address than the page's host. */
   static Answer ask(Site site, URI page) {
-    List<String> curl =
-        new ArrayList<>(
-            List.of(
-                "curl -q --silent --show-error --globoff --dump-header - --output /dev/null"
-                    .split(" ", -1)));
-    curl.addAll(List.of("--max-time", Long.toString(LIMIT.toSeconds())));
-    curl.addAll(List.of("--header", ServiceRoutes.CHECK_HEADER + ": 1"));
-    curl.addAll(site.curlArguments(page));
-    try {
-      return of(Command.run(LIMIT.multipliedBy(2), List.of(CallerEnvironment.program(curl))));
-    } catch (ProgramException failed) {
-      return none(String.valueOf(failed.getMessage()));
-    }
-  }
-
-  /** Refuses a machine on which every check would fail. */
-  static void requireCurl() {
-    try {
-      var _ = Command.run(LIMIT, List.of(CallerEnvironment.program(List.of("curl", "--version"))));
-    } catch (ProgramException missing) {
-      throw new CommandException("the release's check needs curl: install it", missing);
+    HttpGet request = new HttpGet(page.toASCIIString());
+    request.setHeader(ServiceRoutes.CHECK_HEADER, "1");
+    request.setHeader("Accept", "*/*");
+    CompletableFuture.delayedExecutor(LIMIT_SECONDS, TimeUnit.SECONDS).execute(request::cancel);
+    try (CloseableHttpClient client = client(site, page)) {
+      return client.execute(site.endpoint(page), request, Answer::of);
+    } catch (IOException | RuntimeException failed) {
+      // A redirect may name any address. One that the client refuses fails the check too.
+      String reason =
+          request.isCancelled()
+              ? "timeout after " + LIMIT_SECONDS + " seconds"
+              : failed.getClass().getSimpleName() + ": " + failed.getMessage();
+      return new Answer(0, reason, Optional.empty(), Optional.empty());
     }
   }
 
@@ -53,32 +63,39 @@ record Answer(int status, String text, Optional<String> location, Optional<Strin
     return status > 0 && status < 400;
   }
 
-  private static Answer none(String reason) {
-    return new Answer(0, reason, Optional.empty(), Optional.empty());
+  /** Returns a client that sends one plain request. */
+  private static CloseableHttpClient client(Site site, URI page) {
+    DefaultRoutePlanner routes =
+        site.proxy(page)
+            .<DefaultRoutePlanner>map(DefaultProxyRoutePlanner::new)
+            .orElseGet(() -> new DefaultRoutePlanner(null));
+    return HttpClients.custom()
+        .setConnectionManager(
+            PoolingHttpClientConnectionManagerBuilder.create()
+                .setConnectionFactory(
+                    ManagedHttpClientConnectionFactory.builder().http1Config(HEADERS).build())
+                .setDefaultConnectionConfig(CONNECTION)
+                .build())
+        .setRoutePlanner(routes)
+        .setDefaultCredentialsProvider(new SystemDefaultCredentialsProvider())
+        .setDefaultRequestConfig(RequestConfig.custom().setProtocolUpgradeEnabled(false).build())
+        .setUserAgent("apiarist")
+        .disableAutomaticRetries()
+        .disableRedirectHandling()
+        .disableContentCompression()
+        .disableCookieManagement()
+        .build();
   }
 
-  private static Answer of(Command.Result result) {
-    if (!result.succeeded()) {
-      return none(result.error().lines().findFirst().orElse("curl has failed"));
-    }
-    // A proxy's answer and early hints come before the last block of headers.
-    return parse(List.of(result.output().split("\r?\n\r?\n", -1)).getLast());
-  }
-
-  private static Answer parse(String headers) {
-    String status = headers.lines().findFirst().orElse("").replaceFirst("^\\S+ ", "").strip();
+  private static Answer of(ClassicHttpResponse response) {
     return new Answer(
-        status.matches("\\d{3}.*") ? Integer.parseInt(status.substring(0, 3)) : 0,
-        status,
-        header(headers, "Location"),
-        header(headers, ServiceRoutes.BACKEND_HEADER).map(ServiceRoutes::serviceOfBackend));
+        response.getCode(),
+        (response.getCode() + " " + response.getReasonPhrase()).strip(),
+        header(response, "Location"),
+        header(response, ServiceRoutes.BACKEND_HEADER).map(ServiceRoutes::serviceOfBackend));
   }
 
-  private static Optional<String> header(String headers, String name) {
-    return Pattern.compile("(?im)^" + name + ":(.*)$")
-        .matcher(headers)
-        .results()
-        .map(it -> it.group(1).strip())
-        .findFirst();
+  private static Optional<String> header(ClassicHttpResponse response, String name) {
+    return Optional.ofNullable(response.getFirstHeader(name)).map(Header::getValue);
   }
 }

@@ -32,10 +32,6 @@ public record PageCheck(
    */
   private record Problem(String text, boolean hasReached) {}
 
-  public PageCheck {
-    Answer.requireCurl();
-  }
-
   /** Returns it as a step of a plan, which prints the log of this service after a failure. */
   public Step.Probe asStep(String service) {
     return new Step.Probe(page().toString(), service, this::run);

@@ -1,6 +1,6 @@
 package dev.apiarist.cli.release.site;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.net.URI;
 import java.util.Collection;
@@ -48,6 +48,6 @@ record Redirect(URI target) {
   }
 
   private static String escape(String text) {
-    return HexFormat.of().withUpperCase().withPrefix("%").formatHex(text.getBytes(UTF_8));
+    return HexFormat.of().withUpperCase().withPrefix("%").formatHex(text.getBytes(ISO_8859_1));
   }
 }

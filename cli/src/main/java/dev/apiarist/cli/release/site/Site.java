@@ -1,8 +1,12 @@
 package dev.apiarist.cli.release.site;
 
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
+import org.apache.hc.client5.http.classic.methods.HttpGet;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.net.URIAuthority;
 
 /** How this machine reaches the routers of a destination. */
 public sealed interface Site {
@@ -12,8 +16,11 @@ public sealed interface Site {
   /** Returns the address of its first page, as the application sees it. */
   URI address();
 
-  /** Returns the arguments with which curl asks for one of its pages. */
-  List<String> curlArguments(URI page);
+  /** Returns where the request for a page goes. Its header and its TLS name the page's host. */
+  HttpHost endpoint(URI page);
+
+  /** Returns the proxy through which this machine asks for a page. */
+  Optional<HttpHost> proxy(URI page);
 
   default boolean hasHttps() {
     return portOf(address()) == HTTPS;
@@ -32,10 +39,20 @@ public sealed interface Site {
    */
   record OnAws(URI address, Optional<String> balancer) implements Site {
     @Override
-    public List<String> curlArguments(URI page) {
-      return balancer
-          .map(it -> List.of("--connect-to", "::" + it + ":", "--url", page.toString()))
-          .orElse(List.of("--url", page.toString()));
+    public HttpHost endpoint(URI page) {
+      // URI has no host for a name with an underscore.
+      URIAuthority own = new HttpGet(page).getAuthority();
+      return new HttpHost(page.getScheme(), balancer.orElse(own.getHostName()), own.getPort());
+    }
+
+    /** It is the proxy for HTTPS, also for a site without a certificate. */
+    @Override
+    public Optional<HttpHost> proxy(URI page) {
+      URI secure = URI.create("https://" + page.getRawAuthority());
+      return ProxySelector.getDefault().select(secure).getFirst().address()
+              instanceof InetSocketAddress proxy
+          ? Optional.of(new HttpHost(proxy.getHostString(), proxy.getPort()))
+          : Optional.empty();
     }
   }
 
@@ -47,14 +64,13 @@ public sealed interface Site {
    */
   record Local(URI address, int httpPort, int httpsPort) implements Site {
     @Override
-    public List<String> curlArguments(URI page) {
-      return List.of(
-          "--noproxy",
-          "*",
-          "--connect-to",
-          "::127.0.0.1:" + localPort(page),
-          "--url",
-          page.toString().replaceFirst("^https:", "http:"));
+    public HttpHost endpoint(URI page) {
+      return new HttpHost("http", "127.0.0.1", localPort(page));
+    }
+
+    @Override
+    public Optional<HttpHost> proxy(URI page) {
+      return Optional.empty();
     }
 
     public int localPort(URI page) {

@@ -1,6 +1,5 @@
 package dev.apiarist.cli.stack.files;
 
-
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.infra.config.InputFile;
 import java.nio.file.Path;

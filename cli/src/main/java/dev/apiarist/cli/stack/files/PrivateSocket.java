@@ -2,12 +2,10 @@ package dev.apiarist.cli.stack.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.apiarist.cli.access.DockerCommandTransport;
+import dev.apiarist.cli.access.StreamSocket;
 import dev.apiarist.cli.stack.engine.Engine.Answer;
 import dev.apiarist.json.Json;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -20,6 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpServerConnection;
+import org.apache.hc.core5.http.io.entity.StringEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpResponse;
 
 /** A socket on which this process answers the {@code docker} command in place of an engine. */
 final class PrivateSocket implements AutoCloseable {
@@ -62,29 +68,40 @@ final class PrivateSocket implements AutoCloseable {
 
   /** Accepts one connection, while another thread accepts the next. */
   private void accept() {
-    try (SocketChannel docker = server.accept()) {
+    try (SocketChannel docker = server.accept();
+        var http = new DefaultBHttpServerConnection("http", StreamSocket.DOCKER_HTTP)) {
       Thread.startVirtualThread(this::accept);
-      InputStream in = new BufferedInputStream(Channels.newInputStream(docker));
-      String[] request = DockerCommandTransport.line(in).split(" ", 3);
-      if (request.length == 3) {
-        Channels.newOutputStream(docker).write(respond(request[0], request[1], in).getBytes(UTF_8));
+      http.bind(
+          new StreamSocket(Channels.newInputStream(docker), Channels.newOutputStream(docker)));
+      ClassicHttpRequest request = http.receiveRequestHeader();
+      if (request != null) {
+        http.receiveRequestEntity(request);
+        ClassicHttpResponse response = respond(request);
+        http.sendResponseHeader(response);
+        http.sendResponseEntity(response);
       }
-    } catch (IOException closed) {
+    } catch (IOException | HttpException closed) {
       // Docker has ended, or reports the broken connection itself.
     }
   }
 
-  private String respond(String method, String path, InputStream in) throws IOException {
-    Map<String, String> headers = DockerCommandTransport.headers(in);
-    byte[] body = DockerCommandTransport.body(in, headers);
-    boolean isHead = method.equals("HEAD");
-    String login = headers.getOrDefault("X-Registry-Auth", "");
-    Answer answer = handler.answer(isHead ? "GET" : method, path, login, body);
-    StringBuilder text = new StringBuilder("HTTP/1.1 " + answer.status() + " \r\n");
-    answer.headers().entrySet().stream()
-        .filter(it -> !it.getKey().matches("content-length|transfer-encoding|connection"))
-        .forEach(it -> text.append(it.getKey() + ": " + it.getValue().getFirst() + "\r\n"));
-    return text + "Connection: close\r\n\r\n" + (isHead ? "" : answer.body());
+  private ClassicHttpResponse respond(ClassicHttpRequest request) throws IOException {
+    boolean isHead = request.getMethod().equals("HEAD");
+    Header login = request.getFirstHeader("X-Registry-Auth");
+    HttpEntity body = request.getEntity();
+    Answer answer =
+        handler.answer(
+            isHead ? "GET" : request.getMethod(),
+            request.getPath(),
+            login == null ? "" : login.getValue(),
+            body == null ? new byte[0] : body.getContent().readAllBytes());
+    ClassicHttpResponse response = new BasicClassicHttpResponse(answer.status());
+    answer.headers().forEach((name, values) -> response.setHeader(name, values.getFirst()));
+    // The body ends with the connection.
+    Stream.of("Content-Length", "Transfer-Encoding").forEach(response::removeHeaders);
+    response.setHeader("Connection", "close");
+    response.setEntity(new StringEntity(isHead ? "" : answer.body(), UTF_8));
+    return response;
   }
 
   @Override

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Asks a server with the real curl. */
+/** Asks a real server. */
 @Tag("slow")
 class PageCheckTest {
   private final Deque<String> answers = new ArrayDeque<>();
@@ -164,6 +164,23 @@ class PageCheckTest {
         .asString()
         .contains("answers 500");
     assertThat(requests.get(1)).isEqualTo("shop.example.com/login?to=a%7Cb%7B%25%7D");
+  }
+
+  @Test
+  void followsARedirectWithTheBytesThatItHas() {
+    // The server writes each character as one byte, so this is an ä in UTF-8.
+    String redirect = "302 shop_web /\u00c3\u00a4?to=" + "x".repeat(10_000);
+
+    assertThat(check("https://shop.example.com", redirect, "200 shop_web")).isEmpty();
+    assertThat(requests.get(1)).isEqualTo("shop.example.com/%C3%A4?to=" + "x".repeat(10_000));
+  }
+
+  @Test
+  void asksTheLoadBalancerForAHostWithAnUnderscore() {
+    URI page = URI.create("https://my_shop.example.com:8443/");
+
+    assertThat(new Site.OnAws(page, Optional.of("lb")).endpoint(page))
+        .hasToString("https://lb:8443");
   }
 
   @Test
