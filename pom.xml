@@ -55,8 +55,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <!-- 4.14 objects to the console's nodes, whose accessible names lack some of their visible text. -->
-    <axe-core.version>4.11.0</axe-core.version>
+    <axe-core.version>4.14.1</axe-core.version>
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
     <error-prone.version>2.54.0</error-prone.version>

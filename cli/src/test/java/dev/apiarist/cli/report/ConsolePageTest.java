@@ -110,10 +110,12 @@ class ConsolePageTest {
   void showsUseBesideReservationsAndMarksWhatIsUnknown() throws IOException {
     open(() -> MEASURED, "#" + MeasuredCluster.SILENT);
 
-    assertThat(browser.evaluate("document.querySelector('.node').ariaLabel"))
+    assertThat(browser.evaluate("document.querySelector('.node').title.split('\\n')[0]"))
         .asString()
         .containsPattern("of memory reserved, [1-9]\\d*% of CPUs and [1-9]\\d*% of memory used");
-    assertThat(browser.evaluate("document.querySelector('.node:has(.unmeasured)').ariaLabel"))
+    assertThat(
+            browser.evaluate(
+                "document.querySelector('.node:has(.unmeasured)').title.split('\\n')[0]"))
         .asString()
         .startsWith(MeasuredCluster.SILENT)
         .endsWith("use unknown");
