@@ -213,7 +213,7 @@ class ServiceProblemDetectorTest {
         .satisfies(
             problem -> {
               assertThat(problem.action()).isEqualTo(action);
-              assertThat(problem.page()).endsWith("#capacity-does-not-change-capacity");
+              assertThat(problem.page()).endsWith("#a-group-does-not-grow");
             });
   }
 

@@ -208,11 +208,11 @@ class ConsolePageTest {
 
     assertThat(browser.text("#problems")).contains("remove the constraint or label a node");
     Object link =
-        browser.evaluate("document.querySelector('a[href*=capacity-does-not-change]').href");
+        browser.evaluate("document.querySelector('a[href*=a-group-does-not-grow]').href");
 
     browser.open(String.valueOf(link), "#document :target");
 
-    assertThat(browser.text(":target")).isEqualTo("Capacity does not change: capacity");
+    assertThat(browser.text(":target")).isEqualTo("A group does not grow");
     assertThat(browser.text("#document")).contains("AWS has no instances for this group");
     browser.picture(390, 800, "light");
     assertThat(barriers()).isEqualTo("[]");
