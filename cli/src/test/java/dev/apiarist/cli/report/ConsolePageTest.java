@@ -213,7 +213,7 @@ class ConsolePageTest {
     browser.open(String.valueOf(link), "#document :target");
 
     assertThat(browser.text(":target")).isEqualTo("A group does not grow");
-    assertThat(browser.text("#document")).contains("AWS has no instances for this group");
+    assertThat(browser.text("#document")).contains("If AWS has no instances");
     browser.picture(390, 800, "light");
     assertThat(barriers()).isEqualTo("[]");
     assertThat(browser.errors()).isEmpty();
