@@ -1,6 +1,7 @@
 package dev.apiarist.autoscaling.forecast;
 
 import dev.apiarist.autoscaling.plan.UnreservedTasks;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
@@ -378,8 +379,15 @@ public final class PlanningContext {
     return service(task.service()).filter(it -> Removal.waitsFor(task, it, role, now)).isPresent();
   }
 
+  /** The takeover of an earlier version has only cordoned its node. */
   public static boolean waitsForRoom(Node node) {
-    return Removal.active(node).filter(removal -> removal.cause().addsNodes()).isPresent();
+    return Removal.active(node)
+        .map(removal -> removal.cause().addsNodes())
+        .orElseGet(
+            () ->
+                node.availability() == Node.Availability.PAUSE
+                    && node.instance().isEmpty()
+                    && node.nodeLabels().containsKey(LabelKeys.CORDONED));
   }
 
   private Scenario stateAfterStops(SwarmState state, List<Task> gone) {

@@ -72,18 +72,19 @@ final class TakeoverDemand {
     return task.node().flatMap(context::node).flatMap(Removal::of);
   }
 
+  /** The takeover of an earlier version has only cordoned its node. */
   private boolean isAboutToMove(Task task) {
     return removal(task)
-        .filter(
+        .map(
             it ->
                 it.step() == Removal.Step.PAUSE
                     && (isTakenOver(task)
                         || (it.cause().addsNodes() && context.usage.isMeasured(task.service()))))
-        .isPresent();
+        .orElse(true);
   }
 
   private boolean isTakenOver(Task task) {
-    return removal(task).filter(it -> it.cause() == Removal.Cause.TAKEOVER).isPresent();
+    return removal(task).map(it -> it.cause() == Removal.Cause.TAKEOVER).orElse(true);
   }
 
   /** Returns the swarm in which the tasks on nodes reserve what they are assumed to need. */

@@ -11,16 +11,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.plan.CapacityPlan.Schedulability;
 import dev.apiarist.cluster.ClusterVolume;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Platform;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.group.NodeTemplate;
 import dev.apiarist.fake.FakeNode;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.fake.TestCluster;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -188,23 +187,13 @@ class ScaleUpTest {
 
     @Test
     void makesRoomForTheTasksOfANodeThatIsTakenOver() {
-      Instant now = cluster.clock.instant();
-      Removal takeover =
-          new Removal(
-              Removal.Step.PAUSE,
-              Removal.Cause.TAKEOVER,
-              Node.Availability.ACTIVE,
-              now,
-              now,
-              now.plusSeconds(600),
-              List.of());
       CapacityPlan plan =
           cluster
               .node(
                   "old",
                   node -> {
                     node.availability = Node.Availability.PAUSE;
-                    node.nodeLabels.putAll(takeover.change(Map.of()).setLabels());
+                    node.nodeLabels.put(LabelKeys.CORDONED, "2026-12-24T09:00:00Z");
                   })
               .service("db", 1, 1)
               .running("db", "old")
