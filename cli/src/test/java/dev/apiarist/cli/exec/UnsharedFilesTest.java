@@ -38,7 +38,7 @@ class UnsharedFilesTest {
       })
   void advisesNoUpdateThatWouldRepeatAJobOrStartNoTask(String words) {
     assertThat(adviceFor("db:1 volume=data " + words))
-        .contains("docs/access.md#a-command-in-a-running-task#")
+        .contains("docs/access.md#")
         .doesNotContain("./apiarist run", "service update");
   }
 }

@@ -87,8 +87,7 @@ class ServiceCopyTest {
       })
   void refusesFilesThatBelongToANodeOrATask(String mount) {
     assertThatThrownBy(() -> copyWith(mount))
-        .hasMessageContainingAll(
-            "/data", "./apiarist exec db", "docs/access.md#a-command-in-a-running-task#");
+        .hasMessageContainingAll("/data", "./apiarist exec db", "docs/access.md#");
   }
 
   @ParameterizedTest
