@@ -14,6 +14,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Parses YAML, and reports a syntax error with its line. */
 public final class YamlSyntax {
+  private static final String NO_BREAK_SPACE = "\u00a0";
   private static final Pattern JSON_START = Pattern.compile("\\A\\s*+\\{");
 
   private YamlSyntax() {}
@@ -35,12 +36,25 @@ public final class YamlSyntax {
       return new Compose(settings(file)).composeString(text);
     } catch (MarkedYamlEngineException malformed) {
       int line = malformed.getProblemMark().map(Mark::getLine).orElse(0) + 1;
-      String problem = String.valueOf(malformed.getMessage()).strip();
-      throw notYaml(file + ":" + line, problem, malformed);
+      // The parser's whole message quotes the lines, which may have a password.
+      String problem =
+          malformed.getProblem()
+              + malformed
+                  .getContextMark()
+                  .map(
+                      it ->
+                          " (%s from line %d)".formatted(malformed.getContext(), it.getLine() + 1))
+                  .orElse("");
+      String invisible =
+          yaml.contains(NO_BREAK_SPACE)
+              ? ". Line %d has a no-break space, which YAML does not take for a space"
+                  .formatted(lineOf(NO_BREAK_SPACE, yaml))
+              : "";
+      throw notYaml(file + ":" + line, problem + invisible, malformed);
     } catch (ReaderException malformed) {
       String character = Character.toString(malformed.getCodePoint());
-      long line = yaml.substring(0, yaml.indexOf(character) + 1).lines().count();
-      throw notYaml(file + ":" + line, "remove the character " + character, malformed);
+      throw notYaml(
+          file + ":" + lineOf(character, yaml), "remove the character " + character, malformed);
     } catch (YamlEngineException malformed) {
       throw notYaml(file, String.valueOf(malformed.getMessage()), malformed);
     } catch (StackOverflowError tooDeep) {
@@ -55,6 +69,10 @@ public final class YamlSyntax {
         .setCodePointLimit(Integer.MAX_VALUE)
         .setMaxAliasesForCollections(Integer.MAX_VALUE)
         .build();
+  }
+
+  private static long lineOf(String character, String yaml) {
+    return yaml.substring(0, yaml.indexOf(character) + 1).lines().count();
   }
 
   private static ConfigException notYaml(String place, String problem, Exception cause) {

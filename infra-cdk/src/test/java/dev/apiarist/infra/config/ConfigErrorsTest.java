@@ -192,24 +192,31 @@ class ConfigErrorsTest {
       quoteCharacter = '~',
       textBlock =
           """
-          a:/  b: 1/   c: 2/       | 3 | c: 2
-          a:/    b: 1/  c: 2/      | 3 | c: 2
-          a:/  b: 1/  - c/         | 3 | - c
+          a:/  b: 1/   c: 2/       | 3 | mapping values are not allowed
+          a:/    b: 1/  c: 2/      | 3 | expected <block end>
+          a:/  b: 1/  - c/         | 3 | expected <block end>
           a:/  b: 1/\tc: 2/        | 3 | TAB
-          a: 1/b 2/c: 3/           | 3 | b 2
-          a: 1/b: "x/c: 2/         | 4 | b: "x
-          a: 1/b: x: y/            | 2 | b: x: y
-          a: [1, 2/b: 3/           | 2 | a: [1, 2
-          a: 1/b: *.example.com/   | 2 | b: *.example.com
-          a: @b/                   | 1 | a: @b
+          a: 1/b 2/c: 3/           | 3 | from line 2
+          a: 1/b: "x/c: 2/         | 4 | quoted scalar from line 2
+          a: 1/b: x: y/            | 2 | mapping values are not allowed
+          a: [1, 2/b: 3/           | 2 | flow sequence from line 1
+          a: 1/b: *.example.com/   | 2 | alias
+          a: @b/                   | 1 | cannot start any token
           a: "\\d"/                | 1 | unknown escape character
           a: 1/---/b: 2/           | 2 | another document
           a: 1/b: x\u0007y/        | 2 | remove the character \\u0007
-          a: 'it's'/               | 1 | a: 'it's'
+          a: 'it's'/               | 1 | expected <block end>
           """)
   void showsASyntaxErrorWithItsLine(String yaml, int line, String shown) {
     assertThat(String.join("\n", errors(yaml.replace('/', '\n'))))
         .startsWith("f:" + line + ": is not YAML: ")
         .contains(shown);
+  }
+
+  @Test
+  void aSyntaxErrorShowsNoValue() {
+    assertThat(errors("a: 1\npassword: @s3cret\n"))
+        .isNotEmpty()
+        .noneMatch(it -> it.contains("s3cret"));
   }
 }
