@@ -78,6 +78,7 @@ class HttpsSettingsTest {
       shell.put("HTTPS_PROXY", "127.0.0.1:" + proxy.getLocalPort());
       assertThat(AwsProcess.run(shell, "ec2", "/token"))
           .contains("407", "needs a user and a password");
+      assertThat(AwsProcess.run(shell, "site")).contains("cannot reach", "407", "NO_PROXY");
     }
   }
 

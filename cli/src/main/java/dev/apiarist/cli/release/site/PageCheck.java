@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The request that a release must pass. It follows redirects within the site.
@@ -43,13 +44,16 @@ public record PageCheck(
    */
   public void requireConnection() {
     URI own = URI.create(site.address() + "/.apiarist/health");
+    boolean hasProxy = site.proxy(own).isPresent();
+    // The router answers this page with 200, so an error is the proxy's own.
+    Predicate<Answer> isReached = it -> it.status() != 0 && (!hasProxy || it.status() < 400);
     Answer answer =
-        new Retry(ATTEMPTS, BACKOFF, time::pause)
-            .until(it -> it.status() != 0, () -> Answer.ask(site, own));
-    if (answer.status() == 0) {
+        new Retry(ATTEMPTS, BACKOFF, time::pause).until(isReached, () -> Answer.ask(site, own));
+    if (!isReached.test(answer)) {
+      String proxy = hasProxy ? " To bypass your proxy, add the site to NO_PROXY." : "";
       throw new CommandException(
-          "this machine cannot reach %s, so the check would fail: %s\n  Does the cluster's ingress.from admit it? Is the router running? To release without the check, set x-apiarist.check to none"
-              .formatted(site.address(), answer.text()));
+          "this machine cannot reach %s, so the check would fail: %s\n  Does the cluster's ingress.from admit it? Is the router running?%s To release without the check, set x-apiarist.check to none"
+              .formatted(site.address(), answer.text(), proxy));
     }
   }
 
