@@ -124,7 +124,7 @@ class NodeProtectionTest {
   }
 
   @Test
-  void theSecondNodeScriptLacksOnlyTheProtections() {
+  void aNodeWithTheSecondNodeScriptIsOutOfDate() {
     var instance = worker.instance.id();
     cluster.swarm.changeNode(
         cluster.swarm.join(
@@ -137,7 +137,7 @@ class NodeProtectionTest {
         .flatExtracting(nodes::reasons)
         .singleElement()
         .asString()
-        .contains("a memory reserve", "grace periods");
+        .contains("the node script is too old");
   }
 
   @Test

@@ -476,7 +476,7 @@ class ConfigReaderTest {
     void isShownWithItsNoBreakSpaces() {
       assertThatThrownBy(() -> read("cluster: hive\nmetrics:\u00a04\n"))
           .isInstanceOf(ConfigException.class)
-          .hasMessageContaining("metrics:\\u00a04");
+          .hasMessageContaining("Line 2 has a no-break space");
     }
 
     @Test
