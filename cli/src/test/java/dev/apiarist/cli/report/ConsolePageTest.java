@@ -207,8 +207,7 @@ class ConsolePageTest {
     open(() -> BUSY, "");
 
     assertThat(browser.text("#problems")).contains("remove the constraint or label a node");
-    Object link =
-        browser.evaluate("document.querySelector('a[href*=a-group-does-not-grow]').href");
+    Object link = browser.evaluate("document.querySelector('a[href*=a-group-does-not-grow]').href");
 
     browser.open(String.valueOf(link), "#document :target");
 
