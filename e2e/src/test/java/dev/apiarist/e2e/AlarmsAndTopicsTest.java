@@ -7,6 +7,7 @@ import dev.apiarist.cli.deploy.SynthesisedCheckout;
 import dev.apiarist.local.aws.AwsException;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.cloud.LocalCloud;
+import dev.apiarist.program.Wait;
 import dev.apiarist.request.Alarms;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -158,15 +158,7 @@ class AlarmsAndTopicsTest {
   }
 
   private static void await(BooleanSupplier condition) {
-    Instant deadline = Instant.now().plus(Duration.ofMinutes(3));
-    while (!condition.getAsBoolean()) {
-      assertThat(Instant.now()).as(decisions()).isBefore(deadline);
-      try {
-        Thread.sleep(Duration.ofMillis(100));
-      } catch (InterruptedException interrupted) {
-        throw new AssertionError(interrupted);
-      }
-    }
+    Wait.QUICK.explainedBy(AlarmsAndTopicsTest::decisions).until(condition);
   }
 
   private static String decisions() {

@@ -8,12 +8,11 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.local.cloud.LocalCloud;
 import dev.apiarist.local.engine.EngineFixture;
 import dev.apiarist.local.sqs.Queue;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,7 +40,6 @@ class ControllerPermissionsTest {
       ingress: {group: web, publish: PORT-PORT}
       """
           .replace("PORT", String.valueOf(PUBLISHED));
-  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   @TempDir private static Path home;
   private static LocalCloud cloud;
@@ -79,8 +77,8 @@ class ControllerPermissionsTest {
         .messages(CloudWithFakeMachines.variable(cloud, "controller", "APIARIST_EVENTS_QUEUE_URL"))
         .send("{}");
 
-    assertThat(Polling.until(LIMIT, () -> log().contains("\"what\":\"ended\""))).isTrue();
-    assertThat(Polling.until(LIMIT, () -> events.depth().equals(new Queue.Depth(0, 0)))).isTrue();
+    Wait.QUICK.until(() -> log().contains("\"what\":\"ended\""));
+    Wait.QUICK.until(() -> events.depth().equals(new Queue.Depth(0, 0)));
   }
 
   @ParameterizedTest

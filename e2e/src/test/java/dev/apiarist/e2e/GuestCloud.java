@@ -10,6 +10,7 @@ import dev.apiarist.local.engine.GuestImage;
 import dev.apiarist.local.engine.GuestMachines;
 import dev.apiarist.local.engine.StandIn;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class GuestCloud implements AutoCloseable {
     this.folder = folder;
     this.machines = (GuestMachines) small.machines();
     this.standIn = StandIn.publish(folder, small.images().registry());
-    await("QEMU", Duration.ofMinutes(2), () -> machines.guests().size() == guests);
+    await("QEMU", () -> machines.guests().size() == guests);
     await("the manager", () -> small.members("managers").getFirst().isInService());
     // Twice Swarm's default, for a CPU that is many times slower.
     update("swarm update --dispatcher-heartbeat 10s");
@@ -83,7 +84,7 @@ final class GuestCloud implements AutoCloseable {
     String lost = small.manager();
     machines.allowAnotherGuest();
     small.cloud().services().ec2().terminate(lost);
-    await("QEMU", Duration.ofMinutes(3), () -> !guests().isEmpty());
+    await("QEMU", () -> !guests().isEmpty());
     return guests().getFirst();
   }
 
@@ -149,7 +150,7 @@ final class GuestCloud implements AutoCloseable {
 
   /** Runs a Docker command until the controller does not change the same object meanwhile. */
   void update(String arguments) {
-    await(arguments, Duration.ofMinutes(1), () -> !docker(arguments).isEmpty());
+    await(arguments, () -> !docker(arguments).isEmpty());
   }
 
   /** Creates a service of the stand-in, in one of its modes. */
@@ -197,6 +198,6 @@ final class GuestCloud implements AutoCloseable {
 
   /** Waits for a condition. It counts as false while it throws a runtime exception. */
   static void await(String what, Duration limit, BooleanSupplier condition) {
-    Progress.await(what, limit, INTERVAL, condition);
+    Progress.await(what, Wait.ENGINES.atLeast(limit).every(INTERVAL), condition);
   }
 }

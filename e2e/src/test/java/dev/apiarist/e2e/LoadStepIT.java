@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,8 +34,6 @@ class LoadStepIT {
 
   /** Two reports, a regular decision, the report that brings the thresholds, and four samples. */
   private static final Duration SETTLING = Duration.ofSeconds(60 + 60 + 30 + 20);
-
-  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   private static final String CONFIGURATION =
       """
@@ -160,8 +159,7 @@ class LoadStepIT {
     runs.forEach(run -> run.requests().add(REQUESTS_PER_SECOND));
     Progress.await(
         "a response of each task",
-        LIMIT,
-        Duration.ofSeconds(1),
+        Wait.ENGINES.every(Duration.ofSeconds(1)),
         () -> runs.stream().allMatch(run -> run.requests().differentBodies() == REPLICAS));
     Progress.say("holding all services at their target for " + SETTLING.toSeconds() + " s");
     Polling.pause(SETTLING);
@@ -194,7 +192,7 @@ class LoadStepIT {
   }
 
   private static double secondsUntil(BooleanSupplier condition, long startNanos, String what) {
-    assertThat(Polling.until(LIMIT, Duration.ofMillis(200), condition)).as(what).isTrue();
+    Wait.ENGINES.every(Duration.ofMillis(200)).until(what, condition);
     return (System.nanoTime() - startNanos) / 1e9;
   }
 

@@ -8,7 +8,6 @@ import dev.apiarist.cli.maintain.RestoreCommand;
 import dev.apiarist.local.engine.Guest;
 import dev.apiarist.local.engine.GuestImage;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,8 +42,6 @@ class ManagerRestoreIT {
       docker service ls --format '{{.ID}} {{.Name}}'
       docker secret ls --format '{{.ID}} {{.Name}}'
       """;
-
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @RegisterExtension static final GuestFailure failure = new GuestFailure();
 
@@ -106,7 +103,7 @@ class ManagerRestoreIT {
   void theWorkerReturnsWithItsContainer() {
     String worker = cloud.small().workers().getFirst();
 
-    await("the worker", TIMEOUT, () -> cloud.small().nodesOf(worker).getFirst().isReady());
+    await("the worker", () -> cloud.small().nodesOf(worker).getFirst().isReady());
 
     assertThat(workersContainer()).isNotEmpty().isEqualTo(workersContainerBefore);
   }
@@ -126,7 +123,7 @@ class ManagerRestoreIT {
     assertThat(units).contains("apiarist-backup.service", "apiarist-gossip.service");
 
     for (String unit : units) {
-      await("the log of " + unit, TIMEOUT, () -> log().contains("Started " + unit));
+      await("the log of " + unit, () -> log().contains("Started " + unit));
     }
   }
 
@@ -164,7 +161,7 @@ class ManagerRestoreIT {
   /** The folder in {@code /proc} of the task on the manager. */
   private static String toolsProcess() {
     String list = "docker ps --quiet --filter name=tool";
-    await("the manager's task", TIMEOUT, () -> !guest.run(list).isEmpty());
+    await("the manager's task", () -> !guest.run(list).isEmpty());
     return guest.run("docker inspect --format '/proc/{{.State.Pid}}' $(%s)".formatted(list));
   }
 

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +65,6 @@ class NodeSurvivalIT {
   private static final String WEB = "web";
   private static final String DATABASE = "shop_database";
   private static final String ONCE = "--restart-condition none ";
-
-  /** For what the node and the controller each do once a minute. */
-  private static final Duration REPORT_TIMEOUT = Duration.ofMinutes(4);
 
   private static final Map<String, Integer> LOWEST_LIMITS =
       Map.of(
@@ -200,14 +196,14 @@ class NodeSurvivalIT {
           read -r used free < <(df -B1 --output=used,avail / | tail -n 1)
           fallocate -l $((free - (used + free) * 3 / 100)) /var/tmp/fill-most
           """);
-      await("a full disk in the status", REPORT_TIMEOUT, () -> diskPercent() >= 95);
+      await("a full disk in the status", () -> diskPercent() >= 95);
       await("the pruning", () -> !guest.run("echo /var/lib/docker/volumes/*").contains(itsVolume));
       assertThat(guest.run("docker images")).contains("stand-in").doesNotContain("unused");
 
       guest.run("fallocate -l 8G /var/tmp/fill-rest || cat /dev/zero >/var/tmp/fill-last || :");
 
       assertLogsEachLineOnce();
-      await("a report without a free byte", REPORT_TIMEOUT, () -> diskPercent() == 100);
+      await("a report without a free byte", () -> diskPercent() == 100);
       await("a failing node", () -> node().nodeLabels().containsKey(LabelKeys.FAILING));
       assertThat(node().availability()).isEqualTo(Node.Availability.PAUSE);
       assertThat(Json.write(Json.at(status(), "problems"))).containsPattern("disk is \\d+ ?% full");
@@ -349,7 +345,7 @@ class NodeSurvivalIT {
     String ask =
         "nsenter --net --target %s curl -sS --fail-with-body -m 60 http://169.254.170.2/orders"
             .formatted(processOf(web));
-    await("the role", REPORT_TIMEOUT, () -> guest.run(ask).contains("role/apiarist.small.orders"));
+    await("the role", () -> guest.run(ask).contains("role/apiarist.small.orders"));
     awaitReport("the web task", it -> it.containers().containsKey(containerOf(web)));
     awaitInLog(line);
     assertThat(guest.run("systemctl --failed --no-legend --type=service,socket")).isEmpty();
@@ -426,7 +422,6 @@ class NodeSurvivalIT {
     InstanceId instance = new InstanceId(guest.instance());
     await(
         "a report of " + what,
-        REPORT_TIMEOUT,
         () -> Optional.ofNullable(reports.read().get(instance)).filter(condition).isPresent());
   }
 
@@ -436,9 +431,6 @@ class NodeSurvivalIT {
   }
 
   private static void awaitInLog(String text) {
-    await(
-        "the log: " + text,
-        REPORT_TIMEOUT,
-        () -> cloud.logOf(guest).stream().anyMatch(it -> it.contains(text)));
+    await("the log: " + text, () -> cloud.logOf(guest).stream().anyMatch(it -> it.contains(text)));
   }
 }

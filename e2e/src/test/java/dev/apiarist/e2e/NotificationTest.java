@@ -15,7 +15,7 @@ import dev.apiarist.local.engine.EngineFixture;
 import dev.apiarist.local.events.EventPattern;
 import dev.apiarist.local.events.EventRule;
 import dev.apiarist.local.events.EventTarget;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,13 +23,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -42,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends requests to the deployed artifact and checks the notifications about them. */
 @Tag("integration")
 class NotificationTest {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final HttpAnswer ACCEPTED = HttpAnswer.text(200, "text/plain", "ok");
 
@@ -126,15 +123,15 @@ class NotificationTest {
   void notifiesEveryTargetOnce() throws IOException {
     String reason = scaleUp();
 
-    await("the alert", () -> alertCount(reason) == 1);
+    Wait.ENGINES.until("the alert", () -> alertCount(reason) == 1);
     Object alert =
         ALERTS.stream().filter(each -> summary(each).equals(reason)).findFirst().orElseThrow();
     assertThat(Json.objectAt(alert, "labels"))
         .isEqualTo(Map.of("alertname", "scale_nodes", "service", "aws", "status", "success"));
     assertThat(Json.textAt(alert, "", "annotations", "request"))
         .isEqualTo("Scale nodes up on: aws, by: 1, type: worker");
-    await("Slack's message", () -> messageCount(reason) == 1);
-    await("the event", () -> eventCount(reason) == 1);
+    Wait.ENGINES.until("Slack's message", () -> messageCount(reason) == 1);
+    Wait.ENGINES.until("the event", () -> eventCount(reason) == 1);
     assertThat(EVENTS)
         .anySatisfy(
             event -> {
@@ -157,12 +154,12 @@ class NotificationTest {
         };
 
     String reason = scaleUp();
-    await("Slack's message", () -> messageCount(reason) == 1);
-    await("the alert", () -> alertCount(reason) == 1);
+    Wait.ENGINES.until("Slack's message", () -> messageCount(reason) == 1);
+    Wait.ENGINES.until("the alert", () -> alertCount(reason) == 1);
 
     String next = scaleUp();
-    await("the next alert", () -> alertCount(next) == 1);
-    await("Slack's next message", () -> messageCount(next) == 1);
+    Wait.ENGINES.until("the next alert", () -> alertCount(next) == 1);
+    Wait.ENGINES.until("Slack's next message", () -> messageCount(next) == 1);
     assertThat(List.of(alertCount(reason), messageCount(reason), eventCount(reason)))
         .containsOnly(1L);
   }
@@ -183,11 +180,11 @@ class NotificationTest {
     String reason = scaleUp();
 
     assertThat(reason).startsWith("Changing the number of worker nodes on aws from");
-    await("Slack's message", () -> messageCount(reason) == 1);
+    Wait.ENGINES.until("Slack's message", () -> messageCount(reason) == 1);
     assertThat(alertCount(reason)).isZero();
     alertmanagerBehaviour = call -> ACCEPTED;
     release.countDown();
-    await("the alert", () -> alertCount(reason) >= 1);
+    Wait.ENGINES.until("the alert", () -> alertCount(reason) >= 1);
   }
 
   @Test
@@ -214,16 +211,16 @@ class NotificationTest {
       String reason = scaleUp();
 
       URI listed = real.uri().resolve("/api/v2/alerts");
-      await(
+      Wait.ENGINES.until(
           "the alert", () -> answer(HttpRequest.newBuilder(listed)).body().text().contains(reason));
       assertThat(answer(HttpRequest.newBuilder(listed)).body().text())
           .contains("\"alertname\":\"scale_nodes\"", "\"service\":\"aws\"", "\"state\":\"active\"");
 
       real.post(List.of(Alert.firing(Map.of("alertname", "memory"), Instant.now())));
-      await(
+      Wait.ENGINES.until(
           "the alert in Slack",
           () -> MESSAGES.stream().anyMatch(it -> it.contains("alert memory: firing")));
-      await("Slack's message", () -> messageCount(reason) == 1);
+      Wait.ENGINES.until("Slack's message", () -> messageCount(reason) == 1);
     }
   }
 
@@ -273,10 +270,6 @@ class NotificationTest {
     } catch (IOException | InterruptedException failed) {
       throw new AssertionError("no answer", failed);
     }
-  }
-
-  private static void await(String what, BooleanSupplier condition) {
-    assertThat(Polling.until(LIMIT, condition)).as("finished waiting for " + what).isTrue();
   }
 
   private record RecordingTarget() implements EventTarget {

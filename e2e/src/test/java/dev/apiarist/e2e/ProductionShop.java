@@ -9,6 +9,7 @@ import dev.apiarist.local.engine.DjangoImage;
 import dev.apiarist.local.sqs.Queue;
 import dev.apiarist.local.sqs.QueueSettings;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -27,7 +28,6 @@ final class ProductionShop {
   static final String DATABASE = "shop_db";
 
   private static final String QUEUE = "shop-jobs";
-  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private final SmallCloud cloud;
   private final WatchedCloud watched;
@@ -181,6 +181,6 @@ final class ProductionShop {
   }
 
   static void await(String what, BooleanSupplier condition) {
-    Progress.await(what, TIMEOUT, Duration.ofSeconds(1), condition);
+    Progress.await(what, Wait.ENGINES.every(Duration.ofSeconds(1)), condition);
   }
 }

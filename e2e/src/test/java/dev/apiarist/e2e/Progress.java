@@ -1,9 +1,6 @@
 package dev.apiarist.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.apiarist.program.Polling;
-import java.time.Duration;
+import dev.apiarist.program.Wait;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.BooleanSupplier;
@@ -16,12 +13,9 @@ final class Progress {
     System.out.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + progress);
   }
 
-  /** Waits for a condition. It counts as false while it throws a runtime exception. */
-  static void await(String what, Duration limit, Duration interval, BooleanSupplier condition) {
+  /** Says what the test waits for, and waits. */
+  static void await(String what, Wait wait, BooleanSupplier condition) {
     say("waiting for " + what);
-    TolerantCondition fulfilled = new TolerantCondition(condition);
-    assertThat(Polling.until(limit, interval, fulfilled))
-        .withFailMessage(() -> fulfilled.describeTimeout(what))
-        .isTrue();
+    wait.until(what, condition);
   }
 }

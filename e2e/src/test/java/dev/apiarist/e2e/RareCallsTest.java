@@ -29,14 +29,13 @@ import dev.apiarist.local.aws.TestEndpoint;
 import dev.apiarist.local.cloud.LocalCloud;
 import dev.apiarist.local.engine.EngineFixture;
 import dev.apiarist.local.iam.Credentials;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -85,7 +83,6 @@ class RareCallsTest {
       """
           .formatted(CERTIFICATES + "01234567-89ab-cdef-0123-456789abcdef", PUBLISHED, TOPIC);
   private static final GroupName WEB = new GroupName("apiarist-small-web");
-  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   @TempDir private static Path home;
   private static LocalCloud cloud;
@@ -117,7 +114,7 @@ class RareCallsTest {
   @ParameterizedTest
   @ValueSource(strings = {"alarms", "controller", "enroll", "webhook"})
   void readsAWarmPool(String function) {
-    await(() -> web(function).warmPool().size() == 1);
+    Wait.QUICK.until(() -> web(function).warmPool().size() == 1);
   }
 
   @ParameterizedTest
@@ -189,28 +186,28 @@ class RareCallsTest {
         .ec2()
         .scheduledEvents()
         .schedule(worker.value(), event.code(), event.notBefore());
-    await(() -> ec2.scheduledEvents(List.of(worker)).equals(Map.of(worker, event)));
+    Wait.QUICK.until(() -> ec2.scheduledEvents(List.of(worker)).equals(Map.of(worker, event)));
 
     cloud.services().ec2().scheduledEvents().cancel(worker.value());
-    await(() -> ec2.scheduledEvents(List.of(worker)).isEmpty());
+    Wait.QUICK.until(() -> ec2.scheduledEvents(List.of(worker)).isEmpty());
   }
 
   @Test
   void controllerSuspendsTheBalancingOfZones() {
     as("controller").autoScalingGroups("small").suspend(WEB, "AZRebalance");
 
-    await(() -> web("controller").suspendedProcesses().contains("AZRebalance"));
+    Wait.QUICK.until(() -> web("controller").suspendedProcesses().contains("AZRebalance"));
   }
 
   @Test
   void controllerEnlargesAVolume() {
     BlockVolumes volumes = as("controller").blockVolumes("small");
     String volume = volumes.create("us-east-1a", "data", size("1GiB"), "token");
-    await(() -> !volumes.volumes().isEmpty());
+    Wait.QUICK.until(() -> !volumes.volumes().isEmpty());
 
     volumes.modify(volume, size("2GiB"));
 
-    await(() -> sizes(volumes).equals(List.of(2)));
+    Wait.QUICK.until(() -> sizes(volumes).equals(List.of(2)));
   }
 
   @Test
@@ -225,10 +222,10 @@ class RareCallsTest {
     String certificate = CERTIFICATES + "shop";
 
     loadBalancer.addCertificate(https, certificate);
-    await(() -> loadBalancer.certificates(https).contains(certificate));
+    Wait.QUICK.until(() -> loadBalancer.certificates(https).contains(certificate));
 
     loadBalancer.removeCertificate(https, certificate);
-    await(() -> !loadBalancer.certificates(https).contains(certificate));
+    Wait.QUICK.until(() -> !loadBalancer.certificates(https).contains(certificate));
   }
 
   @Test
@@ -238,10 +235,10 @@ class RareCallsTest {
     LoadBalancer.Listener opened = listener(loadBalancer, LoadBalancer.Listener::opened);
 
     loadBalancer.close(opened);
-    await(() -> deletes(loadBalancer, opened.targetGroup()));
+    Wait.QUICK.until(() -> deletes(loadBalancer, opened.targetGroup()));
 
     assertThat(cloud.loadBalancerPorts()).doesNotContainKey(PUBLISHED);
-    await(() -> loadBalancer.openedTargetGroups().isEmpty());
+    Wait.QUICK.until(() -> loadBalancer.openedTargetGroups().isEmpty());
   }
 
   @ParameterizedTest
@@ -266,7 +263,7 @@ class RareCallsTest {
                 () -> Json.textAt(created, "", "QueueUrl"));
 
     var expected = Map.of(queue, new LoadReading.Value(0), metric, new LoadReading.Value(7));
-    await(() -> sources.read(expected.keySet(), Instant.now()).equals(expected));
+    Wait.QUICK.until(() -> sources.read(expected.keySet(), Instant.now()).equals(expected));
   }
 
   @Test
@@ -289,7 +286,8 @@ class RareCallsTest {
 
     for (String function : List.of("controller", "webhook")) {
       String table = CloudWithFakeMachines.variable(cloud, function, "APIARIST_USAGE_TABLE");
-      await(() -> as(function).usageReports(table).read().keySet().equals(Set.of(worker)));
+      Wait.QUICK.until(
+          () -> as(function).usageReports(table).read().keySet().equals(Set.of(worker)));
     }
   }
 
@@ -345,15 +343,10 @@ class RareCallsTest {
     assertThatNoException().isThrownBy(() -> as("notify").topic(topic).publish("subject", "cause"));
   }
 
-  /** Reads lag behind writes. */
-  private static void await(BooleanSupplier condition) {
-    assertThat(Polling.until(LIMIT, condition)).isTrue();
-  }
-
-  /** Keeps what it has read, because the next read may lag again. */
+  /** Reads lag behind writes. This keeps what it has read, because the next may lag again. */
   private static <T> T awaitFirst(Supplier<Stream<T>> read) {
     List<T> found = new ArrayList<>();
-    await(() -> found.addAll(read.get().toList()));
+    Wait.QUICK.until(() -> found.addAll(read.get().toList()));
     return found.getFirst();
   }
 

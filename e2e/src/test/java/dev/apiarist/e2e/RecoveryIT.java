@@ -9,6 +9,7 @@ import dev.apiarist.local.ec2.Ec2;
 import dev.apiarist.local.engine.DjangoImage;
 import dev.apiarist.program.Command;
 import dev.apiarist.program.ShellWord;
+import dev.apiarist.program.Wait;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.net.URI;
@@ -306,8 +307,7 @@ class RecoveryIT {
     String bucket = BackupStore.bucket(cloud.group("managers").own());
     Progress.await(
         "a backup",
-        Duration.ofMinutes(5),
-        Duration.ofSeconds(1),
+        Wait.ENGINES.every(Duration.ofSeconds(1)),
         () -> !cloud.aws().backups().list(bucket, since).isEmpty());
     return cloud.aws().backups().list(bucket, since).getLast().name();
   }

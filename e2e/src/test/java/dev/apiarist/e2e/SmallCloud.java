@@ -37,6 +37,7 @@ import dev.apiarist.local.engine.PostgresImage;
 import dev.apiarist.local.lambda.Lambda;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import dev.apiarist.store.ControllerLease;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
@@ -57,6 +58,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -82,7 +84,6 @@ final class SmallCloud implements AutoCloseable {
         web: {min: 1, max: 2}
       """;
 
-  private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final Duration SCHEDULE = Duration.ofSeconds(15);
   private static final int WHOLE_JOURNAL = 1000;
 
@@ -535,19 +536,22 @@ final class SmallCloud implements AutoCloseable {
   }
 
   /**
-   * Waits some minutes for a condition. It counts as false while it fails, for example because no
-   * manager answers or a server is still starting. What no event reports, the controller sees when
-   * its schedule starts it once a minute. Here it starts more often.
+   * Waits for a condition, and wakes the controller meanwhile. What no event reports, the
+   * controller sees when its schedule starts it once a minute. Here it starts more often.
    */
   void await(String what, BooleanSupplier condition) {
-    TolerantCondition fulfilled = new TolerantCondition(condition);
-    Instant timeout = Instant.now().plus(TIMEOUT);
-    while (!Polling.until(SCHEDULE, fulfilled)) {
-      assertThat(Instant.now())
-          .as(() -> fulfilled.describeTimeout(what) + "\n" + diagnosis())
-          .isBefore(timeout);
-      wakeController();
-    }
+    AtomicReference<Instant> nextWake = new AtomicReference<>(Instant.now().plus(SCHEDULE));
+    Wait.ENGINES
+        .explainedBy(this::diagnosis)
+        .until(
+            what,
+            () -> {
+              if (Instant.now().isAfter(nextWake.get())) {
+                nextWake.set(Instant.now().plus(SCHEDULE));
+                wakeController();
+              }
+              return condition.getAsBoolean();
+            });
   }
 
   private String diagnosis() {

@@ -1,7 +1,5 @@
 package dev.apiarist.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
@@ -9,7 +7,7 @@ import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.ClusterState;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
 import java.time.Duration;
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What an operator sees of a cloud whose manager stays, and whose controller runs all the time. */
 record WatchedCloud(SmallCloud cloud, SwarmClient swarm, WebhookApi api) {
-  private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final Duration INTERVAL = Duration.ofMillis(400);
 
   WatchedCloud(SmallCloud cloud) {
@@ -80,11 +77,7 @@ record WatchedCloud(SmallCloud cloud, SwarmClient swarm, WebhookApi api) {
   }
 
   void await(String what, BooleanSupplier condition) {
-    Instant timeout = Instant.now().plus(TIMEOUT);
-    while (!condition.getAsBoolean()) {
-      assertThat(Instant.now()).as("waiting for " + what).isBefore(timeout);
-      Polling.pause(INTERVAL);
-    }
+    Wait.ENGINES.every(INTERVAL).explainedBy(this::describe).until(what, condition);
     System.out.println(Instant.now() + " " + what);
   }
 

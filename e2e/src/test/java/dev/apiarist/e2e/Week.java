@@ -3,7 +3,7 @@ package dev.apiarist.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.access.Server;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +24,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 final class Week implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
   private static final Path FOLDER = Path.of("../target/week").toAbsolutePath().normalize();
-
-  /** Longer than the longest job. */
-  private static final Duration JOBS_TIMEOUT = Duration.ofMinutes(1);
 
   private static final String SERVICE_LOGS =
       "docker service ls -q | xargs -n 1 timeout 5 docker service logs --timestamps --tail 100";
@@ -81,10 +78,11 @@ final class Week implements BeforeAllCallback, AfterEachCallback, AfterAllCallba
     awaitSteadyLoad();
     List<ShopLoad.Write> writes = load().since(0);
     Progress.say("waiting for the last jobs");
-    var _ =
-        Polling.until(
-            JOBS_TIMEOUT,
-            Duration.ofSeconds(1),
+    Wait.ENGINES
+        .every(Duration.ofSeconds(1))
+        .explainedBy(() -> "unfinished: " + result.map(EventResult::unfinishedJobs))
+        .until(
+            "the last jobs",
             () -> {
               result = Optional.of(new EventResult(writes, firstWrite, shop().rows("shop")));
               return result.get().unfinishedJobs().isEmpty();

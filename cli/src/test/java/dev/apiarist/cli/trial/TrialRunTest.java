@@ -13,6 +13,7 @@ import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -150,9 +151,7 @@ class TrialRunTest {
     runner.step("a", "", LONG, () -> assertThatThrownBy(() -> Programs.run(program, stop)));
 
     // A process that has ended may stay as a zombie, without a command.
-    assertThat(
-            Polling.until(Duration.ofMinutes(1), () -> sleeper.join().info().command().isEmpty()))
-        .isTrue();
+    Wait.QUICK.until(() -> sleeper.join().info().command().isEmpty());
   }
 
   @Test

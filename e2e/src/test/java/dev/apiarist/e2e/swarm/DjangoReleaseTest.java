@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.local.engine.DjangoImage;
 import dev.apiarist.program.Command;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Releases an application of Django, gunicorn, PostgreSQL, Redis and RQ under steady writes. */
 @Tag("integration")
 class DjangoReleaseTest extends StackShell {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String SMOKE_TEST =
       "--check='docker exec $(docker ps --quiet --filter name=shop_load) python3 smoke.py'";
 
@@ -94,18 +92,18 @@ class DjangoReleaseTest extends StackShell {
   /** This release takes each write, and its worker finishes jobs. */
   private void assertWorksAs(String release) {
     String servers = "ps --quiet --filter name=shop_web";
-    assertThat(Polling.until(PATIENCE, () -> docker(servers).lines().count() == 2))
-        .as("the old servers have stopped")
-        .isTrue();
+    Wait.ENGINES.until("the end of the old servers", () -> docker(servers).lines().count() == 2);
     // One request may be under way.
     int earlier = answers().size() + 1;
     String finishers =
         "select distinct finished_by from shop_row where finished_by is not null and id > "
             + query("select coalesce(max(id), 0) from shop_row");
 
-    var _ =
-        Polling.until(
-            PATIENCE, () -> answers().size() >= earlier + 8 && !query(finishers).isEmpty());
+    Wait.ENGINES
+        .explainedBy(() -> String.join("\n", answers()))
+        .until(
+            "more writes and a finished job",
+            () -> answers().size() >= earlier + 8 && !query(finishers).isEmpty());
 
     assertThat(answers().stream().skip(earlier))
         .isNotEmpty()

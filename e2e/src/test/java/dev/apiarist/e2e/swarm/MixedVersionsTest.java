@@ -9,8 +9,7 @@ import dev.apiarist.docker.DockerSwarmClientFactory.Limits;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.local.engine.TestSwarm;
-import dev.apiarist.program.Polling;
-import java.time.Duration;
+import dev.apiarist.program.Wait;
 import java.util.Map;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
@@ -37,15 +36,10 @@ class MixedVersionsTest {
       String older = engines.join(OLDER, "manager", NEWER, Map.of());
       SwarmClient onlyOlder = engines.at(Limits.STANDARD, older);
       SwarmClient leader = engines.at(Limits.STANDARD, newer);
-      assertThat(
-              Polling.until(
-                  Duration.ofMinutes(1),
-                  () ->
-                      leader.nodes().stream()
-                              .filter(it -> it.isReachableManager() && it.isReady())
-                              .count()
-                          == 2))
-          .isTrue();
+      Wait.ENGINES.until(
+          () ->
+              leader.nodes().stream().filter(it -> it.isReachableManager() && it.isReady()).count()
+                  == 2);
       String path = "/services/" + engines.create(NEWER, "/services/create", SERVICE);
       assertThat(Json.write(engines.api(OLDER, path))).contains("db:1").doesNotContain("Subpath");
 

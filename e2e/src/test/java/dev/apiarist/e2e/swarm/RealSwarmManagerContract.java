@@ -20,11 +20,10 @@ import dev.apiarist.fake.FakeInspections;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.local.engine.TestSwarm;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -187,7 +186,6 @@ abstract class RealSwarmManagerContract extends SwarmClientContract {
    */
   @Nested
   class StuckTasks {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String ROOM = "node.labels.room==yes";
 
     @Test
@@ -207,7 +205,7 @@ abstract class RealSwarmManagerContract extends SwarmClientContract {
 
       Service stuck = swarm().service(id.value());
       assertThat(swarm().beginSurge(stuck, 1, Instant.now().plusSeconds(60))).isTrue();
-      assertThat(Polling.until(LIMIT, () -> scheduledTasks(id) > 0)).isTrue();
+      Wait.ENGINES.until(() -> scheduledTasks(id) > 0);
       engines.on(MANAGER, "docker service rm " + id);
     }
 
@@ -234,13 +232,10 @@ abstract class RealSwarmManagerContract extends SwarmClientContract {
     }
 
     private void awaitError(ServiceId id) {
-      assertThat(
-              Polling.until(
-                  LIMIT,
-                  () ->
-                      swarm().history().tasks().stream()
-                          .anyMatch(task -> task.service().equals(id) && !task.error().isEmpty())))
-          .isTrue();
+      Wait.ENGINES.until(
+          () ->
+              swarm().history().tasks().stream()
+                  .anyMatch(task -> task.service().equals(id) && !task.error().isEmpty()));
     }
 
     /**

@@ -1,7 +1,5 @@
 package dev.apiarist.e2e.swarm;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.ServiceId;
@@ -15,6 +13,7 @@ import dev.apiarist.fake.scenario.SwarmScenarios;
 import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.local.engine.TestSwarm;
 import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -113,11 +112,7 @@ class RealSwarmScenariosTest extends SwarmScenarios {
   }
 
   private void awaitWorkers() {
-    assertThat(
-            Polling.until(
-                Duration.ofMinutes(1), () -> Stage.WORKERS.stream().allMatch(this::isReady)))
-        .as("all workers are ready")
-        .isTrue();
+    Wait.ENGINES.until("all workers", () -> Stage.WORKERS.stream().allMatch(this::isReady));
   }
 
   private boolean isReady(Stage.Worker worker) {

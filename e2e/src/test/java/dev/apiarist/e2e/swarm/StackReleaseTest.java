@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.HttpAnswer;
 import dev.apiarist.program.Command;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -204,7 +203,7 @@ class StackReleaseTest extends StackShell {
 
     // As the controller does: it scales a service, and starts a scheduled run.
     docker("service scale --detach shop_web=3 shop_nightly=1");
-    assertThat(Polling.until(Duration.ofMinutes(1), () -> running("web") == 3)).isTrue();
+    Wait.ENGINES.until(() -> running("web") == 3);
     String tasks = docker("stack ps --quiet shop | sort");
     succeed(deploy("--watch=1s"));
     assertThat(docker("stack ps --quiet shop | sort")).as("after the same file").isEqualTo(tasks);
@@ -248,8 +247,7 @@ class StackReleaseTest extends StackShell {
     Files.writeString(folder.resolve("more.yml"), MORE);
     Files.writeString(folder.resolve("app.env"), "RELEASE=one");
     succeed(inShell("docker stack deploy --resolve-image=never -c stack.yml -c more.yml shop"));
-    assertThat(Polling.until(Duration.ofMinutes(1), () -> running("api") + running("db") == 2))
-        .isTrue();
+    Wait.ENGINES.until(() -> running("api") + running("db") == 2);
     String specs = "service inspect --format '{{json .Spec}}' $(docker service ls --quiet)";
     String before = docker(specs);
 
@@ -313,10 +311,7 @@ class StackReleaseTest extends StackShell {
         .noneMatch(it -> it.info().commandLine().orElse("").contains(follower));
     assertThat(docker("service logs --raw shop_report")).isEqualTo("finished");
     docker("service scale --detach shop_nightly=1");
-    assertThat(
-            Polling.until(
-                Duration.ofMinutes(1), () -> !docker("service logs --raw shop_nightly").isEmpty()))
-        .isTrue();
+    Wait.ENGINES.until(() -> !docker("service logs --raw shop_nightly").isEmpty());
     assertThat(docker("service logs --raw shop_nightly")).isEqualTo("finished");
     Command.Result logs = inShell("logs", "\"$@\" --since 1h --tail 5 shop_nightly");
     assertThat(logs.output()).as(logs.error()).containsPattern("shop_nightly\\.\\S+ +\\| finished");
@@ -356,8 +351,7 @@ class StackReleaseTest extends StackShell {
   private void assertServes(String answer, int replicas) {
     assertThat(running("web")).isEqualTo(replicas);
     int earlier = answers().size();
-    assertThat(Polling.until(Duration.ofMinutes(1), () -> answers().size() >= earlier + 10))
-        .isTrue();
+    Wait.ENGINES.until(() -> answers().size() >= earlier + 10);
     assertThat(answers().stream().skip(earlier)).containsOnly(answer);
   }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.apiarist.json.Json;
-import dev.apiarist.program.Polling;
 import dev.apiarist.program.ProgramException;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,7 +16,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +27,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the program of {@code stacks/demo} with this machine's Python. */
-@Timeout(120)
+@Timeout(600)
 @Tag("slow")
 class DemoStackTest {
   private static final Path STACK = Path.of("..", "stacks", "demo").toAbsolutePath().normalize();
-  private static final Duration LIMIT = Duration.ofSeconds(40);
 
   @TempDir private Path home;
   private final int counterPort = EngineFixture.freePort();
@@ -82,7 +80,7 @@ class DemoStackTest {
     long jobs = jobs(first);
     start("counter", counterPort, "");
 
-    assertThat(Polling.until(LIMIT, () -> jobs(second) > jobs + 20)).isTrue();
+    Wait.QUICK.until(() -> jobs(second) > jobs + 20);
     assertThat(Json.listAt(totals(second), "curve")).hasSizeGreaterThan(3);
   }
 
@@ -116,7 +114,7 @@ class DemoStackTest {
   private int startWorker(String task) throws IOException {
     int port = EngineFixture.freePort();
     start("worker", port, task);
-    assertThat(Polling.until(LIMIT, () -> request("GET", port, "/").startsWith("200"))).isTrue();
+    Wait.QUICK.until(() -> request("GET", port, "/").startsWith("200"));
     return port;
   }
 
@@ -142,14 +140,11 @@ class DemoStackTest {
   }
 
   private void awaitRate(int port, double expected) {
-    assertThat(
-            Polling.until(
-                LIMIT,
-                () ->
-                    Json.listAt(totals(port), "curve").stream()
-                        .anyMatch(rate -> Double.parseDouble(rate + "") >= expected)))
-        .as("%s jobs per second", expected)
-        .isTrue();
+    Wait.QUICK.until(
+        expected + " jobs per second",
+        () ->
+            Json.listAt(totals(port), "curve").stream()
+                .anyMatch(rate -> Double.parseDouble(rate + "") >= expected));
   }
 
   private long jobs(int port) {

@@ -8,13 +8,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.apiarist.local.ec2.Disks;
 import dev.apiarist.local.ec2.MachineSpec;
 import dev.apiarist.local.ec2.Machines;
-import dev.apiarist.program.Polling;
 import dev.apiarist.program.ProgramException;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("integration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DockerMachinesTest {
-  private static final Duration BOOT = Duration.ofMinutes(3);
   private static final String BOOTED = "the user data ended with status 0";
   private static final String START_THE_ENGINE =
       """
@@ -80,9 +78,9 @@ class DockerMachinesTest {
   private String boot(MachineSpec spec) {
     String instanceId = spec.instanceId();
     String address = machines.start(spec);
-    assertThat(Polling.until(BOOT, () -> machines.console(instanceId).contains(BOOTED)))
-        .as(() -> machines.console(instanceId))
-        .isTrue();
+    Wait.ENGINES
+        .explainedBy(() -> machines.console(instanceId))
+        .until(() -> machines.console(instanceId).contains(BOOTED));
     return address;
   }
 
@@ -116,15 +114,10 @@ class DockerMachinesTest {
 
         for (String address : new String[] {first, second, third}) {
           URI service = URI.create("http://" + address + "/");
-          assertThat(Polling.until(BOOT, () -> Http.answers(service))).as(address).isTrue();
+          Wait.ENGINES.until(address, () -> Http.answers(service));
         }
-        assertThat(
-                Polling.until(
-                    BOOT,
-                    () ->
-                        lookup("tasks.web").lines().filter(line -> line.contains("10.0.")).count()
-                            == 3))
-            .isTrue();
+        Wait.ENGINES.until(
+            () -> lookup("tasks.web").lines().filter(line -> line.contains("10.0.")).count() == 3);
         assertThat(on("i-0000000a", "docker node ls --format '{{.Hostname}} {{.EngineVersion}}'"))
             .contains(DockerMachines.hostname(first) + " 26.1.")
             .contains(DockerMachines.hostname(third) + " 20.10.");

@@ -11,8 +11,8 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.load.Responses;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.program.Command;
-import dev.apiarist.program.Polling;
 import dev.apiarist.program.ProgramException;
+import dev.apiarist.program.Wait;
 import dev.apiarist.request.RequestFingerprint;
 import dev.apiarist.routing.ActivityReport;
 import dev.apiarist.routing.RequestCounters;
@@ -64,13 +64,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the entry point of {@code stacks/ingress} with this machine's HAProxy. */
 @Tag("integration")
-@Timeout(300)
+@Timeout(900)
 class HaproxyTest {
   private static final Path ENTRYPOINT =
       Path.of("..", "stacks", "ingress", "entrypoint.sh").toAbsolutePath().normalize();
   private static final String LENIENT_SERVER =
       "src/test/resources/dev/apiarist/local/engine/lenient-server.js";
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration LIMIT = Wait.QUICK.limit();
   private static final String BEHIND_A_PROXY = "behind-a-proxy";
   private static final String SHORT_PAUSES = "short-pauses";
   private static final String NO_MAXCONN = "no-maxconn";
@@ -172,7 +172,7 @@ class HaproxyTest {
   void keepsItsRoutesUntilItGetsValidOnes() throws IOException {
     routes = "frontend broken\n";
     int before = pulls.get();
-    assertThat(Polling.until(LIMIT, () -> pulls.get() > before + 1)).isTrue();
+    Wait.QUICK.until(() -> pulls.get() > before + 1);
     assertThat(get("/hello/v1")).isEqualTo("hello1 /hello/v1");
 
     service("hello3", Map.of("com.df.servicePath", "/hello/v3"));
@@ -191,7 +191,7 @@ class HaproxyTest {
             "com.df.servicePath", "/shop",
             "com.df.reqPathSearch", "^/shop",
             "com.df.httpsOnly", "true"));
-    assertThat(Polling.until(LIMIT, () -> curl(port, "/shop").startsWith("302"))).isTrue();
+    Wait.QUICK.until(() -> curl(port, "/shop").startsWith("302"));
 
     assertThat(curl(port, "/shop/a")).isEqualTo("302 https://www.example.com/shop/a");
     assertThat(curl(tlsPort, "/shop/a?b")).isEqualTo("shop /a?b200");
@@ -224,7 +224,7 @@ class HaproxyTest {
             "com.df.denyHttp", "true"));
     service("staff", Map.of("com.df.servicePath", "/staff", "com.df.usersSecret", "staff"));
     service("nobody", Map.of("com.df.servicePath", "/nobody", "com.df.usersSecret", "other"));
-    assertThat(Polling.until(LIMIT, () -> curl(port, "/nobody").endsWith("401"))).isTrue();
+    Wait.QUICK.until(() -> curl(port, "/nobody").endsWith("401"));
 
     assertThat(curl(port, "/wiki", "--user", "bob:" + PASSWORD)).isEqualTo("wiki /wiki200");
     assertThat(authorization).isNull();
@@ -497,7 +497,7 @@ class HaproxyTest {
   private void awaitLookups(int count) {
     File lookups = folder.resolve("lookups").toFile();
     long wanted = lookups.length() + count;
-    assertThat(Polling.until(LIMIT, () -> lookups.length() >= wanted)).isTrue();
+    Wait.QUICK.until(() -> lookups.length() >= wanted);
   }
 
   @Test
@@ -507,8 +507,8 @@ class HaproxyTest {
     addService(
         "slow", Map.of("com.df.servicePath", "/slow", "com.df.timeoutServer", "1"), serve(_ -> {}));
     service("shop", Map.of("com.df.servicePath", "/shop", "com.df.requests", "9/s"));
-    assertThat(Polling.until(LIMIT, () -> reported("shop").seconds() > 0)).isTrue();
-    assertThat(Polling.until(LIMIT, () -> reaches("shop") > 0 && reaches("gone") == 0)).isTrue();
+    Wait.QUICK.until(() -> reported("shop").seconds() > 0);
+    Wait.QUICK.until(() -> reaches("shop") > 0 && reaches("gone") == 0);
 
     assertThat(curl(port, "/shop")).endsWith("200");
     assertThat(curl(port, "/other")).endsWith("404");
@@ -520,8 +520,7 @@ class HaproxyTest {
     assertThat(curl(port, "http://www.example.com/gone?secret")).endsWith("503");
     assertThat(curl(port, "/slow?secret")).endsWith("504");
 
-    assertThat(Polling.until(LIMIT, () -> reported("slow").count() > 0 && log.size() >= 4))
-        .isTrue();
+    Wait.QUICK.until(() -> reported("slow").count() > 0 && log.size() >= 4);
     assertThat(log)
         .noneMatch(line -> line.contains("secret"))
         .satisfiesExactlyInAnyOrder(
@@ -532,26 +531,23 @@ class HaproxyTest {
     assertThat(List.of("shop", "gone", "slow", "hello2"))
         .map(service -> reported(service).errors() + " of " + reported(service).count())
         .containsExactly("2 of 3", "1 of 1", "1 of 1", "0 of 0");
-    assertThat(
-            Polling.until(
-                LIMIT,
-                () -> requests.stream().anyMatch(it -> it.rates().getOrDefault("shop", 0.0) > 0)))
-        .isTrue();
+    Wait.QUICK.until(
+        () -> requests.stream().anyMatch(it -> it.rates().getOrDefault("shop", 0.0) > 0));
   }
 
   @Test
   @Tag(SHORT_PAUSES)
   void sendsTheLastFourSamplesOfOneProcessWithEachPull() throws IOException {
     int before = pulls.get();
-    assertThat(Polling.until(LIMIT, () -> pulls.get() > before + 5)).isTrue();
+    Wait.QUICK.until(() -> pulls.get() > before + 5);
     assertThat(recent).as("without a counted service").isEmpty();
     service("shop", Map.of("com.df.servicePath", "/shop", "com.df.requests", "9/s"));
-    assertThat(Polling.until(LIMIT, () -> !recent.isEmpty())).isTrue();
+    Wait.QUICK.until(() -> !recent.isEmpty());
 
     assertThat(curl(port, "/shop")).endsWith("200");
-    assertThat(Polling.until(LIMIT, () -> recentCounts().contains("1111"))).isTrue();
+    Wait.QUICK.until(() -> recentCounts().contains("1111"));
     service("late", Map.of("com.df.servicePath", "/late"));
-    assertThat(Polling.until(LIMIT, () -> recentCounts().getLast().endsWith("0"))).isTrue();
+    Wait.QUICK.until(() -> recentCounts().getLast().endsWith("0"));
 
     assertThat(recent).allMatch(it -> it.matches("0123456789ab( [0-9.]+ shop=[01],){4}"));
     assertThat(recentCounts())
@@ -589,9 +585,9 @@ class HaproxyTest {
   @Tag(BEHIND_A_PROXY)
   void usesTheNewestRoutesOnAConnectionFromBeforeAReload() throws IOException {
     service("late", Map.of("com.df.servicePath", "/late"));
-    assertThat(Polling.until(LIMIT, () -> curl(port, "/late").endsWith("200"))).isTrue();
+    Wait.QUICK.until(() -> curl(port, "/late").endsWith("200"));
     int before = pulls.get();
-    assertThat(Polling.until(LIMIT, () -> pulls.get() > before)).isTrue();
+    Wait.QUICK.until(() -> pulls.get() > before);
 
     assertThat(get("/late")).isEqualTo("late /late");
     assertThat(forwarded).startsWith("[127.0.0.1] ");
@@ -603,9 +599,9 @@ class HaproxyTest {
         Socket climber = keptConnection(port);
         Socket secure = keptConnection(tlsPort)) {
       service("late", Map.of("com.df.servicePath", "/late", "com.df.users", "ann:x"));
-      assertThat(Polling.until(LIMIT, () -> curl(port, "/late").endsWith("401"))).isTrue();
+      Wait.QUICK.until(() -> curl(port, "/late").endsWith("401"));
       int before = pulls.get();
-      assertThat(Polling.until(LIMIT, () -> pulls.get() > before)).isTrue();
+      Wait.QUICK.until(() -> pulls.get() > before);
 
       assertThat(head(guest, "/late")).startsWith("HTTP/1.1 401");
       assertThat(head(climber, "/hello/v1/../a")).startsWith("HTTP/1.1 400");
@@ -628,7 +624,7 @@ class HaproxyTest {
               send(exchange, 200, "forged");
             }));
     service("shop", Map.of("com.df.servicePath.1", "/shop", "com.df.httpsOnly", "true"));
-    assertThat(Polling.until(LIMIT, () -> curl(port, "/shop").startsWith("302"))).isTrue();
+    Wait.QUICK.until(() -> curl(port, "/shop").startsWith("302"));
 
     assertThat(List.of("/hello/v1", "/shop", "/gone", "/forger", "/other", "/shop/.."))
         .map(path -> backends(curl(port, path, "--include", "-H", CHECK)))
@@ -640,9 +636,9 @@ class HaproxyTest {
   void namesTheBackendOfTheNewestProcessOnAConnectionFromBeforeAReload() throws IOException {
     try (Socket kept = keptConnection(port)) {
       service("late", Map.of("com.df.servicePath", "/late"));
-      assertThat(Polling.until(LIMIT, () -> curl(port, "/late").endsWith("200"))).isTrue();
+      Wait.QUICK.until(() -> curl(port, "/late").endsWith("200"));
       int before = pulls.get();
-      assertThat(Polling.until(LIMIT, () -> pulls.get() > before)).isTrue();
+      Wait.QUICK.until(() -> pulls.get() > before);
 
       assertThat(backends(head(kept, "/late", List.of(CHECK)))).isEqualTo("late");
     }
@@ -691,7 +687,7 @@ class HaproxyTest {
     service("late", Map.of("com.df.servicePath", "/late"));
     await("/late", "late /late");
     Thread.startVirtualThread(() -> get("/endless"));
-    assertThat(Polling.until(LIMIT, hasArrived::get)).isTrue();
+    Wait.QUICK.until(hasArrived::get);
 
     router.destroy();
 
@@ -736,10 +732,8 @@ class HaproxyTest {
     }
     long seconds = Instant.now().getEpochSecond() - start + 1;
 
-    assertThat(
-            Polling.until(LIMIT, () -> get("/hello/v2/fail").equals("500") && lines("hello2") > 0))
-        .as("the log continues")
-        .isTrue();
+    Wait.QUICK.until(
+        "the log continues", () -> get("/hello/v2/fail").equals("500") && lines("hello2") > 0);
     assertThat(lines("hello1")).isBetween(10L, 10 * seconds);
   }
 
@@ -765,7 +759,7 @@ class HaproxyTest {
       Map<String, String> labels = new HashMap<>(more);
       labels.putAll(Map.of("apiarist.servicePath", "/wiki", "apiarist.sleepAfter", "5m"));
       route("my_wiki", labels, taskPort);
-      assertThat(Polling.until(LIMIT, () -> !activity.isEmpty())).isTrue();
+      Wait.QUICK.until(() -> !activity.isEmpty());
     }
 
     private void startTask(HttpHandler handler) throws IOException {
@@ -780,15 +774,12 @@ class HaproxyTest {
     }
 
     private void awaitReportedRequest() {
-      assertThat(
-              Polling.until(
-                  LIMIT, () -> !activity.getLast().lastRequests().containsValue(Instant.EPOCH)))
-          .isTrue();
+      Wait.QUICK.until(() -> !activity.getLast().lastRequests().containsValue(Instant.EPOCH));
     }
 
     private ActivityReport nextReport() {
       int before = activity.size();
-      assertThat(Polling.until(LIMIT, () -> activity.size() > before)).isTrue();
+      Wait.QUICK.until(() -> activity.size() > before);
       return activity.getLast();
     }
 
@@ -825,7 +816,7 @@ class HaproxyTest {
 
       service("hello3", Map.of("com.df.servicePath", "/hello/v3"));
       int before = pulls.get();
-      assertThat(Polling.until(LIMIT, () -> pulls.get() > before + 2)).isTrue();
+      Wait.QUICK.until(() -> pulls.get() > before + 2);
       assertThat(get("/hello/v3")).isEqualTo("404");
       startTask(exchange -> answer(exchange, "wiki"));
 
@@ -855,10 +846,7 @@ class HaproxyTest {
     void holdsAtMost250Requests() throws IOException {
       addSleeper(Map.of());
       var answers = Stream.generate(() -> ask("/wiki")).limit(300).toList();
-      assertThat(
-              Polling.until(
-                  LIMIT, () -> answers.stream().filter(CompletableFuture::isDone).count() >= 50))
-          .isTrue();
+      Wait.QUICK.until(() -> answers.stream().filter(CompletableFuture::isDone).count() >= 50);
 
       startTask(exchange -> answer(exchange, "wiki"));
 
@@ -995,7 +983,7 @@ class HaproxyTest {
   }
 
   private void await(String path, String answer) {
-    assertThat(Polling.until(LIMIT, () -> get(path).equals(answer))).as(path).isTrue();
+    Wait.QUICK.until(path, () -> get(path).equals(answer));
   }
 
   /** Returns the body of a successful response, or else the status. */

@@ -3,9 +3,8 @@ package dev.apiarist.local.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A shell script speaks QMP in place of QEMU. */
 class QemuTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String START =
       """
       answer() { read -r request; echo '{"id": "any", "return": '"$1}"; }
@@ -29,7 +27,7 @@ class QemuTest {
   }
 
   private void assertFailure(String... parts) {
-    assertThat(failure).succeedsWithin(TIMEOUT).asString().contains(parts);
+    assertThat(failure).succeedsWithin(Wait.QUICK.limit()).asString().contains(parts);
   }
 
   @Test
@@ -77,7 +75,7 @@ class QemuTest {
 
     qemu.pressPowerButton();
 
-    assertThat(Polling.until(TIMEOUT, () -> !qemu.isRunning())).isTrue();
+    Wait.QUICK.until(() -> !qemu.isRunning());
     assertThat(failure).isNotDone();
   }
 

@@ -8,10 +8,9 @@ import dev.apiarist.docker.DockerSwarmClientFactory;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.ec2.MachineSpec;
 import dev.apiarist.program.Command;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ import java.util.TreeMap;
  * runs on its own machine, and the test decides which of them join a swarm.
  */
 public final class TestSwarm implements AutoCloseable {
-  private static final Duration START = Duration.ofMinutes(2);
   private static final int NO_REGISTRY = 9;
   private static final String LISTEN =
       """
@@ -107,16 +105,13 @@ public final class TestSwarm implements AutoCloseable {
             base64(daemonJson(address, engineLabels, genericResources)));
     on(instanceId, LISTEN.replace("@FILES@", files));
     String answers = "docker version --format '{{.Server.Version}}'";
-    assertThat(
-            Polling.until(
-                START,
-                () ->
-                    fixture
-                        .docker()
-                        .attempt("exec", container(instanceId), "bash", "-c", answers)
-                        .succeeded()))
-        .as("the engine of " + instanceId + " answers")
-        .isTrue();
+    Wait.ENGINES.until(
+        "the engine of " + instanceId,
+        () ->
+            fixture
+                .docker()
+                .attempt("exec", container(instanceId), "bash", "-c", answers)
+                .succeeded());
     return address;
   }
 

@@ -22,7 +22,7 @@ import dev.apiarist.local.aws.TestEndpoint;
 import dev.apiarist.local.ec2.FakeMachines;
 import dev.apiarist.local.ec2.MachineSpec;
 import dev.apiarist.local.lambda.LambdaFunction;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -223,7 +222,7 @@ class LocalCloudTest {
   @Test
   @Tag("slow") // It needs curl.
   void forwardsFromTheLoadBalancerToAnInstance() throws Exception {
-    await(
+    Wait.QUICK.until(
         () -> {
           cloud.tick();
           return MACHINES.all().keySet().stream().anyMatch(LocalCloudTest::isRunning);
@@ -265,7 +264,7 @@ class LocalCloudTest {
   @Test
   @Tag("slow") // It needs curl.
   void bootsAnInstanceAndSendsItsLaunchHookToTheFunction() throws Exception {
-    await(
+    Wait.QUICK.until(
         () -> {
           cloud.tick();
           return log("sample-lifecycle").contains("EC2 Instance-launch Lifecycle Action");
@@ -295,7 +294,7 @@ class LocalCloudTest {
   void invokesAFunctionOnItsSchedule() throws Exception {
     CLOCK.advance(Duration.ofMinutes(1));
 
-    await(
+    Wait.QUICK.until(
         () -> {
           cloud.tick();
           return log("sample-lifecycle").contains("Scheduled Event");
@@ -350,9 +349,5 @@ class LocalCloudTest {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-  }
-
-  static void await(BooleanSupplier condition) {
-    assertThat(Polling.until(Duration.ofSeconds(40), condition)).as("in time").isTrue();
   }
 }

@@ -1,6 +1,5 @@
 package dev.apiarist.local.cloud;
 
-import static dev.apiarist.local.cloud.LocalCloudTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.fake.MutableClock;
@@ -11,6 +10,7 @@ import dev.apiarist.local.autoscaling.GroupDescription.MemberDescription;
 import dev.apiarist.local.autoscaling.GroupHook.Result;
 import dev.apiarist.local.autoscaling.WarmPool;
 import dev.apiarist.local.ec2.FakeMachines;
+import dev.apiarist.program.Wait;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -80,11 +80,11 @@ class StackDeletionTest {
     assertThat(group(FIRST).definition().max()).isEqualTo(3);
 
     autoScaling().terminate(member(SECOND).instanceId(), false);
-    await(() -> !delete() && group(FIRST).definition().max() == 0);
+    Wait.QUICK.until(() -> !delete() && group(FIRST).definition().max() == 0);
     assertThat(autoScaling().describe()).extracting(GroupDescription::name).containsExactly(FIRST);
 
     autoScaling().terminate(member(FIRST).instanceId(), false);
-    await(this::delete);
+    Wait.QUICK.until(this::delete);
   }
 
   @Test
@@ -98,12 +98,12 @@ class StackDeletionTest {
     delete();
     assertThat(group(SECOND).definition().max()).isEqualTo(3);
 
-    await(() -> !delete() && group(SECOND).definition().max() == 0);
+    Wait.QUICK.until(() -> !delete() && group(SECOND).definition().max() == 0);
     assertThat(group(SECOND).warmMembers()).isEmpty();
   }
 
   private void awaitWarmState(String state) throws InterruptedException {
-    await(
+    Wait.QUICK.until(
         () -> {
           cloud.tick();
           return group(SECOND).warmMembers().stream()
@@ -119,7 +119,7 @@ class StackDeletionTest {
 
   /** Waits for both instances, because machines start in the background. */
   private void awaitState(String state) throws InterruptedException {
-    await(
+    Wait.QUICK.until(
         () -> {
           cloud.tick();
           return member(FIRST).lifecycleState().equals(state)

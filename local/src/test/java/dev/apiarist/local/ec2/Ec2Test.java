@@ -12,14 +12,13 @@ import dev.apiarist.local.aws.TestEndpoint;
 import dev.apiarist.local.events.CloudEvent;
 import dev.apiarist.local.iam.Identities;
 import dev.apiarist.local.iam.RolePolicies;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -97,7 +96,7 @@ class Ec2Test {
           .isThrownBy(() -> assign(networkInterface, address))
           .withMessageContaining("[" + address + "] assigned, but move is not allowed.");
       service.terminate(old);
-      await(() -> describe(old).getFirst().state().nameAsString().equals("terminated"));
+      Wait.QUICK.until(() -> describe(old).getFirst().state().nameAsString().equals("terminated"));
       assign(networkInterface, address);
 
       assertThat(describe(id).getFirst().networkInterfaces().getFirst().privateIpAddresses())
@@ -125,11 +124,11 @@ class Ec2Test {
       String id = launchRunning("lt-1");
 
       service.stop(id);
-      await(() -> service.health(id) == Health.STOPPED);
+      Wait.QUICK.until(() -> service.health(id) == Health.STOPPED);
       assertThat(machines.isRunning(id)).isFalse();
       clock.advance(Duration.ofHours(1));
       ec2.startInstances(it -> it.instanceIds(id));
-      await(() -> service.health(id) == Health.RUNNING);
+      Wait.QUICK.until(() -> service.health(id) == Health.RUNNING);
 
       assertThat(machines.isRunning(id)).isTrue();
       assertThat(describe(id).getFirst().launchTime())
@@ -226,7 +225,7 @@ class Ec2Test {
 
       service.terminate(id);
       service.terminate(id);
-      await(() -> machines.all().isEmpty());
+      Wait.QUICK.until(() -> machines.all().isEmpty());
 
       Instance instance = describe(id).getFirst();
       assertThat(instance.privateIpAddress()).isNull();
@@ -239,7 +238,7 @@ class Ec2Test {
 
       String launched = TestInstances.launch(service, "lt-1");
 
-      await(() -> service.health(launched) == Health.TERMINATED);
+      Wait.QUICK.until(() -> service.health(launched) == Health.TERMINATED);
     }
   }
 
@@ -295,7 +294,7 @@ class Ec2Test {
 
     ec2.stopInstances(of -> of.instanceIds(id));
 
-    await(() -> scheduledEvents(id, false).isEmpty());
+    Wait.QUICK.until(() -> scheduledEvents(id, false).isEmpty());
     assertThat(scheduledEvents(id, true)).hasSize(1);
     assertThatExceptionOfType(Ec2Exception.class)
         .isThrownBy(() -> scheduledEvents("i-none", true))
@@ -324,7 +323,7 @@ class Ec2Test {
 
   private String launchRunning(String template) throws InterruptedException {
     String id = TestInstances.launch(service, template);
-    await(() -> service.health(id) == Health.RUNNING);
+    Wait.QUICK.until(() -> service.health(id) == Health.RUNNING);
     return id;
   }
 
@@ -337,9 +336,5 @@ class Ec2Test {
 
   private static Filter filter(String name, String... values) {
     return Filter.builder().name(name).values(values).build();
-  }
-
-  private static void await(BooleanSupplier condition) {
-    assertThat(Polling.until(Duration.ofSeconds(20), condition)).as("in time").isTrue();
   }
 }

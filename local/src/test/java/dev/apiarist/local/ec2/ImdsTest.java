@@ -8,13 +8,12 @@ import dev.apiarist.json.Json;
 import dev.apiarist.local.autoscaling.InstanceFleet.Health;
 import dev.apiarist.local.iam.Identities;
 import dev.apiarist.local.iam.RolePolicies;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,9 +123,7 @@ class ImdsTest {
 
   private String launchRunning(String template) {
     String id = TestInstances.launch(service, template);
-    assertThat(Polling.until(Duration.ofSeconds(20), () -> service.health(id) == Health.RUNNING))
-        .as("running in time")
-        .isTrue();
+    Wait.QUICK.until(id + " running", () -> service.health(id) == Health.RUNNING);
     return id;
   }
 }

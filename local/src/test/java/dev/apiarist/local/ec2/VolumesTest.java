@@ -10,7 +10,7 @@ import dev.apiarist.local.autoscaling.InstanceFleet.Health;
 import dev.apiarist.local.aws.TestEndpoint;
 import dev.apiarist.local.iam.Identities;
 import dev.apiarist.local.iam.RolePolicies;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -70,8 +70,7 @@ class VolumesTest {
   }
 
   private void awaitHealth(String instance, Health health) {
-    assertThat(Polling.until(Duration.ofSeconds(20), () -> service.health(instance) == health))
-        .isTrue();
+    Wait.QUICK.until(() -> service.health(instance) == health);
   }
 
   private String create(String zone, String token) {
@@ -177,10 +176,7 @@ class VolumesTest {
       service.terminate(first);
       awaitHealth(first, Health.TERMINATED);
 
-      assertThat(
-              Polling.until(
-                  Duration.ofSeconds(20), () -> describe(volume).state() == VolumeState.AVAILABLE))
-          .isTrue();
+      Wait.QUICK.until(() -> describe(volume).state() == VolumeState.AVAILABLE);
     }
 
     @Test
@@ -332,11 +328,7 @@ class VolumesTest {
 
     private void terminate() {
       service.terminate(first);
-      assertThat(
-              Polling.until(
-                  Duration.ofSeconds(20),
-                  () -> instance().state().nameAsString().equals("terminated")))
-          .isTrue();
+      Wait.QUICK.until(() -> instance().state().nameAsString().equals("terminated"));
     }
 
     private List<String> matching(String filter, String value) {

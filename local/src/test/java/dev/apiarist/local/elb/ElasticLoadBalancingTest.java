@@ -11,7 +11,7 @@ import dev.apiarist.local.aws.Bytes;
 import dev.apiarist.local.aws.HttpCall;
 import dev.apiarist.local.iam.Identities;
 import dev.apiarist.local.iam.RolePolicies;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -244,15 +244,13 @@ class ElasticLoadBalancingTest {
 
   /** Advances the clock by one health check at a time. */
   private void awaitState(String instance, String state) {
-    boolean reached =
-        Polling.until(
-            Duration.ofSeconds(20),
-            () -> {
-              clock.advance(Duration.ofSeconds(5));
-              service.tick();
-              return state(instance).equals(state);
-            });
-    assertThat(reached).as(instance + " is " + state).isTrue();
+    Wait.QUICK.until(
+        instance + " to be " + state,
+        () -> {
+          clock.advance(Duration.ofSeconds(5));
+          service.tick();
+          return state(instance).equals(state);
+        });
   }
 
   private String call(String operation, String... fields) {

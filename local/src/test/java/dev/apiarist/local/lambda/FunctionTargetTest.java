@@ -12,7 +12,7 @@ import dev.apiarist.local.aws.Bytes;
 import dev.apiarist.local.aws.HttpCall;
 import dev.apiarist.local.iam.ResourcePolicies;
 import dev.apiarist.local.sns.Sns;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -102,9 +102,7 @@ class FunctionTargetTest {
   }
 
   private void awaitLog(String text) {
-    assertThat(Polling.until(Duration.ofSeconds(60), () -> log().contains(text)))
-        .as(log())
-        .isTrue();
+    Wait.QUICK.explainedBy(this::log).until(text, () -> log().contains(text));
   }
 
   private String log() {

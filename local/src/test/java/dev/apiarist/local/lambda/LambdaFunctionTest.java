@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.AwsException;
 import dev.apiarist.local.aws.Bytes;
+import dev.apiarist.program.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -164,9 +165,7 @@ class LambdaFunctionTest {
       one.invoke(Bytes.utf8("1"));
       CompletableFuture<InvocationResult> busy =
           CompletableFuture.supplyAsync(() -> invokeUnchecked(one, "\"please hang\""));
-      while (one.idle() > 0) {
-        Thread.onSpinWait();
-      }
+      Wait.QUICK.until(() -> one.idle() == 0);
 
       assertThatExceptionOfType(AwsException.class)
           .isThrownBy(() -> one.invoke(Bytes.utf8("{}")))

@@ -7,7 +7,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.Bytes;
 import dev.apiarist.local.sqs.Queue;
 import dev.apiarist.local.sqs.QueueSettings;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,16 +40,16 @@ class LambdaTest {
   @Test
   void dropsAnEventAfterThreeFailedAttempts() throws Exception {
     lambda.invokeAsync(function, Bytes.utf8("\"please fail\""));
-    await(() -> log().contains("ASYNC attempt 1 failed"));
+    Wait.QUICK.until(() -> log().contains("ASYNC attempt 1 failed"));
     lambda.tick();
     assertThat(attempts()).isEqualTo(1);
 
     clock.advance(Duration.ofMinutes(1));
     lambda.tick();
-    await(() -> log().contains("ASYNC attempt 2 failed"));
+    Wait.QUICK.until(() -> log().contains("ASYNC attempt 2 failed"));
     clock.advance(Duration.ofMinutes(2));
     lambda.tick();
-    await(() -> log().contains("ASYNC event dropped after 3 attempts"));
+    Wait.QUICK.until(() -> log().contains("ASYNC event dropped after 3 attempts"));
 
     assertThat(attempts()).isEqualTo(3);
   }
@@ -66,7 +65,7 @@ class LambdaTest {
     lambda.configureAsync(function, 0, Optional.of(failureQueue));
 
     lambda.invokeAsync(function, Bytes.utf8("\"please fail\""));
-    await(() -> failureQueue.depth().visible() == 1);
+    Wait.QUICK.until(() -> failureQueue.depth().visible() == 1);
 
     String failure =
         failureQueue.receive(1, Duration.ofSeconds(1), Duration.ZERO).getFirst().body();
@@ -88,9 +87,5 @@ class LambdaTest {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-  }
-
-  private static void await(BooleanSupplier condition) {
-    assertThat(Polling.until(Duration.ofSeconds(20), condition)).as("in time").isTrue();
   }
 }

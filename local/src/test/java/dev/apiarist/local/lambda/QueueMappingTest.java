@@ -5,20 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.fake.MutableClock;
 import dev.apiarist.local.sqs.Queue;
 import dev.apiarist.local.sqs.QueueSettings;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class QueueMappingTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   @TempDir private Path state;
   private final MutableClock clock = new MutableClock();
@@ -43,7 +41,7 @@ class QueueMappingTest {
 
     queue.send("{\"step\":\"join\"}", Map.of());
 
-    await(() -> queue.depth().equals(new Queue.Depth(0, 0)));
+    Wait.QUICK.until(() -> queue.depth().equals(new Queue.Depth(0, 0)));
     assertThat(log())
         .contains("\"body\":\"{\\\"step\\\":\\\"join\\\"}\"")
         .contains("\"eventSource\":\"aws:sqs\"")
@@ -58,10 +56,10 @@ class QueueMappingTest {
 
     queue.send("please fail", Map.of());
 
-    await(() -> reports() == 1);
+    Wait.QUICK.until(() -> reports() == 1);
     assertThat(queue.depth()).isEqualTo(new Queue.Depth(0, 1));
     clock.advance(Duration.ofSeconds(30));
-    await(() -> reports() == 2);
+    Wait.QUICK.until(() -> reports() == 2);
     assertThat(log()).contains("\"ApproximateReceiveCount\":\"2\"");
   }
 
@@ -85,9 +83,5 @@ class QueueMappingTest {
     } catch (IOException unreadable) {
       return "";
     }
-  }
-
-  private static void await(BooleanSupplier condition) {
-    assertThat(Polling.until(LIMIT, condition)).as("in time").isTrue();
   }
 }

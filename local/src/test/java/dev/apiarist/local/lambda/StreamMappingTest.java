@@ -7,7 +7,7 @@ import dev.apiarist.local.dynamodb.DynamoDb;
 import dev.apiarist.local.events.EventPattern;
 import dev.apiarist.local.sqs.Queue;
 import dev.apiarist.local.sqs.QueueSettings;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class StreamMappingTest {
   private static final String STREAM =
       "arn:aws:dynamodb:us-east-1:000000000000:table/journal/stream/local";
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration ANY_AGE = Duration.ofHours(6);
   private static final DynamoDb DYNAMO = DynamoDb.start();
   private static int tables;
@@ -77,7 +75,7 @@ class StreamMappingTest {
     put("journal#1", "changed");
     start(10);
 
-    await(() -> log().contains("second"));
+    Wait.QUICK.until(() -> log().contains("second"));
     assertThat(log())
         .containsSubsequence("first", "second")
         .contains("\"eventName\":\"INSERT\"")
@@ -87,7 +85,7 @@ class StreamMappingTest {
         .doesNotContain("not in the journal", "changed");
 
     put("journal#3", "third");
-    await(() -> log().contains("third"));
+    Wait.QUICK.until(() -> log().contains("third"));
     assertThat(log().lines().filter(line -> line.contains("second"))).hasSize(1);
   }
 
@@ -97,11 +95,11 @@ class StreamMappingTest {
     put("journal#2", "please report the last");
     start(1);
 
-    await(() -> deliveryCount() == 2);
+    Wait.QUICK.until(() -> deliveryCount() == 2);
     List<String> deliveries = log().lines().filter(line -> line.startsWith("saw")).toList();
     assertThat(deliveries.getFirst()).contains("first").contains("please report");
     assertThat(deliveries.getLast()).doesNotContain("first").contains("please report");
-    await(() -> deadLetterCount() == 1);
+    Wait.QUICK.until(() -> deadLetterCount() == 1);
     assertThat(deadLetterQueue.receive(1, Duration.ZERO, Duration.ZERO).getFirst().body())
         .contains("\"condition\":\"RetryAttemptsExhausted\"", "\"batchSize\":1");
   }
@@ -111,10 +109,10 @@ class StreamMappingTest {
     put("journal#1", "first");
     put("journal#2", "please fail");
     start(0);
-    await(() -> deadLetterCount() == 1);
+    Wait.QUICK.until(() -> deadLetterCount() == 1);
     put("journal#3", "third");
 
-    await(() -> log().contains("third"));
+    Wait.QUICK.until(() -> log().contains("third"));
   }
 
   @Test
@@ -123,7 +121,7 @@ class StreamMappingTest {
     Instant later = Instant.now().plusSeconds(3600);
     start(10, Duration.ofMinutes(30), () -> later);
 
-    await(() -> deadLetterCount() == 1);
+    Wait.QUICK.until(() -> deadLetterCount() == 1);
     assertThat(log()).doesNotContain("first");
     assertThat(deadLetterQueue.receive(1, Duration.ZERO, Duration.ZERO).getFirst().body())
         .contains("\"condition\":\"RecordAgeExceeded\"");
@@ -179,9 +177,5 @@ class StreamMappingTest {
     } catch (IOException unreadable) {
       return "";
     }
-  }
-
-  private static void await(BooleanSupplier condition) {
-    assertThat(Polling.until(LIMIT, condition)).as("in time").isTrue();
   }
 }

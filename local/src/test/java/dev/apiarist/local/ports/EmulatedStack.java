@@ -3,9 +3,8 @@ package dev.apiarist.local.ports;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.TestEndpoint;
 import dev.apiarist.local.cloudformation.CloudAssembly;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,8 +25,6 @@ final class EmulatedStack implements AutoCloseable {
   private static final String NAME = "apiarist-ports";
   private static final Set<String> TYPES = Set.of("AWS::DynamoDB::Table", "AWS::SQS::Queue");
   private static final Set<String> OUTPUTS = Set.of("TableName", "EventQueueUrl");
-  private static final Duration START = Duration.ofMinutes(2);
-  private static final Duration DEPLOYMENT = Duration.ofMinutes(2);
 
   private final CloudFormationClient cloudFormation;
 
@@ -41,12 +38,10 @@ final class EmulatedStack implements AutoCloseable {
    * @return the stack's outputs
    */
   Map<String, String> deploy(CloudAssembly assembly) {
-    if (!Polling.until(START, this::answers)) {
-      throw new AssertionError("the emulator does not answer");
-    }
+    Wait.ENGINES.until("the emulator", this::answers);
     cloudFormation.createStack(
         create -> create.stackName(NAME).templateBody(template(assembly.template())));
-    Polling.until(DEPLOYMENT, () -> stack().stackStatus() != StackStatus.CREATE_IN_PROGRESS);
+    Wait.ENGINES.until("the stack", () -> stack().stackStatus() != StackStatus.CREATE_IN_PROGRESS);
     Stack stack = stack();
     if (stack.stackStatus() != StackStatus.CREATE_COMPLETE) {
       throw new AssertionError(

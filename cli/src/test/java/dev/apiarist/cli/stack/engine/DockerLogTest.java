@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.stack.fake.SimulatedTime;
-import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ class DockerLogTest {
         esac
         """;
     try (DockerLog log = log(script, LONG)) {
-      assertThat(Polling.until(LONG, () -> follow(log).contains("two"))).isTrue();
+      Wait.QUICK.until(() -> follow(log).contains("two"));
 
       assertThat(log.finish("task")).isEmpty();
     }
