@@ -15,11 +15,12 @@ import dev.apiarist.cluster.TaskTemplate;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.docker.DockerSwarmClient;
 import dev.apiarist.docker.DockerSwarmClientFactory;
+import dev.apiarist.docker.RecordedManagers;
 import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.local.engine.TestSwarm;
-import java.time.Duration;
-import java.time.Instant;
+import dev.apiarist.program.Wait;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -31,8 +32,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -53,13 +52,7 @@ class SwarmFailureTest {
   private static final String THREE = "i-00000000000000003";
   private static final String OUTSIDER = "i-00000000000000004";
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final TaskTemplate.HostPort HTTP = new TaskTemplate.HostPort("tcp", 8080);
-
-  /** Short timeouts, so that a test notices a hanging manager. */
-  private static final DockerSwarmClientFactory.Limits SHORT_TIMEOUTS =
-      new DockerSwarmClientFactory.Limits(
-          Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(6), 32L << 20, 5);
 
   private final TestSwarm engines = TestSwarm.of(NodeImage.TRIXIE);
   private final String one = engines.init(ONE);
@@ -161,14 +154,15 @@ class SwarmFailureTest {
   void waitsForAHangingManagerOnlyOnce() {
     engines.freeze(THREE);
     try {
-      DockerSwarmClient swarm = engines.at(SHORT_TIMEOUTS, three, two, one);
-      Instant start = Instant.now();
+      List<String> asked = new ArrayList<>();
+      DockerSwarmClient swarm =
+          RecordedManagers.connect(engines.credentials(), asked, three, two, one);
+
       assertThat(swarm.nodes()).hasSize(4);
-      assertThat(Duration.between(start, Instant.now()))
-          .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(5));
-      // A busy machine may delay some calls.
-      assertThat(Stream.generate(() -> timeOf(swarm::services)).limit(3))
-          .anyMatch(time -> time.compareTo(Duration.ofSeconds(1)) < 0);
+      swarm.services();
+      swarm.services();
+
+      assertThat(asked).startsWith(three, two).containsOnlyOnce(three);
     } finally {
       engines.thaw(THREE);
     }
@@ -193,12 +187,12 @@ class SwarmFailureTest {
   @Test
   @Order(6)
   void findsTheNewLeaderWhenTheOldOneDiesBetweenTwoCalls() {
-    DockerSwarmClient swarm = engines.at(SHORT_TIMEOUTS, one, two, three);
+    DockerSwarmClient swarm = engines.at(STANDARD, one, two, three);
     swarm.services();
     NodeId worker = nodeAt(outsider);
     engines.kill(ONE);
 
-    Set<ErrorCode> failures = retryUntilDone(() -> mark(swarm, worker), LIMIT);
+    Set<ErrorCode> failures = retryUntilDone(() -> mark(swarm, worker));
 
     assertThat(failures).isSubsetOf(ErrorCode.SWARM_UNAVAILABLE, ErrorCode.SWARM_UNREACHABLE);
     assertThat(managersOf(swarm)).first().isIn(two, three);
@@ -211,10 +205,10 @@ class SwarmFailureTest {
   @Test
   @Order(7)
   void knowsTheHostPortsOfARunningTaskAfterAChangeOfLeader() {
-    DockerSwarmClient swarm = engines.at(SHORT_TIMEOUTS, two, three);
-    retryUntilDone(() -> requireReady(swarm, outsider), LIMIT);
+    DockerSwarmClient swarm = engines.at(STANDARD, two, three);
+    retryUntilDone(() -> requireReady(swarm, outsider));
     // If the worker finds the new leader late, it counts as down, and Swarm replaces its task.
-    retryUntilDone(this::runningTask, LIMIT);
+    retryUntilDone(this::runningTask);
 
     assertThat(runningTask().revision().template().hostPorts()).containsExactly(HTTP);
   }
@@ -222,10 +216,10 @@ class SwarmFailureTest {
   @Test
   @Order(8)
   void refusesToDemoteAManagerThatTheQuorumNeeds() {
-    DockerSwarmClient swarm = engines.at(SHORT_TIMEOUTS, two, three);
+    DockerSwarmClient swarm = engines.at(STANDARD, two, three);
     NodeId third = nodeAt(three);
     // The new leader counts the first manager as reachable until it notices the failure.
-    retryUntilDone(() -> requireUnreachable(swarm, one), LIMIT);
+    retryUntilDone(() -> requireUnreachable(swarm, one));
 
     assertThat(codeOf(() -> swarm.changeNode(third, NodeChange.role(Node.Role.WORKER))))
         .isEqualTo(ErrorCode.QUORUM_AT_RISK);
@@ -233,13 +227,24 @@ class SwarmFailureTest {
 
   @Test
   @Order(9)
-  void reportsAnUnavailableSwarmInTimeWhenTheQuorumIsLost() {
+  void reportsAnUnavailableSwarmAfterOneTryOfEachManagerWhenTheQuorumIsLost() {
     engines.kill(TWO);
-    DockerSwarmClient swarm = engines.at(SHORT_TIMEOUTS, one, two, three);
-    // A leader without a quorum answers reads until its election timeout of ten seconds is over.
-    Duration failing = callUntilItFails(swarm::nodes, LIMIT);
+    List<String> asked = new ArrayList<>();
+    DockerSwarmClient swarm =
+        RecordedManagers.connect(engines.credentials(), asked, one, two, three);
 
-    assertThat(failing).isLessThan(Duration.ofSeconds(12));
+    // A leader without a quorum answers reads until its election timeout of ten seconds is over.
+    Wait.ENGINES.until(
+        "a failed read",
+        () -> {
+          asked.clear();
+          return isUnavailable(swarm);
+        });
+
+    // A try is one request, after a ping if the manager has never answered.
+    assertThat(asked)
+        .contains(three)
+        .allSatisfy(it -> assertThat(Collections.frequency(asked, it)).isLessThanOrEqualTo(2));
   }
 
   private int label(NodeId node, String prefix, int count) {
@@ -274,7 +279,7 @@ class SwarmFailureTest {
   }
 
   private Task runningTask() {
-    return engines.at(SHORT_TIMEOUTS, one, two, three).state().tasks().stream()
+    return engines.at(STANDARD, one, two, three).state().tasks().stream()
         .filter(Task::isRunning)
         .findFirst()
         .orElseThrow(() -> new DependencyException(ErrorCode.SWARM_UNAVAILABLE, "no task runs"));
@@ -289,7 +294,7 @@ class SwarmFailureTest {
   }
 
   private NodeId nodeAt(String address) {
-    return engines.at(SHORT_TIMEOUTS, one, two, three).nodes().stream()
+    return engines.at(STANDARD, one, two, three).nodes().stream()
         .filter(node -> node.address().equals(address))
         .map(Node::id)
         .findFirst()
@@ -307,40 +312,33 @@ class SwarmFailureTest {
   }
 
   /** Repeats a call until it succeeds, and returns the failures before that. */
-  private static Set<ErrorCode> retryUntilDone(Runnable call, Duration limit) {
+  private static Set<ErrorCode> retryUntilDone(Runnable call) {
     Set<ErrorCode> failures = new HashSet<>();
-    Instant end = Instant.now().plus(limit);
-    while (true) {
-      try {
-        call.run();
-        return failures;
-      } catch (DependencyException failed) {
-        assertThat(Instant.now()).as("still failing: %s", failed.getMessage()).isBefore(end);
-        failures.add(failed.code());
-        LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
-      }
-    }
+    Wait.ENGINES.until(
+        "a successful call",
+        () -> {
+          try {
+            call.run();
+            return true;
+          } catch (DependencyException failed) {
+            failures.add(failed.code());
+            throw failed;
+          } catch (RuntimeException unexpected) {
+            throw new AssertionError(unexpected);
+          }
+        });
+    return failures;
   }
 
-  private static Duration timeOf(Runnable call) {
-    Instant start = Instant.now();
-    call.run();
-    return Duration.between(start, Instant.now());
-  }
-
-  /** Repeats a call until the swarm is unavailable, and returns how long the last one took. */
-  private static Duration callUntilItFails(Runnable call, Duration limit) {
-    Instant end = Instant.now().plus(limit);
-    while (Instant.now().isBefore(end)) {
-      Instant start = Instant.now();
-      try {
-        call.run();
-      } catch (DependencyException failed) {
-        assertThat(failed.code()).isIn(ErrorCode.SWARM_UNAVAILABLE, ErrorCode.SWARM_UNREACHABLE);
-        return Duration.between(start, Instant.now());
-      }
-      LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+  private static boolean isUnavailable(DockerSwarmClient swarm) {
+    try {
+      swarm.nodes();
+      return false;
+    } catch (DependencyException failed) {
+      assertThat(failed.code()).isIn(ErrorCode.SWARM_UNAVAILABLE, ErrorCode.SWARM_UNREACHABLE);
+      return true;
+    } catch (RuntimeException unexpected) {
+      throw new AssertionError(unexpected);
     }
-    throw new AssertionError("the swarm still answers without a quorum");
   }
 }
