@@ -75,12 +75,7 @@ final class ClusterChecks {
 
   /** As {@link #until(String, Supplier)}. Also adds a note to the timeline. */
   void until(String what, String note, Supplier<Observation> observe) {
-    until(what, note, LIMIT, observe);
-  }
-
-  /** As {@link #until(String, String, Supplier)}, with another time limit. */
-  void until(String what, String note, Duration limit, Supplier<Observation> observe) {
-    watcher.until(what, limit, observe);
+    watcher.until(what, LIMIT, observe);
     double seconds = Duration.between(start, clock.instant()).toMillis() / 1000.0;
     timeline.append(String.format(Locale.ROOT, "  +%6.1f s  %s%n", seconds, note));
   }

@@ -4,7 +4,6 @@ import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,9 +21,6 @@ record MonitoringSteps(
   private static final String IDLE = "demo_queue_idle";
   private static final int HELLO_REPLICAS = 6;
   private static final int JOBS = 6;
-
-  /** How soon Prometheus must scrape a node after its instance is in service. */
-  private static final Duration DISCOVERY_LIMIT = Duration.ofSeconds(60);
 
   void deployMonitoring() {
     checks.heading("2. Deploy Prometheus, Alertmanager and node-exporter as services of the swarm");
@@ -91,7 +87,6 @@ record MonitoringSteps(
     checks.until(
         "Prometheus scrapes the new node",
         "Prometheus scrapes the new node",
-        DISCOVERY_LIMIT,
         this::allNodesScraped);
     checks.until(
         "hello is spread evenly over both nodes",
