@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +74,7 @@ class HelpTest {
       assertThat(Main.commands(new Checkout(folder)).setOut(out).execute("completion")).isZero();
     }
     ProcessBuilder bash = new ProcessBuilder("bash", "-c", TAB, "bash", script.toString(), line);
-    Command.Result result = Command.run(Duration.ofMinutes(1), List.of(bash));
+    Command.Result result = Command.run(Wait.QUICK.limit(), List.of(bash));
     assertThat(result.error()).isEmpty();
     return result.output();
   }

@@ -11,13 +11,11 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.RegistryLogin;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.json.Json;
-import dev.apiarist.program.Polling;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.Remedies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -126,8 +124,7 @@ class AutoscalingTest {
   void addsNoNodeForATaskThatFitsNoGroupAndExplainsItOnce() {
     cloud.deploy("odd", 2, "--constraint node.hostname==x");
     cloud.await("the explanation", () -> !explanations("odd").isEmpty());
-    cloud.wakeController();
-    Polling.pause(Duration.ofSeconds(5));
+    new WatchedCloud(cloud).awaitPasses();
 
     assertThat(explanations("odd"))
         .containsExactly("it has tasks that cannot run: node.hostname==x matches no group");

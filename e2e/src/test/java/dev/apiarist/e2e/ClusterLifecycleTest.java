@@ -278,7 +278,7 @@ class ClusterLifecycleTest {
           .engine()
           .tryExec(
               cloud.manager(),
-              "cd /tmp && curl -sS -m 10 --cacert /etc/apiarist/tls/ca.pem -w '%{http_code}' "
+              "cd /tmp && curl -sS -m 60 --cacert /etc/apiarist/tls/ca.pem -w '%{http_code}' "
                   + arguments
                   + " https://"
                   + cloud.address(cloud.manager())

@@ -1,5 +1,6 @@
 package dev.apiarist.e2e;
 
+import dev.apiarist.program.Wait;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,7 +23,6 @@ final class ConstantLoad implements AutoCloseable {
   /** The hosts of the requests, unless a test names others. */
   static final List<String> HOSTS = List.of("shop", "cart", "stock", "users", "mail");
 
-  private static final int TIMEOUT_MILLIS = 10_000;
   private static final int PAUSE_MILLIS = 20;
 
   private final int port;
@@ -62,7 +62,7 @@ final class ConstantLoad implements AutoCloseable {
   private void run(String host, boolean keep) {
     while (running) {
       try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        socket.setSoTimeout(TIMEOUT_MILLIS);
+        socket.setSoTimeout((int) Wait.QUICK.limit().toMillis());
         BufferedReader answers =
             new BufferedReader(
                 new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));

@@ -8,6 +8,7 @@ import dev.apiarist.e2e.CompatibilityCoverageTest.Covers;
 import dev.apiarist.local.autoscaling.Faults;
 import dev.apiarist.local.cloud.LocalCloud;
 import dev.apiarist.program.Polling;
+import dev.apiarist.program.Wait;
 import dev.apiarist.store.Decision;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -211,22 +212,23 @@ abstract class DockerScalerCompatibilityTest {
   @Order(2)
   @Covers(64)
   void reschedulesOnceForTwoRequestsWithinASecond() {
-    boolean sameSecond = false;
-    for (int attempt = 0; attempt < 10 && !sameSecond; attempt++) {
-      services.create("web");
-      // Two requests take less than a second, but not always the same one.
-      Instant began = second(Instant.now()).plusSeconds(1);
-      Polling.pause(Duration.between(Instant.now(), began));
-      String first = messageOf(post("/v1/reschedule-service?service=web"));
-      String second = messageOf(post("/v1/reschedule-service?service=web"));
-      assertThat(first).isEqualTo("OK: Rescheduled service: web");
-      sameSecond = second(began).equals(second(Instant.now()));
-      if (sameSecond) {
-        assertThat(second).isEqualTo("OK: Rescheduled service: web");
-        assertThat(services.forcedUpdates("web")).isEqualTo(1);
-      }
-    }
-    assertThat(sameSecond).as("two answers within a second").isTrue();
+    // Two requests take less than a second, but not always the same one.
+    Wait.ENGINES.until(
+        "two answers within a second",
+        () -> {
+          services.create("web");
+          Instant began = second(Instant.now()).plusSeconds(1);
+          Polling.pause(Duration.between(Instant.now(), began));
+          String first = messageOf(post("/v1/reschedule-service?service=web"));
+          String second = messageOf(post("/v1/reschedule-service?service=web"));
+          assertThat(first).isEqualTo("OK: Rescheduled service: web");
+          boolean sameSecond = second(began).equals(second(Instant.now()));
+          if (sameSecond) {
+            assertThat(second).isEqualTo("OK: Rescheduled service: web");
+            assertThat(services.forcedUpdates("web")).isEqualTo(1);
+          }
+          return sameSecond;
+        });
   }
 
   @ParameterizedTest

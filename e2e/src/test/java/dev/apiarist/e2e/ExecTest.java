@@ -30,7 +30,8 @@ abstract class ExecTest {
   /** The command fills every buffer, notes how many blocks it has written, and ends. */
   private static final String SLOW_READER =
       """
-      apiarist exec entered -- sh -c 'while printf %4096s ""; do echo >&3; done 3>/dev/shm/blocks & sleep 3; kill $!' |
+      apiarist exec entered -- sh -c 'while printf %4096s ""; do echo >&3; done 3>/dev/shm/blocks & \
+      sleep 2; until [ $(wc -l </dev/shm/blocks) -gt 250 ]; do sleep 1; done; sleep 1; kill $!' |
         { dd bs=1 count=1; sleep 7; cat; } >out
       apiarist exec entered -- sh -c 'wc -l </dev/shm/blocks'
       """;

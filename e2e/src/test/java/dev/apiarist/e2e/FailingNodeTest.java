@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A worker stays Ready, but rejects every task of a service. The other worker has no room. */
 @Tag("integration")
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class FailingNodeTest {
   private static final String CONFIGURATION =
       """

@@ -11,6 +11,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.local.engine.DockerMachines;
 import dev.apiarist.local.engine.EngineFixture;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -18,7 +19,6 @@ import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,8 +54,6 @@ class IngressTest {
           .replace("PORT", String.valueOf(PUBLISHED));
 
   private static final int REQUESTS = 10_000;
-
-  private static final Duration LONGEST_ANSWER = Duration.ofSeconds(30);
 
   private static final List<String> BOTH_ADMIT = List.of("200", "200");
   private static final List<String> BOTH_REFUSE = List.of("401", "401");
@@ -224,7 +222,7 @@ class IngressTest {
     List<String> command =
         List.of("curl", "-s", "-o", "/dev/null", "-w", "%{http_code}", "-H", "Host: " + host);
     command = Stream.concat(command.stream(), Stream.of("-u", user, "http://" + router)).toList();
-    return Command.run(LONGEST_ANSWER, Map.of(), command).output();
+    return Command.run(Wait.QUICK.limit(), Map.of(), command).output();
   }
 
   private static boolean hasLeft(SmallCloud cloud, String instance) {

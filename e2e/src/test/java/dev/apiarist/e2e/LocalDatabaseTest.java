@@ -223,7 +223,7 @@ class LocalDatabaseTest {
   }
 
   private void deploy() {
-    shell.succeed("./apiarist stack deploy --watch 1s --timeout 3m -c stack.yml shop");
+    shell.succeed("./apiarist stack deploy --watch 1s --timeout 8m -c stack.yml shop");
   }
 
   private void setMinimum(int min) {

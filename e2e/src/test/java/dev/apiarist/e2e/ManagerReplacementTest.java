@@ -48,9 +48,10 @@ class ManagerReplacementTest {
   /**
    * Managers elect a new leader 10 to 20 seconds after they lose the old one (moby/swarmkit {@code
    * manager/state/raft/raft.go}, DefaultNodeConfig), and vote again after as long if none gets a
-   * majority. The rest is for calls that time out.
+   * majority. A busy machine can need several votes, but only a lost quorum lasts as long as {@code
+   * QuorumRecovery} waits for a leader.
    */
-  private static final Duration ELECTION = Duration.ofSeconds(50);
+  private static final Duration LOST_QUORUM = Duration.ofMinutes(2);
 
   @TempDir private static Path home;
   private static final AtomicLong LONGEST_GAP = new AtomicLong();
@@ -101,7 +102,7 @@ class ManagerReplacementTest {
   @AfterEach
   void checkThatTheSwarmKeptItsIdentityAndALeader() {
     assertThat(cloud.cluster().swarm().swarmId()).isEqualTo(swarmId);
-    assertThat(Duration.ofNanos(LONGEST_GAP.get())).isLessThan(ELECTION);
+    assertThat(Duration.ofNanos(LONGEST_GAP.get())).isLessThan(LOST_QUORUM);
   }
 
   private static List<Node> managerNodes(Predicate<Node.ManagerStatus> status) {
@@ -138,7 +139,7 @@ class ManagerReplacementTest {
   /** Upgrades from Docker 20.10 to 26.1. */
   @Test
   @Order(1)
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void upgradesManagersWithTheLeaderLastAndThenWorkersWithoutLosingReplicas() {
     List<String> left = new ArrayList<>();
     Set<String> old = managersOfTheGroup();

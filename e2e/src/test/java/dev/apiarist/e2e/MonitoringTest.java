@@ -6,11 +6,11 @@ import dev.apiarist.ManualPage;
 import dev.apiarist.cli.bundled.MonitoringStack;
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +124,7 @@ class MonitoringTest {
 
   private static void deployMonitoring() throws IOException {
     List<String> copy = List.of("cp", "-R", "../stacks", home.toString());
-    Command.run(Duration.ofMinutes(1), Map.of(), copy).required("cp");
+    Command.run(Wait.ENGINES.limit(), Map.of(), copy).required("cp");
     // So that no query has to wait for a minute.
     Path settings = home.resolve("stacks/monitoring/prometheus.yml");
     Files.writeString(

@@ -8,6 +8,7 @@ import dev.apiarist.cli.access.Endpoints;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.cloud.LocalCloud;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.UUID;
 
 /** A shell as after {@code . .apiarist/env}, in a folder that has {@code ./apiarist}. */
 record OperatorShell(Path folder, Map<String, String> variables) {
-  private static final Duration LIMIT = Duration.ofMinutes(6);
+  private static final Duration LIMIT = Wait.ENGINES.limit();
 
   /** Writes the files by which commands find a local cloud. Its manager must be in service. */
   static OperatorShell open(SmallCloud small, Path folder) throws IOException {

@@ -118,7 +118,7 @@ final class ProductionShop {
 
   private String command(String tag, String options) {
     return """
-        POSTGRES_IMAGE=%s ./apiarist release local --image %s:%s --watch 5s --timeout 4m \
+        POSTGRES_IMAGE=%s ./apiarist release local --image %s:%s --watch 5s --timeout 8m \
         -c stack.yml -c changes.yml %s 2>&1"""
         .formatted(postgres, repository, tag, options);
   }

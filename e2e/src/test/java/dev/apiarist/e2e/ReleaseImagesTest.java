@@ -18,10 +18,10 @@ import dev.apiarist.local.engine.ImageRegistry;
 import dev.apiarist.local.engine.MachineNetwork;
 import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ class ReleaseImagesTest {
       } finally {
         String all = address.forThisHost() + "/shop";
         Command.run(
-            Duration.ofMinutes(1),
+            Wait.ENGINES.limit(),
             Map.of(),
             List.of("docker", "rmi", all + ":1", all + ":2", all + ":3"));
       }
@@ -87,7 +87,7 @@ class ReleaseImagesTest {
     Map<String, String> settings = Map.of("DOCKER_CONFIG", folder.toString());
     String create =
         "docker context create shop --description 'Apiarist cluster shop' --docker host=unix://$DOCKER_CONFIG/none && docker context use shop";
-    Command.run(Duration.ofMinutes(1), settings, List.of("sh", "-c", create)).required("docker");
+    Command.run(Wait.ENGINES.limit(), settings, List.of("sh", "-c", create)).required("docker");
 
     // The engine of that context would not answer.
     assertThatNoException()

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 @Order(3)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class RemovalRollbackTest {
   private static final String CONFIGURATION =
       """

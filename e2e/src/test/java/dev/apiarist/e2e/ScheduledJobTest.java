@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.CliProcess;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import dev.apiarist.store.Decision.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,7 +149,7 @@ class ScheduledJobTest {
 
   private static String apiarist(Map<String, String> shell, String... arguments) {
     List<String> command = CliProcess.command(arguments);
-    Command.Result result = Command.run(Duration.ofMinutes(2), shell, command);
+    Command.Result result = Command.run(Wait.ENGINES.limit(), shell, command);
     System.out.println(result.output());
     assertThat(result.status()).as(result.toString()).isZero();
     return result.output();

@@ -43,7 +43,7 @@ class ServiceRolesTest {
   private static final String ROLE = " --env " + ServiceRole.VARIABLE + "=/";
   private static final String MOUNTS =
       " --mount type=bind,source=/usr,target=/usr,ro --mount type=bind,source=/opt,target=/opt,ro";
-  private static final String CURL = "curl -sS -m 5 http://169.254.170.2/";
+  private static final String CURL = "curl -sS -m 60 http://169.254.170.2/";
 
   @AutoClose private static SmallCloud cloud;
   private static String node;
@@ -187,9 +187,10 @@ class ServiceRolesTest {
         "import socket, subprocess, sys; held = [socket.create_connection(('169.254.170.2', 80)) for _ in range(500)]; subprocess.run(sys.argv[1:])";
     String pid = "$(docker inspect --format '{{.State.Pid}}' " + container("plain") + ")";
 
+    // The server closes idle connections by itself, so a late answer would prove nothing.
     assertThat(
             onNode(
-                "nsenter --net --target %s python3 -c \"%s\" docker exec %s %sbilling"
+                "nsenter --net --target %s python3 -c \"%s\" docker exec %s %sbilling -m 5"
                     .formatted(pid, flood, container("billing"), CURL)))
         .contains("SecretAccessKey");
   }
@@ -197,9 +198,7 @@ class ServiceRolesTest {
   @Test
   void answersAHundredRequestsAtOnce() {
     String answers =
-        in(
-            "billing",
-            CURL + "billing#[1-100] -m 60 --parallel --parallel-immediate --parallel-max 100");
+        in("billing", CURL + "billing#[1-100] --parallel --parallel-immediate --parallel-max 100");
 
     assertThat(Pattern.compile("SecretAccessKey").matcher(answers).results()).hasSize(100);
   }

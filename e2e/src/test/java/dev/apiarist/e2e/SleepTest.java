@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.bundled.RouterStack;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.load.Sleep;
+import dev.apiarist.program.Wait;
 import dev.apiarist.store.Decision;
 import java.io.IOException;
 import java.io.InputStream;
@@ -183,7 +184,7 @@ class SleepTest {
 
   private HttpRequest.Builder request(int router, String path) {
     URI address = URI.create("http://" + cloud.address(routers.get(router)) + path);
-    return HttpRequest.newBuilder(address).timeout(Duration.ofMinutes(1));
+    return HttpRequest.newBuilder(address).timeout(Wait.QUICK.limit());
   }
 
   private HttpResponse<String> send(HttpRequest.Builder request) {

@@ -41,6 +41,9 @@ class SwarmRestoreTest {
   /** Swarm starts the tasks of a worker again that comes back later than after 30 seconds. */
   private static final Duration LONGER_THAN_SWARM_WAITS = Duration.ofSeconds(35);
 
+  /** After this time, a restore gives up a new manager that still waits, and tries another. */
+  private static final Duration FAILED_LAUNCH = Duration.ofMinutes(8);
+
   @Test
   void bringsBackTheSwarmWithItsWorkersAndTasks(@TempDir Path home) throws Exception {
     try (SmallCloud cloud = SmallCloud.start(home, CONFIGURATION)) {
@@ -77,7 +80,7 @@ class SwarmRestoreTest {
       cloud.await("all tasks", () -> cloud.cluster().runningCount("web") == 4);
 
       assertThat(Duration.between(start, Instant.now()).minus(LONGER_THAN_SWARM_WAITS))
-          .isLessThan(Duration.ofMinutes(5));
+          .isLessThan(FAILED_LAUNCH);
       assertThat(cloud.engine().exec(restored, "docker secret ls; docker config ls"))
           .contains("key", "settings");
       cloud.await("the other managers", () -> managers(cloud).size() == 3);

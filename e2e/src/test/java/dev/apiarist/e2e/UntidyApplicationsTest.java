@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 @Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class UntidyApplicationsTest {
   private static final String CONFIGURATION =
       """

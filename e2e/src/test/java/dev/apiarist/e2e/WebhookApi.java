@@ -1,12 +1,12 @@
 package dev.apiarist.e2e;
 
 import dev.apiarist.json.Json;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 
 /** A client of a local cloud's webhook that sends one bearer token. */
 record WebhookApi(String url, String token) {
@@ -30,7 +30,7 @@ record WebhookApi(String url, String token) {
   HttpResponse<String> send(String method, String target, String body) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(url + target))
-            .timeout(Duration.ofMinutes(1))
+            .timeout(Wait.QUICK.limit())
             .header("Authorization", "Bearer " + token)
             // Java's own name would get a snapshot with only the keys of 0.3.
             .header("User-Agent", "apiarist-tests")

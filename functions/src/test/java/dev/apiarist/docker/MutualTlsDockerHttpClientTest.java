@@ -24,15 +24,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(150)
 class MutualTlsDockerHttpClientTest {
-  private static final DockerSwarmClientFactory.Limits LIMITS =
-      new DockerSwarmClientFactory.Limits(
-          Duration.ofSeconds(10), Duration.ofSeconds(4), Duration.ofSeconds(6), 1000, 5);
+  private static final Duration SHORT = Duration.ofSeconds(2);
+
+  /** Longer than the test's own limit. */
+  private static final Duration LONG = Duration.ofMinutes(3);
 
   private final TestCertificates certificates = new TestCertificates();
   private final TestCertificates.Identity functions = certificates.client("functions");
   private final List<AutoCloseable> open = new ArrayList<>();
+  private Duration exchangeLimit = LONG;
+  private Duration totalLimit = LONG;
 
   @AfterEach
   void close() throws Exception {
@@ -134,6 +137,7 @@ class MutualTlsDockerHttpClientTest {
     @Test
     @Tag("slow")
     void aRequestWithoutAResponseTimesOut() throws IOException {
+      exchangeLimit = SHORT;
       ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
       open.add(silent);
       DockerHttpClient client = client("127.0.0.1:" + silent.getLocalPort(), functions);
@@ -158,6 +162,7 @@ class MutualTlsDockerHttpClientTest {
     @Test
     @Tag("slow")
     void aTooSlowResponseTimesOut() {
+      totalLimit = SHORT;
       TlsServer server =
           server(
               certificates.server("127.0.0.1"),
@@ -221,7 +226,8 @@ class MutualTlsDockerHttpClientTest {
                 new DockerSwarmClientFactory.Credentials(
                     certificates.authority(), identity.certificate(), identity.key()))
             .getSocketFactory(),
-        LIMITS);
+        new DockerSwarmClientFactory.Limits(
+            Duration.ofSeconds(10), exchangeLimit, totalLimit, 1000, 5));
   }
 
   private static void get(DockerHttpClient client) throws IOException {

@@ -17,12 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class UrlConnectionJsonClientTest {
   private final List<String> received = new ArrayList<>();
+  private final CountDownLatch arrived = new CountDownLatch(1);
   private final CountDownLatch release = new CountDownLatch(1);
   private final JsonHttpClient http =
       new UrlConnectionJsonClient(Duration.ofSeconds(30), Duration.ofSeconds(30));
@@ -52,6 +54,7 @@ class UrlConnectionJsonClientTest {
                       + " "
                       + body);
             }
+            arrived.countDown();
             if (hangs) {
               release.await();
             }
@@ -109,17 +112,18 @@ class UrlConnectionJsonClientTest {
   }
 
   @Test
-  void failsWhenTheResponseTimesOut() {
+  void failsWhenTheResponseTimesOut() throws InterruptedException {
     hangs = true;
-    var withShortTimeout =
-        new UrlConnectionJsonClient(Duration.ofSeconds(30), Duration.ofSeconds(2));
+    Duration connect = Duration.ofMinutes(3);
+    var withShortTimeout = new UrlConnectionJsonClient(connect, Duration.ofSeconds(2));
     Instant began = Instant.now();
 
     assertThatExceptionOfType(DependencyException.class)
         .isThrownBy(() -> withShortTimeout.post(url(), "{}"))
         .satisfies(failed -> assertThat(failed.code()).isEqualTo(ErrorCode.CLOUD_UNAVAILABLE));
 
-    assertThat(Duration.between(began, Instant.now())).isLessThan(Duration.ofSeconds(10));
+    assertThat(Duration.between(began, Instant.now())).isLessThan(connect);
+    assertThat(arrived.await(3, TimeUnit.MINUTES)).isTrue();
     assertThat(received).hasSize(1);
   }
 

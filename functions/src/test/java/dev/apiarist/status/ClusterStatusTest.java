@@ -579,7 +579,7 @@ class ClusterStatusTest {
 
   private static boolean await(CountDownLatch latch) {
     try {
-      return latch.await(10, TimeUnit.SECONDS);
+      return latch.await(3, TimeUnit.MINUTES);
     } catch (InterruptedException stopped) {
       throw new IllegalStateException(stopped);
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class CommandTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration LIMIT = Wait.QUICK.limit();
 
   private static Command.Result shell(Duration limit, String script) {
     return Command.run(limit, Map.of("GREETING", "hello"), List.of("sh", "-c", script));

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.apiarist.local.aws.HttpAnswer;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -108,7 +108,7 @@ class HttpsSettingsTest {
     Path file = folder.resolve("proxy.p12");
     char[] password = "password".toCharArray();
     Command.run(
-            Duration.ofMinutes(1),
+            Wait.QUICK.limit(),
             Map.of(),
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ class EarlierLinesTest {
   private List<Map<String, @Nullable Object>> lines() {
     List<String> command =
         List.of("sh", "../stacks/logging/earlier-lines.sh", containers.toString());
-    return Command.run(Duration.ofMinutes(1), Map.of("VECTOR_SERVICE", "logging_vector"), command)
+    return Command.run(Wait.QUICK.limit(), Map.of("VECTOR_SERVICE", "logging_vector"), command)
         .required("the script")
         .lines()
         .map(Json::parseObject)

@@ -7,6 +7,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.HttpAnswer;
 import dev.apiarist.local.aws.HttpCall;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -316,7 +317,7 @@ class DeploymentWatchTest {
               () -> {
                 var _ =
                     Command.run(
-                        Duration.ofMinutes(1),
+                        Wait.QUICK.limit(),
                         Map.of(),
                         List.of("sh", "-c", "kill " + ProcessHandle.current().pid()));
                 return new CompletableFuture<Integer>().join();

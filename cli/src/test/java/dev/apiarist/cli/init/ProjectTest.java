@@ -9,9 +9,9 @@ import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.ec2.InstanceTypes;
 import dev.apiarist.local.ec2.Machines;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import dev.apiarist.settings.ServiceRole;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -224,7 +224,7 @@ class ProjectTest {
   private static Object stackOfDocker(Project project, Path folder) {
     new NewFiles(folder).write(project.files());
     return parse(
-        Command.run(Duration.ofMinutes(1), Map.of(), List.of("sh", "-ec", CHECK, folder.toString()))
+        Command.run(Wait.QUICK.limit(), Map.of(), List.of("sh", "-ec", CHECK, folder.toString()))
             .required("the files"));
   }
 

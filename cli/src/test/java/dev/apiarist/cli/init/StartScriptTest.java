@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class StartScriptTest {
         Checkout.read(Path.of("../examples/shop/deploy/start.sh"))
             .replace("/run/secrets", secrets.toString());
     return Command.run(
-        Duration.ofMinutes(1),
+        Wait.QUICK.limit(),
         Map.of("DATABASE_LOGIN", "shop_2"),
         List.of(shell, "-c", script, "start.sh", "env"));
   }

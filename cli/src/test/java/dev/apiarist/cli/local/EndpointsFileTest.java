@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -52,7 +52,7 @@ class EndpointsFileTest {
             + " \"$AWS_DEFAULT_REGION\" \"$AWS_REGION\"";
     List<String> shell = List.of("sh", "-c", script, "sh", file.toString());
 
-    assertThat(Command.run(Duration.ofSeconds(20), Map.of(), shell).output().lines())
+    assertThat(Command.run(Wait.QUICK.limit(), Map.of(), shell).output().lines())
         .containsExactly("it's secret", "for alerts", EndpointsFile.REGION, EndpointsFile.REGION);
   }
 

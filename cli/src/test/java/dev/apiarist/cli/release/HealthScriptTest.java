@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ class HealthScriptTest {
   }
 
   private static Command.Result run(Map<String, String> variables, List<String> command) {
-    return Command.run(Duration.ofMinutes(1), variables, command);
+    return Command.run(Wait.QUICK.limit(), variables, command);
   }
 
   @ParameterizedTest

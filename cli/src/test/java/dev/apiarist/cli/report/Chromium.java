@@ -1,6 +1,7 @@
 package dev.apiarist.cli.report;
 
 import dev.apiarist.json.Json;
+import dev.apiarist.program.Wait;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -188,7 +189,7 @@ final class Chromium implements AutoCloseable {
       request.put("sessionId", session);
     }
     socket.sendText(Json.write(request), true).join();
-    Object tree = answer.orTimeout(60, TimeUnit.SECONDS).join();
+    Object tree = answer.orTimeout(Wait.QUICK.limit().toSeconds(), TimeUnit.SECONDS).join();
     if (Json.at(tree, "error") != null) {
       throw new AssertionError(method + ": " + Json.write(tree));
     }

@@ -3,6 +3,7 @@ package dev.apiarist.cli.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,12 +31,12 @@ class ShellCallerTest {
   /** A child that was left would hold the output open, and write to it. */
   @Test
   void stopsACommandWithItsChildrenAtTheLimit() throws IOException {
-    assertThat(launch("(sleep 30; echo left) & wait", "1")).isEqualTo("✔ OptionalInt.empty");
+    assertThat(launch("(sleep 120; echo left) & wait", "1")).isEqualTo("✔ OptionalInt.empty");
   }
 
   @Test
   void aSignalStopsTheChildrenAndIsNoFailedCheck() throws IOException {
-    assertThat(launch("(sleep 30; echo left) & echo started; kill $PPID; wait", "60"))
+    assertThat(launch("(sleep 120; echo left) & echo started; kill $PPID; wait", "60"))
         .isEqualTo("started");
   }
 
@@ -64,7 +65,7 @@ class ShellCallerTest {
         """);
     Files.writeString(folder.resolve("check"), check);
     return Command.run(
-            Duration.ofMinutes(2),
+            Wait.QUICK.limit(),
             Map.of(),
             List.of(
                 "bash",

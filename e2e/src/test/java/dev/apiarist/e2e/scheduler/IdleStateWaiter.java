@@ -6,6 +6,7 @@ import dev.apiarist.e2e.scheduler.EngineSnapshot.TaskStatus;
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Polling;
 import dev.apiarist.program.ProgramException;
+import dev.apiarist.program.Wait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * fits on no node. Once the scheduler has refused the probe, it has handled all older tasks.
  */
 final class IdleStateWaiter {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Wait.ENGINES.limit();
   private static final Duration UPDATE_GRACE = Duration.ofSeconds(3);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(70);
 

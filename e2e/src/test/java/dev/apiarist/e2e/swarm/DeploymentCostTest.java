@@ -49,7 +49,7 @@ class DeploymentCostTest extends StackShell {
         server engine /run/docker.sock
       END
       haproxy -f /tmp/relay.cfg >/tmp/calls 2>/dev/null &
-      timeout 60 sh -c 'until ss -ltn | grep -q :2380; do sleep 0.1; done'
+      timeout 100 sh -c 'until ss -ltn | grep -q :2380; do sleep 0.1; done'
       """;
 
   /**

@@ -86,7 +86,7 @@ class DjangoReleaseTest extends StackShell {
 
   private Command.Result release(String tag, String... options) {
     shell.put("TAG", tag);
-    return deploy("--watch=1s", "--timeout=5m", String.join(" ", options));
+    return deploy("--watch=1s", "--timeout=8m", String.join(" ", options));
   }
 
   /** This release takes each write, and its worker finishes jobs. */

@@ -210,6 +210,12 @@ class RealSwarmScenariosTest extends SwarmScenarios {
       return Instant.now();
     }
 
+    /** Less than other waits for engines, because only its end reveals a manager that hangs. */
+    @Override
+    public Duration patience() {
+      return Wait.QUICK.limit();
+    }
+
     @Override
     public void pass(Duration time) {
       Polling.pause(time);

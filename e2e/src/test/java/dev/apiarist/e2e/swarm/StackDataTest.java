@@ -7,10 +7,10 @@ import dev.apiarist.cli.access.FakeAws;
 import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.local.engine.TestSwarm;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -153,8 +153,8 @@ class StackDataTest {
             "AWS_EC2_METADATA_DISABLED",
             "true"));
     List<String> command = new ArrayList<>(CliProcess.command("stack"));
-    command.addAll(List.of("deploy", "--watch=1s", "--timeout=1m", "-c", file.toString(), "shop"));
-    Command.Result result = Command.run(Duration.ofMinutes(3), shell, command);
+    command.addAll(List.of("deploy", "--watch=1s", "--timeout=8m", "-c", file.toString(), "shop"));
+    Command.Result result = Command.run(Wait.ENGINES.limit(), shell, command);
     String output = result.output() + "\n" + result.error();
     System.out.println(output);
     assertThat(result.status()).as(output).isEqualTo(status);

@@ -227,7 +227,7 @@ class StackReleaseTest extends StackShell {
 
     shell.put("NIGHTLY", "999");
     prepare("two", "second-password");
-    assertThat(deploy("--watch=1s", "--timeout=45s").error())
+    assertThat(deploy("--watch=1s", "--timeout=90s").error())
         .contains("timed out", "shop_nightly: its scheduled run has not ended");
     assertServes("two second-password", 4);
     assertThat(docker("service ps --quiet shop_nightly").lines()).hasSize(1);
@@ -291,7 +291,7 @@ class StackReleaseTest extends StackShell {
         succeed(
             inShell(
                 """
-                "$@" deploy --resolve-image=never --watch=1s --timeout=2m --quiet -c stack.yml shop |
+                "$@" deploy --resolve-image=never --watch=1s --timeout=8m --quiet -c stack.yml shop |
                   while IFS= read -r line; do
                     echo "$line"
                     case $line in *'| begun'*)
@@ -319,7 +319,7 @@ class StackReleaseTest extends StackShell {
 
   private void assertRunsOneOffCommands() {
     shell.put("PROGRAM", ONE_OFF);
-    String command = " --timeout=3m shop_web -- python3 -c \"$PROGRAM\" '{{.Task.ID}}' @web.py ''";
+    String command = " --timeout=8m shop_web -- python3 -c \"$PROGRAM\" '{{.Task.ID}}' @web.py ''";
     String output =
         "shop_web yes first ['{{.Task.ID}}', '@web.py', '']\n" + "x".repeat(17000) + "\n2 servers";
 

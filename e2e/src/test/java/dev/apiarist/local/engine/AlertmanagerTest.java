@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.sun.net.httpserver.HttpServer;
 import dev.apiarist.json.Json;
 import dev.apiarist.program.ProgramException;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,9 +44,9 @@ class AlertmanagerTest {
       Alert alert = Alert.firing(Map.of("alertname", "busy", "scale", "up"), now.minusSeconds(1));
 
       alertmanager.post(List.of(alert));
-      Received firingAlert = webhook.poll(2, TimeUnit.MINUTES);
+      Received firingAlert = webhook.poll(Wait.ENGINES.limit().toMinutes(), TimeUnit.MINUTES);
       alertmanager.post(List.of(alert.resolved(now)));
-      Received resolvedAlert = webhook.poll(2, TimeUnit.MINUTES);
+      Received resolvedAlert = webhook.poll(Wait.ENGINES.limit().toMinutes(), TimeUnit.MINUTES);
 
       assertThat(firingAlert).as(alertmanager::log).isNotNull();
       assertThat(firingAlert.authorization()).isEqualTo("Bearer open-sesame");

@@ -172,8 +172,9 @@ class DockerMachinesTest {
       try (UserDataServer metadata = new UserDataServer(network.gateway(), START_THE_ENGINE)) {
         boot("i-000000a4", "ami-trixie", metadata);
 
-        assertThat(engine.tryExec("i-000000a4", "timeout 8 docker pull registry.example/a:1"))
-            .contains("lookup registry.example");
+        assertThat(engine.tryExec("i-000000a4", "docker pull registry.example/a:1"))
+            .contains("lookup registry.example")
+            .doesNotContain("i/o timeout");
       }
     }
 

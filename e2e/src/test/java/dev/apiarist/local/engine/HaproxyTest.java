@@ -79,6 +79,10 @@ class HaproxyTest {
   private static final List<String> FORGED =
       List.of("X-Forwarded-For: 192.0.2.1", "x_forwarded_for: 192.0.2.1", "Forwarded: for=a");
 
+  /** A {@code sleep} with which the router's time to leave lasts while the file "hold" exists. */
+  private static final String HELD_LEAVE =
+      "while [ $1 = $LEAVE_SECONDS ] && [ -e $TMPDIR/hold ]; do /bin/sleep 0.1; done; exec /bin/sleep $1";
+
   @TempDir private Path folder;
   private final HttpClient client = HttpClient.newHttpClient();
   private final int port = EngineFixture.freePort();
@@ -110,7 +114,8 @@ class HaproxyTest {
     Map<String, String> environment = program.environment();
     environment.put("WEBHOOK_URL", "http://127.0.0.1:" + serve(this::sendRoutes));
     environment.put("ROUTES_TOKEN_FILE", "token");
-    environment.put("LEAVE_SECONDS", "5");
+    environment.put("LEAVE_SECONDS", "4");
+    environment.put("PATH", folder + ":" + environment.get("PATH"));
     environment.put("TRUST_FORWARDED_HEADERS", "" + test.getTags().contains(BEHIND_A_PROXY));
     environment.put("TMPDIR", folder.toString());
     environment.put("MAXCONN", test.getTags().contains(NO_MAXCONN) ? "" : "100");
@@ -125,7 +130,8 @@ class HaproxyTest {
           "getent", "[ $2 = routers ] || exec echo 127.0.0.3 STREAM; cat routers; echo >>lookups");
       Files.writeString(folder.resolve("lookups"), "");
       environment.put("ROUTERS", "routers");
-      environment.put("PATH", folder + ":" + environment.get("PATH"));
+    } else {
+      replaceProgram("sleep", HELD_LEAVE);
     }
     router =
         program.directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
@@ -414,10 +420,12 @@ class HaproxyTest {
     assertThat(get("/.apiarist/health")).contains("200 OK");
     service("hello3", Map.of("com.df.servicePath", "/hello/v3"));
     await("/hello/v3", "hello3 /hello/v3");
+    Path hold = Files.createFile(folder.resolve("hold"));
     router.destroy();
 
     await("/.apiarist/health", "503");
     assertThat(get("/hello/v1")).isEqualTo("hello1 /hello/v1");
+    Files.delete(hold);
     client.close(); // HAProxy waits for open connections
     assertThat(router.waitFor(LIMIT)).isTrue();
     assertThat(router.exitValue()).isZero();
@@ -870,9 +878,12 @@ class HaproxyTest {
 
       assertThat(nextReport().since()).isAfter(afterReload);
       send(stream.join(), 200, "");
-      nextReport();
-      Instant afterStream = Instant.now();
-      assertThat(nextReport().since()).isBefore(afterStream.plusSeconds(2));
+      Wait.QUICK.until(
+          "a report of idle time",
+          () -> {
+            Instant asked = Instant.now();
+            return nextReport().since().isBefore(asked.minusSeconds(2));
+          });
     }
   }
 

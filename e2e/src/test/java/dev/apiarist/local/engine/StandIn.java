@@ -1,8 +1,8 @@
 package dev.apiarist.local.engine;
 
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -31,7 +31,7 @@ public record StandIn(Path program, String image) {
             "FOLDER", folder.toString(),
             "SOURCE", Guest.RESOURCES.resolve("stand-in.c").toString(),
             "IMAGE", registry.forThisHost() + NAME);
-    Command.run(Duration.ofMinutes(5), names, List.of("bash", "-c", PUBLISH))
+    Command.run(Wait.ENGINES.limit(), names, List.of("bash", "-c", PUBLISH))
         .required("cannot publish the stand-in");
     return new StandIn(folder.resolve("app"), registry.forMachines() + NAME);
   }
@@ -44,6 +44,6 @@ public record StandIn(Path program, String image) {
   /** Whether port 80 of a guest answers this host. */
   public boolean answersAt(Guest guest) {
     List<String> ask = List.of(program.toString(), "idle", guest.address(), "0");
-    return Command.run(Duration.ofMinutes(2), Map.of(), ask).succeeded();
+    return Command.run(Wait.ENGINES.limit(), Map.of(), ask).succeeded();
   }
 }

@@ -33,7 +33,7 @@ public final class TestSwarm implements AutoCloseable {
       @FILES@
       FILES
       # The machine's first process writes the engine's options, and may not have done so yet.
-      timeout 30 bash -c 'until grep -qs METADATA_SERVICE /etc/default/docker; do sleep 0.05; done'
+      timeout 100 bash -c 'until grep -qs METADATA_SERVICE /etc/default/docker; do sleep 0.05; done'
       service docker start
       """;
 

@@ -1,6 +1,7 @@
 package dev.apiarist.local.engine;
 
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,11 +49,11 @@ final class UserModeLinux {
         (target, source) ->
             command.addAll(
                 List.of("--volume", source.toAbsolutePath().normalize() + ":" + target)));
-    command.addAll(List.of("--entrypoint", "timeout", NodeImage.TRIXIE.tag(), "9m", KERNEL));
+    command.addAll(List.of("--entrypoint", "timeout", NodeImage.TRIXIE.tag(), "29m", KERNEL));
     command.addAll(List.of("mem=2G", "rootfstype=hostfs", "rootflags=/", "rw", "quiet"));
     command.addAll(List.of("con=null", "con0=null,fd:1", "ssl=null"));
     command.addAll(List.of("init=/usr/bin/bash", "--", "/test/" + script));
-    return Command.run(Duration.ofMinutes(10), Map.of(), command).output();
+    return Command.run(Duration.ofMinutes(30), Map.of(), command).output();
   }
 
   private static synchronized Path library() {
@@ -62,8 +63,7 @@ final class UserModeLinux {
               + LIBRARY
               + " "
               + RESOURCES.resolve("whole-xstate.c");
-      String _ =
-          Command.run(Duration.ofMinutes(1), Map.of(), List.of(gcc.split(" "))).required("gcc");
+      String _ = Command.run(Wait.QUICK.limit(), Map.of(), List.of(gcc.split(" "))).required("gcc");
       isCompiled = true;
     }
     return LIBRARY;

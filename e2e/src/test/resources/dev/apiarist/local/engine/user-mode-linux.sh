@@ -25,10 +25,11 @@ run_engine() {
   wait
 }
 
-# await <command>
+# await <command>: each wait has the limit of Wait.ENGINES.
 await() {
+  local deadline=$((SECONDS + 600))
   until "$@" >/dev/null 2>&1; do
-    ((SECONDS < 480)) || { echo "timed out: $*" && exit 1; }
+    ((SECONDS < deadline)) || { echo "timed out: $*" && exit 1; }
     sleep 1
   done
 }

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 
 /** The steps that scenarios share. Each public method of a subclass is a scenario. */
 abstract class Script {
-  private static final Duration PATIENCE = Duration.ofSeconds(45);
   private static final Duration POLL = Duration.ofMillis(250);
   private static final AtomicInteger APPS = new AtomicInteger();
 
@@ -92,7 +91,7 @@ abstract class Script {
   }
 
   void eventually(Runnable assertions) {
-    Instant deadline = stage.now().plus(PATIENCE);
+    Instant deadline = stage.now().plus(stage.patience());
     while (true) {
       try {
         assertions.run();

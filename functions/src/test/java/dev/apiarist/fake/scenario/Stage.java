@@ -45,6 +45,11 @@ public interface Stage extends AutoCloseable {
 
   Instant now();
 
+  /** How long a scenario waits for a state. A simulated clock gives the same time in each run. */
+  default Duration patience() {
+    return Duration.ofSeconds(45);
+  }
+
   /** Lets at least this time pass. */
   void pass(Duration time);
 

@@ -146,8 +146,8 @@ class ElasticLoadBalancingTest {
       service.listen(BALANCER, 53, "UDP", group, List.of());
       call("RegisterTargets", "TargetGroupArn", group, "Targets.member.1.Id", "i-1");
       client.connect(InetAddress.getLoopbackAddress(), service.ports().getOrDefault(53, 0));
-      client.setSoTimeout(10_000);
-      node.setSoTimeout(10_000);
+      client.setSoTimeout((int) Wait.QUICK.limit().toMillis());
+      node.setSoTimeout((int) Wait.QUICK.limit().toMillis());
 
       for (String text : Set.of("short", "a longer packet")) {
         client.send(packet(text));

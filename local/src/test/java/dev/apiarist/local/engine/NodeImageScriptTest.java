@@ -3,6 +3,7 @@ package dev.apiarist.local.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +84,6 @@ class NodeImageScriptTest {
             "APIARIST_CACHE", folder.toString());
     List<String> command =
         List.of("bash", SCRIPT.toString(), "trixie", "apiarist-node:trixie-1234");
-    Command.run(Duration.ofSeconds(30), environment, command).required("node-image.sh");
+    Command.run(Wait.QUICK.limit(), environment, command).required("node-image.sh");
   }
 }

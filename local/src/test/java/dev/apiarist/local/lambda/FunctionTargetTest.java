@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +36,7 @@ class FunctionTargetTest {
   FunctionTargetTest(@TempDir Path state) {
     this.state = state;
     lambda = new Lambda(TestFunctions.host(state, TestFunctions.identities(), 1), clock);
-    function = lambda.create(TestFunctions.settings(Map.of(), Duration.ofSeconds(20)));
+    function = lambda.create(TestFunctions.settings(Map.of(), Wait.QUICK.limit()));
     sns = new Sns(lambda, policies, clock);
     sns.add(TOPIC);
     sns.subscribe(TOPIC, function);

@@ -9,12 +9,12 @@ import dev.apiarist.local.iam.Identities;
 import dev.apiarist.local.iam.ResourcePolicies;
 import dev.apiarist.local.iam.RolePolicies;
 import dev.apiarist.local.lambda.FunctionUrlServer.AuthType;
+import dev.apiarist.program.Wait;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ class FunctionUrlServerTest {
   static void start() {
     function =
         new LambdaFunction(
-            TestFunctions.settings(Map.of(), Duration.ofSeconds(20)),
+            TestFunctions.settings(Map.of(), Wait.QUICK.limit()),
             TestFunctions.host(state, IDENTITIES, 1));
     PERMISSIONS.allow(ARN, "*", "lambda:InvokeFunctionUrl");
     POLICIES.attach(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class LambdaFunctionTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Wait.QUICK.limit();
 
   @TempDir private Path state;
   private @Nullable LambdaFunction function;
@@ -160,9 +160,9 @@ class LambdaFunctionTest {
     void throttlesFurtherInvocations() throws Exception {
       LambdaFunction one =
           start(
-              TestFunctions.settings(
-                  TestFunctions.directory(), Map.of(), Duration.ofSeconds(8), Optional.of(1)));
+              TestFunctions.settings(TestFunctions.directory(), Map.of(), TIMEOUT, Optional.of(1)));
       one.invoke(Bytes.utf8("1"));
+      ProcessHandle process = ProcessHandle.of(one.processIds().getFirst()).orElseThrow();
       CompletableFuture<InvocationResult> busy =
           CompletableFuture.supplyAsync(() -> invokeUnchecked(one, "\"please hang\""));
       Wait.QUICK.until(() -> one.idle() == 0);
@@ -170,6 +170,7 @@ class LambdaFunctionTest {
       assertThatExceptionOfType(AwsException.class)
           .isThrownBy(() -> one.invoke(Bytes.utf8("{}")))
           .satisfies(error -> assertThat(error.status()).isEqualTo(429));
+      process.destroyForcibly();
       assertThat(busy.join().failed()).isTrue();
     }
   }

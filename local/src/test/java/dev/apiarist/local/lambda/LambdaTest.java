@@ -29,7 +29,7 @@ class LambdaTest {
   LambdaTest(@TempDir Path state) {
     this.state = state;
     this.lambda = new Lambda(TestFunctions.host(state, TestFunctions.identities(), 1), clock);
-    this.function = lambda.create(TestFunctions.settings(Map.of(), Duration.ofSeconds(20)));
+    this.function = lambda.create(TestFunctions.settings(Map.of(), Wait.QUICK.limit()));
   }
 
   @AfterEach

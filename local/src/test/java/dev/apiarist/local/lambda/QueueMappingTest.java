@@ -66,7 +66,7 @@ class QueueMappingTest {
   private void start() {
     LambdaFunction started =
         new LambdaFunction(
-            TestFunctions.settings(Map.of(), Duration.ofSeconds(20)),
+            TestFunctions.settings(Map.of(), Wait.QUICK.limit()),
             TestFunctions.host(state, TestFunctions.identities(), 1));
     function = started;
     mapping = new QueueMapping(queue, started, 1, 1, "us-east-1");

@@ -142,7 +142,7 @@ class StreamMappingTest {
   private void start(int retries, Duration oldest, InstantSource clock) {
     LambdaFunction started =
         new LambdaFunction(
-            TestFunctions.settings(Map.of(), Duration.ofSeconds(20)),
+            TestFunctions.settings(Map.of(), Wait.QUICK.limit()),
             TestFunctions.host(state, TestFunctions.identities(), 1));
     function = started;
     EventPattern journalEntries =

@@ -3,10 +3,10 @@ package dev.apiarist.cli.release.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ class ImageTagTest {
 
     String commit =
         "cd \"$0\" && git init -q && git -c user.name=a -c user.email=a@example.com commit -qm a --allow-empty";
-    Command.run(Duration.ofMinutes(1), Map.of(), List.of("sh", "-c", commit, folder.toString()))
+    Command.run(Wait.QUICK.limit(), Map.of(), List.of("sh", "-c", commit, folder.toString()))
         .required("git");
     assertThat(ImageTag.of(folder, List.of(), NOW).text())
         .matches("20270104-093000\\.\\d{6}-\\p{XDigit}{7}");

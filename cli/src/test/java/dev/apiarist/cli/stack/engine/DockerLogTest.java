@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A script stands for Docker. It gets the number of its call, and prints entries with {@code at}.
  */
 class DockerLogTest {
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration LONG = Wait.QUICK.limit();
   private static final String PRELUDE =
       """
       at() { printf "2026-01-31T12:00:0$1.000000000Z $2"; }

@@ -9,12 +9,12 @@ import dev.apiarist.SavedFormats;
 import dev.apiarist.cli.CliProcess;
 import dev.apiarist.json.Json;
 import dev.apiarist.program.Command;
+import dev.apiarist.program.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -127,7 +127,7 @@ class SavedReleasesTest {
     try {
       String host = "tcp://127.0.0.1:" + engine.getAddress().getPort();
       return Command.run(
-          Duration.ofMinutes(2),
+          Wait.QUICK.limit(),
           Map.of("DOCKER_HOST", host, "DOCKER_CONFIG", folder.toString()),
           Stream.of(CliProcess.command("stack"), List.of(arguments), List.of("shop"))
               .flatMap(List::stream)
