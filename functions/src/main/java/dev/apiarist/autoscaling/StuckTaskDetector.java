@@ -15,6 +15,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.cluster.Times;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.scheduler.Scenario;
 import dev.apiarist.scheduler.SimulationResult;
@@ -159,7 +160,7 @@ final class StuckTaskDetector {
     Instant latest = context.now.minus(context.capacity.stuckAfter());
     return taskResult.taskIds().stream()
         .flatMap(task -> Stream.ofNullable(updatedAt.get(task)))
-        .map(attempt -> later(attempt, changed))
+        .map(attempt -> Times.later(attempt, changed))
         .filter(since -> since.isBefore(latest))
         .toList();
   }
@@ -175,9 +176,5 @@ final class StuckTaskDetector {
         .flatMap(it -> context.node(it).flatMap(Node::updatedAt).stream())
         .max(Instant::compareTo)
         .orElse(Instant.MIN);
-  }
-
-  private static Instant later(Instant one, Instant other) {
-    return one.isAfter(other) ? one : other;
   }
 }

@@ -19,7 +19,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -283,12 +283,7 @@ final class AwsInstances implements Instances {
   }
 
   private static List<List<String>> batches(Collection<String> values) {
-    List<String> distinct = List.copyOf(new LinkedHashSet<>(values));
-    List<List<String>> batches = new ArrayList<>();
-    for (int from = 0; from < distinct.size(); from += BATCH) {
-      batches.add(distinct.subList(from, Math.min(distinct.size(), from + BATCH)));
-    }
-    return batches;
+    return values.stream().distinct().gather(Gatherers.<String>windowFixed(BATCH)).toList();
   }
 
   /** EC2 refuses a request whose parameters name unknown types. */

@@ -1,7 +1,7 @@
 package dev.apiarist.aws;
 
+import dev.apiarist.cluster.Times;
 import dev.apiarist.request.Alarms;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +47,6 @@ record CloudWatchAlarms(AwsRetryClient aws) implements Alarms {
   /** Prefers the time of the state transition, because the update time also changes without one. */
   private static Optional<Instant> since(XmlElement alarm) {
     String transition = alarm.text("StateTransitionedTimestamp");
-    String time = transition.isEmpty() ? alarm.text("StateUpdatedTimestamp") : transition;
-    try {
-      return Optional.of(Instant.parse(time));
-    } catch (DateTimeException malformed) {
-      return Optional.empty();
-    }
+    return Times.read(transition.isEmpty() ? alarm.text("StateUpdatedTimestamp") : transition);
   }
 }

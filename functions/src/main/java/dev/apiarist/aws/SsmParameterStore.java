@@ -3,11 +3,11 @@ package dev.apiarist.aws;
 import dev.apiarist.cluster.port.ParameterStore;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 import software.amazon.awssdk.services.ssm.model.ParameterType;
 import software.amazon.awssdk.services.ssm.model.PutParameterRequest;
 
@@ -70,9 +70,6 @@ record SsmParameterStore(SdkClients sdk, String prefix, Optional<String> secrets
   }
 
   private void inBatches(Collection<String> names, Consumer<List<String>> action) {
-    List<String> full = new LinkedHashSet<>(names).stream().map(this::full).toList();
-    for (int from = 0; from < full.size(); from += BATCH) {
-      action.accept(full.subList(from, Math.min(full.size(), from + BATCH)));
-    }
+    names.stream().distinct().map(this::full).gather(Gatherers.windowFixed(BATCH)).forEach(action);
   }
 }

@@ -1,9 +1,6 @@
 package dev.apiarist.bootstrap;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.apiarist.settings.PackagedText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,17 +15,9 @@ public final class ScriptFiles {
 
   /** Returns a script. Each line such as {@code . ./lib.sh} is replaced with that file. */
   public static String read(String name) {
-    try (InputStream in = ScriptFiles.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException(name + " is missing from the artifact");
-      }
-      return SOURCE
-          .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-          .replaceAll(
-              line ->
-                  Matcher.quoteReplacement(HEADER.matcher(read(line.group(1))).replaceFirst("")));
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
-    }
+    return SOURCE
+        .matcher(PackagedText.of(ScriptFiles.class, name))
+        .replaceAll(
+            line -> Matcher.quoteReplacement(HEADER.matcher(read(line.group(1))).replaceFirst("")));
   }
 }

@@ -1,6 +1,8 @@
 package dev.apiarist.cluster;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,18 @@ public final class DependencyException extends RuntimeException {
     return failure != null
         && ((failure instanceof DependencyException it && it.hasAwsCode(awsCodes))
             || isCausedBy(failure.getCause(), awsCodes));
+  }
+
+  /** Returns the result of a call, or nothing if AWS refuses it with this code or a subcode. */
+  public static <T> Optional<T> unless(String awsCode, Supplier<T> call) {
+    try {
+      return Optional.of(call.get());
+    } catch (DependencyException refused) {
+      if (refused.hasAwsCode(awsCode) || refused.awsCode.startsWith(awsCode + ".")) {
+        return Optional.empty();
+      }
+      throw refused;
+    }
   }
 
   public ErrorCode code() {

@@ -1,6 +1,5 @@
 package dev.apiarist.cluster;
 
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -214,11 +213,7 @@ public record Node(
 
   /** Returns the time in a label; empty if the label is missing or malformed. */
   public Optional<Instant> time(String label) {
-    try {
-      return Optional.ofNullable(nodeLabels.get(label)).map(Instant::parse);
-    } catch (DateTimeException malformed) {
-      return Optional.empty();
-    }
+    return Times.read(nodeLabels.get(label));
   }
 
   /** Whether it is paused only because Swarm could otherwise stop its tasks. */

@@ -5,7 +5,6 @@ import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.settings.Quantities;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -320,11 +319,7 @@ public record Service(
         || labels.containsKey(StackDeployment.NAMESPACE)) {
       return Optional.empty();
     }
-    try {
-      return Optional.ofNullable(labels.get(LabelKeys.RUN_UNTIL)).map(Instant::parse);
-    } catch (DateTimeParseException malformed) {
-      return Optional.empty();
-    }
+    return Times.read(labels.get(LabelKeys.RUN_UNTIL));
   }
 
   /** Whether it is a job, a scheduled job or a one-off command. Their tasks cannot move. */
@@ -360,10 +355,6 @@ public record Service(
   /** Returns whether it has the surge label. The label may be outdated: see {@link Surge#of}. */
   public boolean hasSurge() {
     return labels.containsKey(Surge.LABEL);
-  }
-
-  public Optional<EvacuationConstraints> evacuation() {
-    return EvacuationConstraints.of(labels);
   }
 
   public boolean isImageInEcr() {

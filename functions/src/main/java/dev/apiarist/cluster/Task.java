@@ -103,6 +103,10 @@ public record Task(
     return state == State.RUNNING && desiredState == State.RUNNING;
   }
 
+  public boolean runsOn(Node other) {
+    return isRunning() && node.equals(Optional.of(other.id()));
+  }
+
   /**
    * Returns when its grace period ends at the latest; empty unless it is stopping. The engine sends
    * the signal only after the task has left its service's networks.

@@ -27,33 +27,20 @@ public record TaskTemplate(
   /** A task without requirements, which fits on every node. */
   public static final TaskTemplate PLAIN =
       new TaskTemplate(
-          Resources.NONE, NodeRequirements.NONE, Set.of(), 0, List.of(), List.of(), List.of());
+          Resources.NONE,
+          NodeRequirements.NONE,
+          Set.of(),
+          0,
+          List.of(),
+          List.of(),
+          List.of(),
+          Resources.NONE);
 
   public TaskTemplate {
     hostPorts = Set.copyOf(hostPorts);
     preferences = List.copyOf(preferences);
     clusterMounts = List.copyOf(clusterMounts);
     blockMounts = List.copyOf(blockMounts);
-  }
-
-  /** Creates a template without limits. */
-  public TaskTemplate(
-      Resources reservation,
-      NodeRequirements requirements,
-      Set<HostPort> hostPorts,
-      long maxReplicas,
-      List<SpreadPreference> preferences,
-      List<ClusterVolume.Mount> clusterMounts,
-      List<BlockVolumes.Mount> blockMounts) {
-    this(
-        reservation,
-        requirements,
-        hostPorts,
-        maxReplicas,
-        preferences,
-        clusterMounts,
-        blockMounts,
-        Resources.NONE);
   }
 
   /** Counts the block volumes that EC2 attaches for a task, which may mount one several times. */
@@ -73,18 +60,6 @@ public record TaskTemplate(
         clusterMounts,
         blockMounts,
         limit);
-  }
-
-  public TaskTemplate withLimit(Resources other) {
-    return new TaskTemplate(
-        reservation,
-        requirements,
-        hostPorts,
-        maxReplicas,
-        preferences,
-        clusterMounts,
-        blockMounts,
-        other);
   }
 
   public TaskTemplate withRequirements(NodeRequirements other) {

@@ -1,9 +1,6 @@
 package dev.apiarist.cluster;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.apiarist.settings.PackagedText;
 
 /** The version of this build, from dev/version.sh. */
 public final class Version {
@@ -13,13 +10,6 @@ public final class Version {
   private Version() {}
 
   public static String current() {
-    try (InputStream text = Version.class.getResourceAsStream("version.txt")) {
-      if (text == null) {
-        throw new IllegalStateException("version.txt is missing");
-      }
-      return new String(text.readAllBytes(), StandardCharsets.UTF_8).strip();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    return PackagedText.of(Version.class, "version.txt").strip();
   }
 }

@@ -3,10 +3,10 @@ package dev.apiarist.data;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Times;
 import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
@@ -55,16 +55,8 @@ public record DataNote(String source, String service, int replicas, Optional<Ins
         Json.textAt(tree, "", "source"),
         Json.textAt(tree, "", "service"),
         (int) Json.longAt(tree, 1, "replicas"),
-        readTime(Json.textAt(tree, "", "unusedSince")));
-  }
-
-  /** An unreadable time starts the grace period again. */
-  private static Optional<Instant> readTime(String text) {
-    try {
-      return text.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(text));
-    } catch (DateTimeParseException damaged) {
-      return Optional.empty();
-    }
+        // An unreadable time starts the grace period again.
+        Times.read(Json.textAt(tree, "", "unusedSince")));
   }
 
   private static Stream<DataNote> convert(String id, int replicas, List<Service> services) {

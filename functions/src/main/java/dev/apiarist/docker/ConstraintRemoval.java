@@ -2,7 +2,7 @@ package dev.apiarist.docker;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
-import dev.apiarist.cluster.EvacuationConstraints;
+import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
 import java.math.BigDecimal;

@@ -8,10 +8,10 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Times;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,12 +91,7 @@ final class SwarmStateReader {
 
   /** A damaged lock counts as expired, as it does for the commands. */
   private static Optional<Instant> readExpiry(@Nullable Object lock) {
-    try {
-      return Optional.of(
-          Instant.parse(Json.textAt(lock, "", "Spec", "Labels", StackDeployment.LOCK_EXPIRY)));
-    } catch (DateTimeParseException damaged) {
-      return Optional.empty();
-    }
+    return Times.read(Json.textAt(lock, "", "Spec", "Labels", StackDeployment.LOCK_EXPIRY));
   }
 
   static SwarmState current(EngineClient engine) {

@@ -37,7 +37,7 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
             .filter(it -> DataPin.isMissingFrom(it) && !DataPin.startsEmptyWithoutNode(it))
             .filter(it -> !it.isScheduled())
             .filter(it -> node.instance().isPresent() && Constraint.areMet(node, it.constraints()))
-            .filter(it -> runsOn(state, it, node))
+            .filter(it -> state.tasksOf(it).stream().anyMatch(task -> task.runsOn(node)))
             .toList();
     unpinned.forEach(it -> write(state, it, DataPin.to(node), staysOn(node)));
     return !unpinned.isEmpty();
@@ -49,11 +49,6 @@ public record DataPinner(JournalWriter journal, InstantSource clock) {
    */
   public boolean pinBeforeRun(ClusterState state, Service job) {
     return DataPin.isMissingFrom(job) && pin(state, job);
-  }
-
-  private static boolean runsOn(ClusterState state, Service service, Node node) {
-    return state.tasksOf(service).stream()
-        .anyMatch(it -> it.isRunning() && it.node().equals(Optional.of(node.id())));
   }
 
   private static String staysOn(Node node) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 
 /**
  * Sends each decision as one event to EventBridge. The decision's kind is the {@code detail-type}.
@@ -19,11 +20,9 @@ public record EventBusTarget(EventBus bus, String cluster) implements Notificati
 
   @Override
   public void deliver(List<Notification> notifications, Consumer<Notification> delivered) {
-    for (int from = 0; from < notifications.size(); from += EventBus.MOST) {
-      put(
-          notifications.subList(from, Math.min(notifications.size(), from + EventBus.MOST)),
-          delivered);
-    }
+    notifications.stream()
+        .gather(Gatherers.windowFixed(EventBus.MOST))
+        .forEach(batch -> put(batch, delivered));
   }
 
   private void put(List<Notification> notifications, Consumer<Notification> delivered) {

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.change.ServiceWrites;
 import dev.apiarist.cluster.change.ServiceWrites.Cause;
@@ -314,7 +315,7 @@ public record ReplicaChanges(
   private boolean hasRecovered(Service service) {
     if (service.updateStatus() != Service.UpdateStatus.PAUSED
         || service.hasSurge()
-        || service.evacuation().isPresent()) {
+        || EvacuationConstraints.of(service.labels()).isPresent()) {
       return false;
     }
     List<Task> tasks =

@@ -1,5 +1,6 @@
 package dev.apiarist.routing;
 
+import dev.apiarist.cluster.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -41,9 +42,7 @@ public record ActivityReport(String router, Instant since, Map<String, Instant> 
         return Optional.empty();
       }
       lastRequests.merge(
-          ServiceRoutes.serviceOfBackend(server.group(1)),
-          lastRequest(server, now),
-          ActivityReport::later);
+          ServiceRoutes.serviceOfBackend(server.group(1)), lastRequest(server, now), Times::later);
     }
     lastRequests
         .keySet()
@@ -55,10 +54,6 @@ public record ActivityReport(String router, Instant since, Map<String, Instant> 
     Instant since = now.minus(Duration.ofSeconds(Long.parseLong(report.group(2))));
     return Optional.of(new ActivityReport(report.group(1), since, lastRequests))
         .filter(it -> !it.lastRequests.isEmpty());
-  }
-
-  public static Instant later(Instant one, Instant other) {
-    return one.isAfter(other) ? one : other;
   }
 
   /** An open WebSocket or stream counts as a request of this moment. */

@@ -1,15 +1,11 @@
 package dev.apiarist.routing;
 
+import dev.apiarist.settings.PackagedText;
 import dev.apiarist.settings.Quantities;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -90,16 +86,12 @@ final class TraefikFields {
   }
 
   private static Map<String, String> readTypes() {
-    try (InputStream in = TraefikFields.class.getResourceAsStream("traefik-fields.txt")) {
-      Map<String, String> types = new HashMap<>();
-      new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .map(line -> line.split(" "))
-          .forEach(line -> types.put(line[0], line[1]));
-      return types;
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
-    }
+    Map<String, String> types = new HashMap<>();
+    PackagedText.of(TraefikFields.class, "traefik-fields.txt")
+        .lines()
+        .filter(line -> !line.startsWith("#"))
+        .map(line -> line.split(" "))
+        .forEach(line -> types.put(line[0], line[1]));
+    return types;
   }
 }

@@ -1,15 +1,16 @@
 package dev.apiarist.service;
 
-import dev.apiarist.cluster.EvacuationConstraints;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.UpdateStatus;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.store.Subject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,15 +34,16 @@ public final class ConstraintCleanup {
 
   /** Only the constraints of an evacuation do harm while they stay. */
   private static boolean mayWrite(ClusterState state, Service service) {
-    return service.evacuation().isPresent()
+    return EvacuationConstraints.of(service.labels()).isPresent()
         || state.writes().allow(service, Write.CONSTRAINT_CLEANUP);
   }
 
   private static Set<String> removable(Service service, List<Task> tasks) {
-    if (service.evacuation().isPresent()) {
+    Optional<EvacuationConstraints> evacuation = EvacuationConstraints.of(service.labels());
+    if (evacuation.isPresent()) {
       // These constraints are minutes old, so the tasks have started with the present login.
       return !service.isUpdating() || isUpdateStuck(service, tasks)
-          ? service.evacuation().get().constraints()
+          ? evacuation.get().constraints()
           : Set.of();
     }
     return service.constraints().contains(EvacuationConstraints.EVERYWHERE)

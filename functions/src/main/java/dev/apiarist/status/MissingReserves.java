@@ -16,13 +16,7 @@ import java.util.stream.Stream;
  * Finds the workers that have no memory reserve, although a replacement would get one. They are no
  * problems: only the user data has {@code memoryReserve}, so it is unknown until a node shows it.
  */
-final class MissingReserves {
-  private final UpgradeMemory memory;
-
-  private MissingReserves(UpgradeMemory memory) {
-    this.memory = memory;
-  }
-
+record MissingReserves(UpgradeMemory memory) {
   /** Returns the workers under the key of the status, or nothing. */
   static Map<String, List<Map<String, Object>>> find(ClusterStatus cluster) {
     UpgradeMemory memory =

@@ -60,18 +60,8 @@ public final class SpotOnlyServices {
 
   private static boolean canRun(Service service, List<Node> nodes) {
     return nodes.stream()
-        .filter(it -> isLargeEnough(it.resources(), reservation(service)))
+        .filter(it -> reservation(service).shareOf(it.resources()) <= 1)
+        .filter(it -> it.resources().hasGenericOf(reservation(service)))
         .anyMatch(it -> Constraint.areMet(it, service.constraints()));
-  }
-
-  private static boolean isLargeEnough(Resources node, Resources task) {
-    return task.shareOf(node) <= 1
-        && task.generic().stream()
-            .allMatch(
-                wanted ->
-                    node.generic().stream()
-                        .anyMatch(
-                            it ->
-                                it.kind().equals(wanted.kind()) && it.amount() >= wanted.amount()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.apiarist.autoscaling;
 
+import static dev.apiarist.fake.TaskTemplates.limited;
 import static dev.apiarist.fake.TestCluster.reserving;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -241,7 +242,7 @@ class PlanByUseTest {
   @Test
   void aLimitThatWasSetSinceCapsTheWeeksPeak() {
     cluster.nodes("a", "b").group("g", 0, 9, "a");
-    cluster.replicated("web", reserving(0, 0).withLimit(reserving(0, 1).reservation()));
+    cluster.replicated("web", limited(reserving(0, 0), reserving(0, 1).reservation()));
     cluster.running("web", "a").service("db", 0, 0).running("db", "b");
     webUsedEarlier(100, 3584);
 
@@ -307,7 +308,7 @@ class PlanByUseTest {
   @Test
   void aKilledServiceNeedsAtMostItsLimit() {
     cluster.nodes("a", "b").group("g", 0, 9, "a");
-    cluster.replicated("web", reserving(0, 0).withLimit(reserving(0, 1).reservation()));
+    cluster.replicated("web", limited(reserving(0, 0), reserving(0, 1).reservation()));
     cluster.running("web", "a").service("db", 0, 0).running("db", "b");
     eachUses(20, 200);
     killed("web", Duration.ofMinutes(10));

@@ -1,5 +1,6 @@
 package dev.apiarist.autoscaling;
 
+import static dev.apiarist.fake.TaskTemplates.limited;
 import static dev.apiarist.fake.TestCluster.reserving;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -145,7 +146,7 @@ class UnsafeMovesTest {
     @ParameterizedTest
     @CsvSource({"1.5, 1", "1.7, 0"})
     void areAtMostTheLimits(double gib, int removed) {
-      TaskTemplate limited = TaskTemplate.PLAIN.withLimit(resources(0.5, gib));
+      TaskTemplate limited = limited(TaskTemplate.PLAIN, resources(0.5, gib));
       cluster.nodes("a", "b").group("g", 0, 9, "a", "b");
       cluster
           .replicated("one", limited)
@@ -159,7 +160,7 @@ class UnsafeMovesTest {
     @Test
     void includeWhatTheLimitsOfOtherTasksLeave() {
       cluster.nodes("a", "b").group("g", 0, 9, "a");
-      cluster.replicated("tiny", TaskTemplate.PLAIN.withLimit(resources(0.01, 0.01)));
+      cluster.replicated("tiny", limited(TaskTemplate.PLAIN, resources(0.01, 0.01)));
       cluster.running("tiny", "a", "a", "a").service("web", 0, 0).running("web", "a");
       cluster.service("db", 0.5, 1).running("db", "b");
 
@@ -237,7 +238,7 @@ class UnsafeMovesTest {
           .nodes("b")
           .group("g", 0, 9, "a");
       cluster
-          .replicated("web", reserving(0.5, 1).withLimit(resources(0, limit)))
+          .replicated("web", limited(reserving(0.5, 1), resources(0, limit)))
           .running("web", "a");
 
       assertThat(cluster.plan().scaleDown()).hasSize(removed);
@@ -336,7 +337,8 @@ class UnsafeMovesTest {
           0,
           List.of(new TaskTemplate.SpreadPreference(false, LabelKeys.ZONE)),
           List.of(),
-          List.of());
+          List.of(),
+          Resources.NONE);
     }
 
     @Test

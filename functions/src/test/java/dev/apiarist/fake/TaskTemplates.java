@@ -44,6 +44,18 @@ public final class TaskTemplates {
             List.of(), List.of(), volumes, networks, Optional.of(log).filter(it -> !it.isEmpty())));
   }
 
+  public static TaskTemplate limited(TaskTemplate other, Resources limit) {
+    return new TaskTemplate(
+        other.reservation(),
+        other.requirements(),
+        other.hostPorts(),
+        other.maxReplicas(),
+        other.preferences(),
+        other.clusterMounts(),
+        other.blockMounts(),
+        limit);
+  }
+
   /** Mounts cluster volumes. */
   public static TaskTemplate withMounts(TaskTemplate other, ClusterVolume.Mount... mounts) {
     return new TaskTemplate(
@@ -53,7 +65,8 @@ public final class TaskTemplates {
         0,
         List.of(),
         List.of(mounts),
-        List.of());
+        List.of(),
+        Resources.NONE);
   }
 
   /** Mounts block volumes. */
@@ -65,7 +78,8 @@ public final class TaskTemplates {
         0,
         List.of(),
         List.of(),
-        List.of(mounts));
+        List.of(mounts),
+        Resources.NONE);
   }
 
   public static TaskTemplate withPreferences(
@@ -85,6 +99,7 @@ public final class TaskTemplates {
         maxReplicas,
         List.of(preferences),
         List.of(),
-        List.of());
+        List.of(),
+        Resources.NONE);
   }
 }

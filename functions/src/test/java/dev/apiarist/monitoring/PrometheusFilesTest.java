@@ -1,5 +1,6 @@
 package dev.apiarist.monitoring;
 
+import static dev.apiarist.fake.TaskTemplates.limited;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.InstanceId;
@@ -226,7 +227,7 @@ class PrometheusFilesTest {
 
     @Test
     void knowTheLimitAndTheWarmUp() {
-      web.template(TaskTemplate.PLAIN.withLimit(Resources.ofMilliAndMib(500, 0)));
+      web.template(limited(TaskTemplate.PLAIN, Resources.ofMilliAndMib(500, 0)));
 
       String rules =
           files(

@@ -2,10 +2,10 @@ package dev.apiarist.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cluster.EvacuationConstraints;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
+import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.fake.ServiceDraft;
 import java.time.Instant;
 import java.util.ArrayList;

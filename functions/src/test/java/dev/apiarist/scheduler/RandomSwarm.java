@@ -93,7 +93,8 @@ final class RandomSwarm {
             ? List.of(new TaskTemplate.SpreadPreference(false, "zone"))
             : usualPreferences,
         List.of(),
-        List.of());
+        List.of(),
+        Resources.NONE);
   }
 
   private Resources reservation() {

@@ -2,11 +2,11 @@ package dev.apiarist.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.apiarist.cluster.EvacuationConstraints;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.controller.LifecycleTestCluster;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,7 @@
 package dev.apiarist.simulation;
 
+import static dev.apiarist.fake.TaskTemplates.limited;
+
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.InstanceId;
@@ -612,7 +614,7 @@ record PlantedBug(Invariant invariant, String name, Story story, Supplier<Call.I
   }
 
   private static TaskSpecRevision unlimited(TaskSpecRevision revision) {
-    return with(revision, "template", revision.template().withLimit(Resources.NONE));
+    return with(revision, "template", limited(revision.template(), Resources.NONE));
   }
 
   private static Task asRunning(Task task) {

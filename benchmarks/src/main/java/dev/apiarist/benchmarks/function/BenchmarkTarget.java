@@ -1,10 +1,8 @@
 package dev.apiarist.benchmarks.function;
 
 import dev.apiarist.json.Json;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.apiarist.local.checkout.Checkout;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -63,11 +61,11 @@ enum BenchmarkTarget {
    */
   String event(Path events, URI services) {
     return switch (this) {
-      case WEBHOOK -> read(events, "curl-scale-nodes.json");
-      case ENROLL -> read(events, "node-join.json");
-      case CONTROLLER -> read(events, "eventbridge-schedule.json");
+      case WEBHOOK -> Checkout.read(events.resolve("curl-scale-nodes.json"));
+      case ENROLL -> Checkout.read(events.resolve("node-join.json"));
+      case CONTROLLER -> Checkout.read(events.resolve("eventbridge-schedule.json"));
       case SETUP -> create(services);
-      case NOTIFY -> read(events, "dynamodb-stream-decision.json");
+      case NOTIFY -> Checkout.read(events.resolve("dynamodb-stream-decision.json"));
     };
   }
 
@@ -80,13 +78,5 @@ enum BenchmarkTarget {
             "RequestId", "request",
             "LogicalResourceId", "Setup",
             "ResourceProperties", Map.of("Cluster", FakeServices.CLUSTER)));
-  }
-
-  private static String read(Path events, String file) {
-    try {
-      return Files.readString(events.resolve(file));
-    } catch (IOException missing) {
-      throw new UncheckedIOException("cannot read the event " + file, missing);
-    }
   }
 }

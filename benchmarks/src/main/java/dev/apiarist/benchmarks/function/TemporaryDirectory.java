@@ -1,5 +1,6 @@
 package dev.apiarist.benchmarks.function;
 
+import dev.apiarist.cli.access.Server;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,12 +18,6 @@ record TemporaryDirectory(Path directory) implements AutoCloseable {
 
   @Override
   public void close() {
-    try (var files = Files.walk(directory)) {
-      for (Path file : files.toList().reversed()) {
-        Files.delete(file);
-      }
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    Server.deleteTree(directory);
   }
 }

@@ -16,4 +16,11 @@ public class CommandException extends RuntimeException {
   public CommandException(String message, @Nullable Throwable cause) {
     super(message.lines().map(Excerpt::printable).collect(joining("\n")), cause);
   }
+
+  /** Fails with the message unless the condition holds. */
+  public static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new CommandException(message);
+    }
+  }
 }

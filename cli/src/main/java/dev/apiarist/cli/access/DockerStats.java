@@ -89,7 +89,7 @@ public record DockerStats(HostPattern target, Function<List<String>, Command.Res
     }
     List<String> expected =
         swarm.tasks().stream()
-            .filter(task -> task.isRunning() && task.node().filter(node.id()::equals).isPresent())
+            .filter(task -> task.runsOn(node))
             .map(Task::container)
             .flatMap(it -> it.map(UsageReports::shortId).stream())
             .toList();

@@ -28,14 +28,7 @@ public record Iam(AwsAccess aws) {
   /** Returns empty if IAM answers with this error code. Every other error is thrown. */
   public Optional<XmlElement> callUnless(
       String code, String action, Map<String, String> parameters) {
-    try {
-      return Optional.of(call(action, parameters));
-    } catch (DependencyException refused) {
-      if (refused.hasAwsCode(code)) {
-        return Optional.empty();
-      }
-      throw refused;
-    }
+    return DependencyException.unless(code, () -> call(action, parameters));
   }
 
   /**

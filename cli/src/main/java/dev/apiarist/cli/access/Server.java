@@ -18,18 +18,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The background process of the local cloud. Each checkout has one. */
-public final class Server {
+public record Server(Checkout checkout) {
   static final String NOT_RUNNING = "the local cloud is not running. To start it: ./apiarist up";
 
   private static final Duration START_LIMIT = Duration.ofMinutes(2);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
   private static final int TAIL_LINES = 12;
-
-  private final Checkout checkout;
-
-  public Server(Checkout checkout) {
-    this.checkout = checkout;
-  }
 
   /** The process, if it is running. */
   public Optional<ProcessHandle> running() {

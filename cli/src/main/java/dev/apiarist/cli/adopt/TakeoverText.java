@@ -28,10 +28,7 @@ final class TakeoverText {
     List<List<String>> rows = new ArrayList<>();
     StringBuilder onlyByRemoval = new StringBuilder();
     for (Node node : own) {
-      long tasks =
-          snapshot.swarm().tasks().stream()
-              .filter(task -> task.isRunning() && task.node().filter(node.id()::equals).isPresent())
-              .count();
+      long tasks = snapshot.swarm().tasks().stream().filter(task -> task.runsOn(node)).count();
       rows.add(
           List.of(
               hostnames.shown(node.hostname()),

@@ -1,5 +1,7 @@
 package dev.apiarist.cli.demo;
 
+import static dev.apiarist.cli.access.CommandException.require;
+
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
@@ -78,17 +80,6 @@ final class ClusterChecks {
     watcher.until(what, LIMIT, observe);
     double seconds = Duration.between(start, clock.instant()).toMillis() / 1000.0;
     timeline.append(String.format(Locale.ROOT, "  +%6.1f s  %s%n", seconds, note));
-  }
-
-  /**
-   * Checks a condition that must be true now.
-   *
-   * @throws CommandException with the message when it is false
-   */
-  static void require(boolean condition, String message) {
-    if (!condition) {
-      throw new CommandException(message);
-    }
   }
 
   /** Whether a group has this many instances in service, each with a ready, active node. */

@@ -32,17 +32,7 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /** The changes that the demos make to the cluster, with the tools of a user: docker and alerts. */
-final class DemoActions {
-  private final Checkout checkout;
-  private final EndpointsFile local;
-  private final Docker docker;
-
-  DemoActions(Checkout checkout, EndpointsFile local, Docker docker) {
-    this.checkout = checkout;
-    this.local = local;
-    this.docker = docker;
-  }
-
+record DemoActions(Checkout checkout, EndpointsFile local, Docker docker) {
   /** Runs {@code docker stack deploy} on the first manager. */
   void deploy(String stackFile, String stack) {
     String file = checkout.root().resolve(stackFile).toString();

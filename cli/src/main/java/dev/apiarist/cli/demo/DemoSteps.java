@@ -1,5 +1,7 @@
 package dev.apiarist.cli.demo;
 
+import static dev.apiarist.cli.access.CommandException.require;
+
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
@@ -41,12 +43,11 @@ record DemoSteps(
         });
     long initialised =
         cluster.subjects(DecisionKind.ENROLL, Outcome.WAITING, "firstManager").size();
-    ClusterChecks.require(
-        initialised == 1, "the swarm was initialised " + initialised + " times, not once");
+    require(initialised == 1, "the swarm was initialised " + initialised + " times, not once");
     checks.success("exactly one manager initialised the swarm");
     checks.until(
         "the web group has one node in service", () -> checks.settled(ClusterChecks.WEB, 1));
-    ClusterChecks.require(
+    require(
         cluster.group(FRONT).members().isEmpty(), "the front group should have no instances yet");
     checks.success("the front group has no instances");
   }
@@ -57,7 +58,7 @@ record DemoSteps(
     actions.deploy("stacks/demo.yml", "demo");
     checks.begin("edge is pending: there is no front-end node");
     checks.until("hello runs", () -> checks.replicas(HELLO, HELLO_REPLICAS));
-    ClusterChecks.require(
+    require(
         !cluster.nodesOf(FRONT).isEmpty() || cluster.runningCount(EDGE) == 0,
         "edge runs although there is no front-end node");
   }
@@ -76,19 +77,18 @@ record DemoSteps(
         "edge answers requests from outside",
         actions::request);
     Node front = cluster.nodesOf(FRONT).getFirst();
-    ClusterChecks.require(
+    require(
         cluster.running(EDGE).keySet().equals(Set.of(front.id())),
         "edge runs on other nodes than the front-end node");
     for (Map<String, String> labels : List.of(front.nodeLabels(), front.engineLabels())) {
-      ClusterChecks.require(
+      require(
           "front-end".equals(labels.get("docker.role")),
           "docker.role=front-end is missing from " + labels.keySet());
     }
     checks.success(
         "edge runs only there, and the node has the node label and the engine label front-end");
     int desired = cluster.group(FRONT).desired();
-    ClusterChecks.require(
-        desired == 1, "the front group's desired capacity should be 1, not " + desired);
+    require(desired == 1, "the front group's desired capacity should be 1, not " + desired);
     // Swarm would spread the additional tasks unevenly over this node and the next one.
     checks.until("hello is spread over both nodes", () -> checks.balanced(HELLO, 2, 3));
     checks.until("no node is down, every service has all its replicas", checks::healthy);

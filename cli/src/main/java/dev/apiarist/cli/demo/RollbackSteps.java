@@ -1,5 +1,7 @@
 package dev.apiarist.cli.demo;
 
+import static dev.apiarist.cli.access.CommandException.require;
+
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
@@ -27,7 +29,7 @@ record RollbackSteps(ClusterProbe cluster, DemoActions actions, ClusterChecks ch
 
     checks.begin("./apiarist upgrade");
     actions.makeOutOfDate(ClusterChecks.WEB);
-    ClusterChecks.require(!actions.upgrade(), "the upgrade should have failed");
+    require(!actions.upgrade(), "the upgrade should have failed");
     checks.until(
         "the new node has left again",
         "rolled back, new node gone",
@@ -39,11 +41,11 @@ record RollbackSteps(ClusterProbe cluster, DemoActions actions, ClusterChecks ch
     checks.until("the old node takes tasks", () -> checks.settled(ClusterChecks.WEB, 1));
 
     Node node = cluster.nodesOf(ClusterChecks.WEB).getFirst();
-    ClusterChecks.require(
+    require(
         node.instance().equals(Optional.of(worker)) && Rollback.of(node).isPresent(),
         worker + " has not come back");
     checks.until("licensed has its two replicas", () -> checks.replicas(LICENSED, 2));
-    ClusterChecks.require(runningTasks().equals(tasks), "a task of licensed was stopped");
+    require(runningTasks().equals(tasks), "a task of licensed was stopped");
     checks.success(worker + " came back, and no task of licensed was stopped");
     actions.removeServices(LICENSED);
   }

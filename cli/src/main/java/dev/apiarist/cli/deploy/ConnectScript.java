@@ -1,14 +1,12 @@
 package dev.apiarist.cli.deploy;
 
+import dev.apiarist.settings.PackagedText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 
 /** The script {@code connect.sh} of this version. The user's copy may be older. */
@@ -19,9 +17,8 @@ public final class ConnectScript {
   public static <T> T run(Function<List<String>, T> runner, String... arguments) {
     try {
       Path script = Files.createTempFile("apiarist-connect", ".sh");
-      try (InputStream text =
-          Objects.requireNonNull(ConnectScript.class.getResourceAsStream("connect.sh"))) {
-        Files.copy(text, script, StandardCopyOption.REPLACE_EXISTING);
+      try {
+        Files.writeString(script, PackagedText.of(ConnectScript.class, "connect.sh"));
         List<String> command = new ArrayList<>(List.of("sh", script.toString()));
         command.addAll(List.of(arguments));
         return runner.apply(command);

@@ -1,9 +1,9 @@
 package dev.apiarist.cli.init;
 
 import com.samskivert.mustache.Mustache;
-import dev.apiarist.cli.access.PackagedText;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ConfigReader;
+import dev.apiarist.settings.PackagedText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,7 @@
 package dev.apiarist.cli.preflight;
 
+import static dev.apiarist.cluster.DependencyException.unless;
+
 import dev.apiarist.cli.access.AccountLimits;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ServiceControlPolicy;
@@ -142,7 +144,7 @@ record AccessChecks(Target target, String qualifier) {
   private boolean canAssume(String role) {
     Map<String, String> request =
         Map.of("RoleArn", role, "RoleSessionName", "apiarist-preflight", "DurationSeconds", "900");
-    return Preflight.unless(
+    return unless(
             "AccessDenied", () -> target.aws.query("sts", "2011-06-15", "AssumeRole", request))
         .isPresent();
   }

@@ -1,5 +1,7 @@
 package dev.apiarist.cli.preflight;
 
+import static dev.apiarist.cluster.DependencyException.unless;
+
 import dev.apiarist.cli.access.AwsAccess;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +19,7 @@ public record CdkBootstrap(AwsAccess aws, String qualifier) {
   /** Whether the stack exists that {@code cdk bootstrap} would change, with any qualifier. */
   public boolean hasStack() {
     Map<String, String> request = Map.of("StackName", "CDKToolkit");
-    return Preflight.unless(
+    return unless(
             "ValidationError",
             () -> aws.query("cloudformation", "2010-05-15", "DescribeStacks", request))
         .isPresent();

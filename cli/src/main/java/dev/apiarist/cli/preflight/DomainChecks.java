@@ -1,5 +1,7 @@
 package dev.apiarist.cli.preflight;
 
+import static dev.apiarist.cluster.DependencyException.unless;
+
 import dev.apiarist.cli.access.HostedZone;
 import dev.apiarist.cli.access.HostedZone.DnsRecord;
 import dev.apiarist.infra.config.IngressConfig;
@@ -35,8 +37,7 @@ record DomainChecks(Target target, IngressConfig ingress, String domain) {
 
   private List<Finding> check() {
     String id = ingress.zone().orElseThrow();
-    Optional<HostedZone> found =
-        Preflight.unless("NoSuchHostedZone", () -> HostedZone.read(target.aws, id));
+    Optional<HostedZone> found = unless("NoSuchHostedZone", () -> HostedZone.read(target.aws, id));
     if (found.isEmpty()) {
       return List.of(wrongZone("The account has no hosted zone %s.".formatted(id)));
     }

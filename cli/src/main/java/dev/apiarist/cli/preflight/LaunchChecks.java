@@ -1,5 +1,7 @@
 package dev.apiarist.cli.preflight;
 
+import static dev.apiarist.cluster.DependencyException.unless;
+
 import dev.apiarist.aws.XmlElement;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.infra.config.Architecture;
@@ -76,7 +78,7 @@ record LaunchChecks(Target target) {
   }
 
   private Optional<XmlElement> describe(String id) {
-    return Preflight.unless(
+    return unless(
             "InvalidAMIID",
             () -> target.aws.describe("DescribeImages", "imagesSet", Map.of("ImageId.1", id)))
         .flatMap(images -> images.stream().findFirst());
@@ -103,7 +105,7 @@ record LaunchChecks(Target target) {
     }
     try {
       var _ =
-          Preflight.unless(
+          unless(
               "DryRunOperation",
               () -> target.aws.query("ec2", "2016-11-15", "RunInstances", request));
       return List.of();
@@ -160,7 +162,7 @@ record LaunchChecks(Target target) {
     }
     // The role does not exist before the account's first group, and KMS may refuse its ARN.
     Object grants =
-        Preflight.unless(
+        unless(
                 "InvalidArnException",
                 () -> kms("ListGrants", Map.of("KeyId", arn, "GranteePrincipal", role)))
             .orElse(Map.of());

@@ -1,5 +1,7 @@
 package dev.apiarist.cli.preflight;
 
+import static dev.apiarist.cluster.DependencyException.unless;
+
 import dev.apiarist.bootstrap.setup.ClusterSetup;
 import dev.apiarist.json.Json;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ final class NameChecks {
       return found;
     }
     String role = target.names.prefixed(target.config.managers().roleNameSuffix());
-    Preflight.unless(
+    unless(
             "NoSuchEntity",
             () -> target.aws.query("iam", "2010-05-08", "GetRole", Map.of("RoleName", role)))
         .ifPresent(_ -> found.add("the IAM role " + role));
@@ -66,7 +68,7 @@ final class NameChecks {
       steps.add(target.run("logs delete-log-group --log-group-name " + group));
     }
     String alias = "alias/" + target.names.prefixed("");
-    Preflight.unless(
+    unless(
             "NotFoundException",
             () -> target.aws.json("kms", "1.1", "TrentService.DescribeKey", Map.of("KeyId", alias)))
         .ifPresent(_ -> steps.add(target.run("kms delete-alias --alias-name " + alias)));

@@ -5,7 +5,6 @@ import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.ClusterStack.StackResource;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ServiceControlPolicy;
-import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.infra.AwsLimits;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ConfigException;
@@ -174,18 +173,6 @@ public final class Preflight {
       return check.get();
     } catch (CommandException unknown) {
       return List.of(Finding.notChecked(subject, unknown));
-    }
-  }
-
-  /** Returns the result of a call, or nothing if AWS refuses it with this code or a subcode. */
-  static <T> Optional<T> unless(String code, Supplier<T> call) {
-    try {
-      return Optional.of(call.get());
-    } catch (DependencyException refused) {
-      if (refused.hasAwsCode(code) || refused.awsCode().startsWith(code + ".")) {
-        return Optional.empty();
-      }
-      throw refused;
     }
   }
 }

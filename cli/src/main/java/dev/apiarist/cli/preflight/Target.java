@@ -1,5 +1,6 @@
 package dev.apiarist.cli.preflight;
 
+import static dev.apiarist.cluster.DependencyException.unless;
 import static java.util.stream.Collectors.toMap;
 
 import dev.apiarist.aws.AwsError;
@@ -101,7 +102,7 @@ final class Target {
 
   /** Returns the value of an SSM parameter; empty if there is none. */
   static Optional<String> parameter(AwsAccess aws, String name) {
-    return Preflight.unless(
+    return unless(
             "ParameterNotFound",
             () -> call(aws, "ssm GetParameter", sdk -> sdk.ssm().getParameter(it -> it.name(name))))
         .map(answer -> answer.parameter().value());

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.preflight;
 
+import static dev.apiarist.cluster.DependencyException.unless;
 import static java.util.stream.Collectors.joining;
 
 import dev.apiarist.aws.XmlElement;
@@ -136,7 +137,7 @@ record TypeChecks(Target target, NodeTypes types, Answer<List<XmlElement>> free)
 
   /** Accounts that are older than the plans have none. */
   private static List<XmlElement> readFreeTypes(Target target) {
-    if (Preflight.unless(
+    if (unless(
             "ResourceNotFoundException",
             () ->
                 target.aws.json(

@@ -1,6 +1,6 @@
 package dev.apiarist.cli.release;
 
-import dev.apiarist.cli.access.PackagedText;
+import dev.apiarist.settings.PackagedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -9,8 +9,8 @@ import dev.apiarist.cli.view.Overview;
 import dev.apiarist.cli.view.PageJson;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.json.Json;
+import dev.apiarist.settings.PackagedText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -208,13 +208,8 @@ public final class ConsoleServer implements AutoCloseable {
     return state;
   }
 
-  private static String file(String name) throws IOException {
-    try (InputStream file = ConsoleServer.class.getResourceAsStream("console/" + name)) {
-      if (file == null) {
-        throw new IOException("the CLI lacks its file " + name);
-      }
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  private static String file(String name) {
+    return PackagedText.of(ConsoleServer.class, "console/" + name);
   }
 
   private static void send(HttpExchange exchange, int status, String type, String text)

@@ -27,16 +27,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Draws the reserved CPUs and memory of nodes as bars, and adds their use if it is known. */
-final class NodeChart {
+record NodeChart(ClusterSnapshot snapshot, Reports reports) {
   private static final int BAR_LENGTH = 20;
-
-  private final ClusterSnapshot snapshot;
-  private final Reports reports;
-
-  NodeChart(ClusterSnapshot snapshot, Reports reports) {
-    this.snapshot = snapshot;
-    this.reports = reports;
-  }
 
   List<String> header() {
     String counts =

@@ -18,23 +18,10 @@ import java.util.Optional;
 /**
  * Removes the jobs that have failed in a deployment. Swarm would otherwise try them again, at the
  * latest when its leader changes, even with the restart condition {@code none}.
+ *
+ * @param good the release to which the stack returns
  */
-final class FailedJobs {
-  private final Session session;
-  private final History history;
-  private final Execution execution;
-  private final Optional<Release> good;
-
-  /**
-   * @param good the release to which the stack returns
-   */
-  FailedJobs(Session session, History history, Execution execution, Optional<Release> good) {
-    this.session = session;
-    this.history = history;
-    this.execution = execution;
-    this.good = good;
-  }
-
+record FailedJobs(Session session, History history, Execution execution, Optional<Release> good) {
   /** Removes those between two attempts. {@link #removeAll} reports any that stay. */
   void removeIdle() {
     Waiter waiter = session.waiter();

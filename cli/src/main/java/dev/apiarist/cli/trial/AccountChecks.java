@@ -1,6 +1,6 @@
 package dev.apiarist.cli.trial;
 
-import static dev.apiarist.cli.trial.TrialCluster.require;
+import static dev.apiarist.cli.access.CommandException.require;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.apiarist.aws.AwsError;

@@ -1,9 +1,9 @@
 package dev.apiarist.cli.trial;
 
+import static dev.apiarist.cli.access.CommandException.require;
 import static dev.apiarist.cli.trial.Checks.SIZED;
 import static dev.apiarist.cli.trial.Checks.WORK;
 import static dev.apiarist.cli.trial.Services.on;
-import static dev.apiarist.cli.trial.TrialCluster.require;
 
 import dev.apiarist.cli.access.Endpoints;
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;

@@ -1,6 +1,6 @@
 package dev.apiarist.cli.trial;
 
-import static dev.apiarist.cli.trial.TrialCluster.require;
+import static dev.apiarist.cli.access.CommandException.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.program.Command;

@@ -1,5 +1,7 @@
 package dev.apiarist.cli.trial;
 
+import static dev.apiarist.cluster.DependencyException.unless;
+
 import dev.apiarist.aws.AwsError;
 import dev.apiarist.aws.SdkClients;
 import dev.apiarist.aws.XmlElement;
@@ -273,15 +275,9 @@ final class Leftovers {
 
   /** Empty for a key that is deleted, which the tagging API may still list. */
   private String state(String key) {
-    try {
-      Object answer = call(Api.KMS, "DescribeKey", Map.of("KeyId", key));
-      return Json.textAt(answer, "unknown", "KeyMetadata", "KeyState");
-    } catch (DependencyException failed) {
-      if (failed.hasAwsCode("NotFoundException")) {
-        return "";
-      }
-      throw failed;
-    }
+    return unless("NotFoundException", () -> call(Api.KMS, "DescribeKey", Map.of("KeyId", key)))
+        .map(answer -> Json.textAt(answer, "unknown", "KeyMetadata", "KeyState"))
+        .orElse("");
   }
 
   private List<String> logGroups(String... prefixes) {

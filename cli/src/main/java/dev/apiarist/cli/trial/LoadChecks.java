@@ -1,11 +1,11 @@
 package dev.apiarist.cli.trial;
 
+import static dev.apiarist.cli.access.CommandException.require;
 import static dev.apiarist.cli.trial.Checks.BUSY;
 import static dev.apiarist.cli.trial.Checks.FRONT;
 import static dev.apiarist.cli.trial.ExpectedDecision.ANY;
 import static dev.apiarist.cli.trial.ExpectedDecision.done;
 import static dev.apiarist.cli.trial.Services.on;
-import static dev.apiarist.cli.trial.TrialCluster.require;
 
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.Node;

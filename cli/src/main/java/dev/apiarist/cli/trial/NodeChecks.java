@@ -1,6 +1,6 @@
 package dev.apiarist.cli.trial;
 
-import static dev.apiarist.cli.trial.TrialCluster.require;
+import static dev.apiarist.cli.access.CommandException.require;
 import static java.util.stream.Collectors.toSet;
 
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;

@@ -49,12 +49,6 @@ record TrialCluster(Trial trial, AwsClients aws, Services services, ClusterProbe
         });
   }
 
-  static void require(boolean condition, String message) {
-    if (!condition) {
-      throw new CommandException(message);
-    }
-  }
-
   String name() {
     return trial.cluster().name();
   }

@@ -1,7 +1,7 @@
 package dev.apiarist.cli.trial;
 
+import static dev.apiarist.cli.access.CommandException.require;
 import static dev.apiarist.cli.trial.Services.on;
-import static dev.apiarist.cli.trial.TrialCluster.require;
 
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.LabelKeys;

@@ -191,8 +191,7 @@ final class PinnedServices {
     }
     List<Task> all = tasks.getOrDefault(service.id(), List.of());
     boolean isSelected = selectingConstraint(service, node).isPresent();
-    boolean worksHere =
-        all.stream().anyMatch(it -> it.isRunning() && it.node().equals(Optional.of(node.id())));
+    boolean worksHere = all.stream().anyMatch(it -> it.runsOn(node));
     boolean needsNode =
         switch (global.progress(all)) {
           case RUNNING, STARTING -> false;
@@ -280,13 +279,7 @@ final class PinnedServices {
   private static boolean fits(Resources reserved, Resources node) {
     return reserved.nanoCpus() <= node.nanoCpus()
         && reserved.memoryBytes() <= node.memoryBytes()
-        && reserved.generic().stream()
-            .allMatch(
-                wanted ->
-                    node.generic().stream()
-                        .anyMatch(
-                            it ->
-                                it.kind().equals(wanted.kind()) && it.amount() >= wanted.amount()));
+        && node.hasGenericOf(reserved);
   }
 
   private Blocker blocker(Service service, String what, String constraint) {

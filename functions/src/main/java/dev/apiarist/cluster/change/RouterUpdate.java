@@ -86,7 +86,6 @@ public final class RouterUpdate {
   }
 
   private static boolean runsOneOf(Node node, List<Task> tasks) {
-    return tasks.stream()
-        .anyMatch(it -> it.isRunning() && it.node().equals(Optional.of(node.id())));
+    return tasks.stream().anyMatch(it -> it.runsOn(node));
   }
 }

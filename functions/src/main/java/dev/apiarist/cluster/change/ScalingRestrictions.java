@@ -2,6 +2,7 @@ package dev.apiarist.cluster.change;
 
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.Times;
 import dev.apiarist.settings.Section;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -123,11 +124,10 @@ public record ScalingRestrictions(
   }
 
   static Instant time(Section section, String name) {
-    try {
-      return Instant.parse(section.text(name).orElse(""));
-    } catch (DateTimeException malformed) {
-      throw section.refusal(name, NO_TIME);
-    }
+    return section
+        .text(name)
+        .flatMap(Times::read)
+        .orElseThrow(() -> section.refusal(name, NO_TIME));
   }
 
   public void writeTo(Map<String, @Nullable Object> policy) {

@@ -1,8 +1,8 @@
 package dev.apiarist.cluster.group;
 
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.Times;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,11 +96,7 @@ public record KeptDisk(
 
   /** An unreadable time starts its period again. */
   private Optional<Instant> time(String key) {
-    try {
-      return tag(key).isEmpty() ? Optional.empty() : Optional.of(Instant.parse(tag(key)));
-    } catch (DateTimeParseException damaged) {
-      return Optional.empty();
-    }
+    return Times.read(tags.get(key));
   }
 
   /**

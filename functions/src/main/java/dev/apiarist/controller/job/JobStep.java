@@ -4,6 +4,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.Times;
 import dev.apiarist.cluster.load.CronLabel;
 import dev.apiarist.controller.job.Run.State;
 import dev.apiarist.service.RolloutMonitor;
@@ -103,12 +104,12 @@ final class JobStep {
   private void beginSchedule() {
     Optional<Instant> known =
         service.deployedAt().or(() -> tasks.newest().flatMap(Task::createdAt));
-    Instant earliest = latest(handled(), now.minus(MAKES_UP));
+    Instant earliest = Times.later(handled(), now.minus(MAKES_UP));
     record = record.with(new JobRecord.Progress(label(service), earliest, Optional.empty()));
     if (known.isEmpty() && !dueTimes().isEmpty()) {
       skip(dueTimes().getLast(), "it may have run already");
     }
-    record = record.handled(latest(handled(), known.orElse(now)));
+    record = record.handled(Times.later(handled(), known.orElse(now)));
   }
 
   private void followRun() {
@@ -300,7 +301,8 @@ final class JobStep {
   private void skip(Instant due, String why) {
     String problem = "its run of %s is skipped, because %s".formatted(due, why);
     entries.add(new Entry(Outcome.FAILED, problem));
-    record = record.handled(latest(handled(), due)).unserved(Optional.empty()).withProblem(problem);
+    record =
+        record.handled(Times.later(handled(), due)).unserved(Optional.empty()).withProblem(problem);
     if (!record.run().isOpen()) {
       record = record.with(new Run(due, State.SKIPPED, due));
     }
@@ -312,10 +314,6 @@ final class JobStep {
 
   private Instant handled() {
     return record.progress().handled();
-  }
-
-  private static Instant latest(Instant one, Instant other) {
-    return one.isAfter(other) ? one : other;
   }
 
   private static boolean hasReplica(Service service) {

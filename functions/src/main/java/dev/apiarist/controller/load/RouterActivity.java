@@ -1,6 +1,6 @@
 package dev.apiarist.controller.load;
 
-import static dev.apiarist.routing.ActivityReport.later;
+import static dev.apiarist.cluster.Times.later;
 
 import dev.apiarist.json.Json;
 import dev.apiarist.pass.LoadWakes;

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -34,7 +33,8 @@ record UpgradeRoom(ClusterState state, Instant now) {
       for (Group.Member member : members) {
         state
             .nodeOf(member.instance())
-            .filter(node -> room.stream().allMatch(node.id()::equals) && runsOn(node, service))
+            .filter(node -> room.stream().allMatch(node.id()::equals))
+            .filter(node -> state.tasksOf(service).stream().anyMatch(it -> it.runsOn(node)))
             .ifPresent(_ -> lacking.putIfAbsent(member.instance(), service));
       }
     }
@@ -47,11 +47,6 @@ record UpgradeRoom(ClusterState state, Instant now) {
         && !service.runsToCompletion()
         && service.currentRevision().template().blockMounts().isEmpty()
         && Pool.of(state.groups()).stream().noneMatch(it -> mayGrowFor(service, it));
-  }
-
-  private boolean runsOn(Node node, Service service) {
-    return state.tasksOf(service).stream()
-        .anyMatch(it -> it.isRunning() && it.node().equals(Optional.of(node.id())));
   }
 
   private boolean mayGrowFor(Service service, Pool pool) {

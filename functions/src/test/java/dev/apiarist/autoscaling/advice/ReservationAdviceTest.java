@@ -1,5 +1,6 @@
 package dev.apiarist.autoscaling.advice;
 
+import static dev.apiarist.fake.TaskTemplates.limited;
 import static dev.apiarist.fake.TestCluster.machine;
 import static dev.apiarist.fake.TestCluster.reserving;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -172,7 +173,7 @@ class ReservationAdviceTest {
   void staysWithinTheLimitAndWhatANodeHasBesideGlobalTasks() {
     String[] node = nodes(1, 1);
     cluster.global("agent", reserving(0.25, 0)).running("agent", node);
-    cluster.replicated("web", reserving(0, 0).withLimit(reserving(0, 1).reservation()));
+    cluster.replicated("web", limited(reserving(0, 0), reserving(0, 1).reservation()));
     cluster.running("web", node);
     used("web", 168, 1900, 1000);
 
@@ -231,7 +232,7 @@ class ReservationAdviceTest {
 
   @Test
   void namesAKilledServiceAndDoesNotLowerItsMemory() {
-    cluster.replicated("web", reserving(1, 2).withLimit(reserving(0, 3).reservation()));
+    cluster.replicated("web", limited(reserving(1, 2), reserving(0, 3).reservation()));
     cluster.running("web", nodes(1, 1));
     used("web", 168, 260, 410);
     kills.put(id("web"), new Usage.Kills(3, Instant.parse("2026-12-01T10:30:12Z")));
@@ -255,7 +256,7 @@ class ReservationAdviceTest {
   void blamesAKillOnANodeThatLeavesLessThanTheTaskAsksFor(
       double reserved, double limit, String action) {
     cluster.node("a", it -> it.engineLabels = Map.of(LabelKeys.MEMORY_RESERVE, "512"));
-    cluster.replicated("web", reserving(1, reserved).withLimit(reserving(0, limit).reservation()));
+    cluster.replicated("web", limited(reserving(1, reserved), reserving(0, limit).reservation()));
     cluster.running("web", "a");
     kills.put(id("web"), new Usage.Kills(1, cluster.clock.instant()));
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
-import dev.apiarist.cluster.EvacuationConstraints;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -14,6 +13,7 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.change.DataPin;
+import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Relief;
 import dev.apiarist.cluster.load.Sleep;
@@ -477,7 +477,9 @@ public abstract class SwarmClientContract {
           List.of("node.id!=n1", "node.labels.no==where", "node.id!=n1", "node.id!=n2"));
       Service seen = swarm().service("moved");
 
-      swarm().removeConstraints(seen, seen.evacuation().orElseThrow().constraints());
+      swarm()
+          .removeConstraints(
+              seen, EvacuationConstraints.of(seen.labels()).orElseThrow().constraints());
       swarm().removeConstraints(seen, Set.of("node.labels.no==where"));
 
       Service after = swarm().service("moved");

@@ -1,5 +1,7 @@
 package dev.apiarist.controller.load;
 
+import static dev.apiarist.fake.TaskTemplates.limited;
+
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
@@ -77,7 +79,7 @@ public final class MeasuredService {
         it ->
             it.replicas(min)
                 .labels(labels)
-                .template(TestCluster.reserving(1, 0).withLimit(ONE_CPU)));
+                .template(limited(TestCluster.reserving(1, 0), ONE_CPU)));
     cluster.measuresUsage = true;
     cluster.parameters.put(
         "managers", "[{\"instance\":\"i-00000000000000099\",\"address\":\"10.0.0.1\"}]");

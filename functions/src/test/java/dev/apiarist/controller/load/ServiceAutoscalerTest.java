@@ -88,7 +88,7 @@ class ServiceAutoscalerTest {
     scale(0);
     TaskTemplate template =
         TaskTemplate.PLAIN.withReservation(Resources.ofMilliAndMib(reservedMilliCpus, 100));
-    cluster.swarm.change(id, it -> it.template(template.withLimit(limit)));
+    cluster.swarm.change(id, it -> it.template(TaskTemplates.limited(template, limit)));
     scale(replicas);
     cluster.clock.advance(Duration.ofMinutes(10));
   }

@@ -1,16 +1,14 @@
 package dev.apiarist.local.checkout;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.apiarist.cluster.Hash;
 import dev.apiarist.local.engine.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -47,13 +45,8 @@ public record Checkout(Path root, Path state) {
    * containers.
    */
   public Installation installation() {
-    try {
-      byte[] path = state.resolveSibling("").toString().getBytes(StandardCharsets.UTF_8);
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(path);
-      return new Installation(HexFormat.of().formatHex(digest, 0, 4));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new AssertionError("every JDK has SHA-256", impossible);
-    }
+    byte[] digest = Hash.sha256(state.resolveSibling("").toString());
+    return new Installation(HexFormat.of().formatHex(digest, 0, 4));
   }
 
   public Path localFile() {

@@ -1,12 +1,8 @@
 package dev.apiarist.local.dynamodb;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.AwsException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.apiarist.settings.PackagedText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -34,7 +30,8 @@ final class Expressions {
       Set.of(".", "[", "+", "-", "BETWEEN", "IN", "NOT", "DELETE");
 
   /** From https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/ReservedWords.html. */
-  static final Set<String> RESERVED_WORDS = reservedWords();
+  static final Set<String> RESERVED_WORDS =
+      Set.of(PackagedText.of(Expressions.class, "reserved-words.txt").split("\\s+", 0));
 
   private final Map<String, @Nullable Object> request;
   private final Map<String, String> names;
@@ -76,15 +73,6 @@ final class Expressions {
           "Value provided in %s unused in expressions: keys: {%s}"
               .formatted(
                   values.keySet().containsAll(unused) ? VALUES : NAMES, String.join(", ", unused)));
-    }
-  }
-
-  private static Set<String> reservedWords() {
-    try (InputStream words =
-        Objects.requireNonNull(Expressions.class.getResourceAsStream("reserved-words.txt"))) {
-      return Set.of(new String(words.readAllBytes(), UTF_8).split("\\s+", 0));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
     }
   }
 

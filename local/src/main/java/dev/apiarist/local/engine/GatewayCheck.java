@@ -11,18 +11,11 @@ import java.util.Set;
  * Checks that containers reach this process at their network's gateway, as nodes must. Only an
  * observed failure is a problem. The kind of engine merely explains it.
  */
-public final class GatewayCheck {
+public record GatewayCheck(Docker docker) {
   private static final String MANUAL = "\n  See docs/local.md#docker-and-firewalls.";
 
   /** curl's exit codes for a rejected connection and for a timeout. */
   private static final Set<Integer> NO_CONNECTION = Set.of(7, 28);
-
-  private final Docker docker;
-
-  /** Checks with a Docker client. */
-  public GatewayCheck(Docker docker) {
-    this.docker = docker;
-  }
 
   /**
    * Checks the gateway's address of rootless Docker and Docker Desktop. It needs no node image,

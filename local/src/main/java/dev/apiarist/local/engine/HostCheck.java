@@ -15,21 +15,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Checks the requirements of a local cloud before it starts. */
-public final class HostCheck {
+public record HostCheck(Docker docker, long minimumFreeBytes) {
   private static final long GIBIBYTE = 1024L * 1024 * 1024;
   private static final long MINIMUM_FREE_BYTES = 5 * GIBIBYTE;
-
-  private final Docker docker;
-  private final long minimumFreeBytes;
 
   /** Checks with a Docker client. */
   public HostCheck(Docker docker) {
     this(docker, MINIMUM_FREE_BYTES);
-  }
-
-  HostCheck(Docker docker, long minimumFreeBytes) {
-    this.docker = docker;
-    this.minimumFreeBytes = minimumFreeBytes;
   }
 
   /**

@@ -1,9 +1,9 @@
 package dev.apiarist.cli.release.github;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.PackagedText;
 import dev.apiarist.cli.stack.files.SecretSource;
 import dev.apiarist.json.Json;
+import dev.apiarist.settings.PackagedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -11,9 +11,9 @@ import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.StackDeployment;
+import dev.apiarist.cluster.Times;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Map;
@@ -164,10 +164,6 @@ public final class StackLock {
   }
 
   private boolean hasExpired(Stored lock) {
-    try {
-      return Instant.parse(lock.label(EXPIRY)).isBefore(swarm.now());
-    } catch (DateTimeParseException damaged) {
-      return true;
-    }
+    return Times.read(lock.label(EXPIRY)).map(it -> it.isBefore(swarm.now())).orElse(true);
   }
 }

@@ -1,7 +1,8 @@
-package dev.apiarist.cluster;
+package dev.apiarist.cluster.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
-package dev.apiarist.cluster;
+package dev.apiarist.cluster.change;
 
+import dev.apiarist.cluster.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.apiarist.cli.access;
+package dev.apiarist.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 
-/** Reads the texts that are packaged with the CLI. */
+/** Reads the texts that are packaged with the code. */
 public final class PackagedText {
   private PackagedText() {}
 
