@@ -1,18 +1,13 @@
 #!/usr/bin/env bash
 # Runs suites of tests on Maven's build, with one JVM for each module. Every test belongs to one suite.
 
-readonly TAGGED_SUITES=(quick slow simulation integration)
+readonly SUITES=(quick slow simulation integration comparison)
 readonly REPORTS="$ROOT/target/reports" # SuiteReport.java describes the files.
 # As in pom.xml, which says why.
 readonly TEST_JVM=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
 readonly JUNIT=(org.junit.platform.console.ConsoleLauncher execute --disable-banner --fail-if-no-tests --exclude-tag emulator)
 
-all_suites() {
-  printf '%s\n' "${TAGGED_SUITES[@]}"
-  dev/shares.sh
-}
-
-is_suite() { grep -qxF -- "$1" <<<"$(all_suites)"; }
+is_suite() { [[ " ${SUITES[*]} " == *" $1 "* ]]; }
 
 # tags_of SUITE: prints JUnit's expression. A test with several tags belongs to the last suite that it names.
 tags_of() {
@@ -20,32 +15,29 @@ tags_of() {
     quick) echo '!(slow | simulation | integration)' ;;
     slow) echo 'slow & !(simulation | integration)' ;;
     simulation) echo 'simulation & !integration' ;;
-    *) echo integration ;;
+    integration) echo 'integration & !comparison' ;;
+    comparison) echo comparison ;;
   esac
 }
 
 # modules_of SUITE: in the order of the build. A module must name the tag itself, as a literal.
 modules_of() {
   local module
-  [[ "$1" != share-* ]] || { echo e2e && return; }
   for module in $(dev/modules.sh); do
     if [[ "$1" == quick ]] || grep -rqF "@Tag(\"$1\")" "$module/src/test"; then echo "$module"; fi
   done
 }
 
-# classes_of SUITE MODULE: the classes among whose tests the tags choose.
-classes_of() {
-  [[ "$1" != share-* ]] || { dev/shares.sh "$1" && return; }
-  find "$2/src/test/java" -name '*Test.java' | sed 's#.*/src/test/java/##; s#\.java$##; s#/#.#g' | grep -vxF "$(dev/shares.sh all)" | LC_ALL=C sort
-}
+# classes_of MODULE: the classes among whose tests the tags choose.
+classes_of() { find "$1/src/test/java" -name '*Test.java' | sed 's#.*/src/test/java/##; s#\.java$##; s#/#.#g' | LC_ALL=C sort; }
 
-needs_engines() { [[ "$1" == integration || "$1" == share-* ]]; }
+needs_engines() { [[ "$1" == integration || "$1" == comparison ]]; }
 
 # test_suites SUITE...: "lint" may be among them.
 test_suites() {
   local suite suites=() passed=0 failed=0 skipped=0
   for suite in "${@:-}"; do
-    [[ "$suite" == lint ]] || is_suite "$suite" || fail "There is no suite '$suite'." "The suites are: lint $(all_suites | paste -s -d ' ' -)"
+    [[ "$suite" == lint ]] || is_suite "$suite" || fail "There is no suite '$suite'." "The suites are: lint ${SUITES[*]}"
     [[ "$suite" == lint ]] || suites+=("$suite")
   done
   leave_the_swarm
@@ -89,7 +81,8 @@ describe_other_suites() {
 Left out (see CONTRIBUTING.md#suites):
   ./apiarist test --only simulation   the other stories and seeds
   ./apiarist test --only slow         tests that take long, or need programs such as curl, Python or Chromium
-  ./apiarist test --all               all of these, the tests with Docker, the linters and the benchmarks; needs root
+  ./apiarist test --only integration  tests with Docker engines
+  .ci/run                             all of these, the linters and the benchmarks; needs root
 TEXT
 }
 
@@ -133,7 +126,7 @@ await_modules() {
 start_module() {
   local options=("${TEST_JVM[@]}") classes
   # A scan of the class path would silently skip a class that cannot be loaded.
-  mapfile -t classes < <(classes_of "$1" "$2")
+  mapfile -t classes < <(classes_of "$2")
   [[ "$1" != simulation ]] || options=("${SIMULATION_JVM[@]}")
   if needs_engines "$1"; then options+=(-Djunit.jupiter.execution.parallel.mode.classes.default=concurrent); fi
   cd "$ROOT/$2" || exit

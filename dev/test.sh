@@ -39,48 +39,28 @@ test_week() {
   test_classes "$@"
 }
 
-# test_with_options [--lint] [--share N] [ARGUMENTS FOR MAVEN]
+# test_with_options [--lint] [ARGUMENTS FOR MAVEN]
 test_with_options() {
-  local share=none lint=false arguments=() suites=(quick)
-  while [[ $# -gt 0 ]]; do
-    case "$1" in
-      --lint) lint=true ;;
-      --share) share="${2:-}" && shift ;;
-      --share=*) share="${1#*=}" ;;
-      --all | --only | --machines | --week) fail "$1 must be the first argument." "See ./apiarist test --help" ;;
-      *) arguments+=("$1") ;;
+  local argument lint=() arguments=()
+  for argument in "$@"; do
+    case "$argument" in
+      --lint) lint=(lint) ;;
+      --share | --share=*) fail "The long tests are one suite now." "Run ./apiarist test --only integration" ;;
+      --all | --only | --machines | --week) fail "$argument must be the first argument." "See ./apiarist test --help" ;;
+      *) arguments+=("$argument") ;;
     esac
-    shift || true
   done
-  [[ "$share" == none || "$share" == all ]] || is_suite "share-$share" ||
-    fail "There is no share '$share'." "Name a number from dev/shares.txt, or all."
-  if [[ ${#arguments[@]} -gt 0 ]]; then
-    test_with_maven "$lint" "$share" "${arguments[@]}"
+  if [[ ${#arguments[@]} -eq 0 ]]; then
+    test_suites quick "${lint[@]}"
     return
   fi
-  case "$share" in
-    none) ;;
-    all) mapfile -t suites < <(all_suites) ;;
-    *) suites=("${TAGGED_SUITES[@]}" "share-$share") ;;
-  esac
-  if "$lint"; then suites+=(lint); fi
-  test_suites "${suites[@]}"
-}
-
-# test_with_maven LINT SHARE ARGUMENTS: runs `mvn verify` without the other shares.
-test_with_maven() {
-  local verify=(verify -Dsurefire.excludesFile="$ROOT/target/left-out" "${@:3}")
   find_test_tools
   find_maven
-  mkdir -p target
-  # The first pattern is Surefire's default, which this file replaces.
-  echo '**/*$*' >target/left-out
-  [[ "$2" == all ]] || { dev/shares.sh all && dev/shares.sh "share-$2"; } | sort | uniq -u | sed 's#\.#/#g; s#$#.java#' >>target/left-out
-  if "$1"; then
+  if [[ ${#lint[@]} -gt 0 ]]; then
     lint_scripts
-    maven_with_linters "${verify[@]}"
+    maven_with_linters verify "${arguments[@]}"
   else
-    maven_without_linters -Dmaven.test.skip=false "${verify[@]}"
+    maven_without_linters -Dmaven.test.skip=false verify "${arguments[@]}"
   fi
 }
 

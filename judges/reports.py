@@ -1,4 +1,4 @@
-"""reports.py STEP...: prints the slowest test classes of these steps of CI, and every skipped test.
+"""reports.py [--all]: prints the slowest test classes of a run of CI, and every skipped test.
 
 Exits with 1 after a skip that allowed-skips.txt does not list, and if two suites ran the same test. A class that should
 have run and has no result counts as skipped.
@@ -6,7 +6,6 @@ have run and has no result counts as skipped.
 
 import platform
 import re
-import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
@@ -33,19 +32,16 @@ def read_reports(checkout: Path) -> list[Row]:
     ]
 
 
-def classes_of(checkout: Path, share: str) -> set[str]:
-    return set(subprocess.check_output([checkout / "dev/shares.sh", share], text=True).split())
-
-
-def expected_classes(checkout: Path, steps: list[str]) -> set[str]:
-    """Returns all test classes, except for those of other shares."""
-    left_out = classes_of(checkout, "all").difference(*(classes_of(checkout, step) for step in steps))
+def expected_classes(checkout: Path, *, has_comparisons: bool) -> set[str]:
+    """Returns all test classes that the run includes."""
     classes = set()
     for sources in checkout.glob("*/src/test/java"):
         for file in sources.rglob("*Test.java"):
-            if f"abstract class {file.stem}" not in file.read_text():
+            text = file.read_text()
+            is_comparison = '@Tag("comparison")' in text.splitlines()
+            if f"abstract class {file.stem}" not in text and (has_comparisons or not is_comparison):
                 classes.add(".".join(file.relative_to(sources).with_suffix("").parts))
-    return classes - left_out
+    return classes
 
 
 def slowest(rows: list[Row]) -> list[str]:
@@ -76,10 +72,10 @@ def is_allowed(test: str, allowed: str, system: str) -> bool:
     return False
 
 
-def report(checkout: Path, steps: list[str], allowed: str, system: str) -> tuple[list[str], bool]:
+def report(checkout: Path, *, has_comparisons: bool, allowed: str, system: str) -> tuple[list[str], bool]:
     """Returns the lines to print, and whether the run is accepted."""
     rows = read_reports(checkout)
-    skipped = skips(rows, expected_classes(checkout, steps))
+    skipped = skips(rows, expected_classes(checkout, has_comparisons=has_comparisons))
     twice = repeated(rows)
     refused = [test for test in skipped if not is_allowed(test, allowed, system)]
     return [
@@ -95,7 +91,10 @@ def report(checkout: Path, steps: list[str], allowed: str, system: str) -> tuple
 if __name__ == "__main__":
     folder = Path(__file__).resolve().parent
     lines, passed = report(
-        folder.parent, sys.argv[1:], (folder / "allowed-skips.txt").read_text(), platform.freedesktop_os_release()["ID"]
+        folder.parent,
+        has_comparisons="--all" in sys.argv,
+        allowed=(folder / "allowed-skips.txt").read_text(),
+        system=platform.freedesktop_os_release()["ID"],
     )
     print("\n".join(lines))
     sys.exit(0 if passed else 1)

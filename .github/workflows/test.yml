@@ -7,7 +7,7 @@ on:
   workflow_call:
     inputs:
       all:
-        description: Run every test, the demos and the trial
+        description: Add the comparisons, the demos and the trials
         type: boolean
 
 permissions:
@@ -20,8 +20,6 @@ concurrency:
 
 env:
   ALL: ${{ inputs.all && '--all' || '' }}
-  # The jobs run in parallel, so a pull request can afford every share.
-  SHARES: ${{ github.event_name == 'pull_request' && 'all' || '' }}
 
 jobs:
   list:
@@ -35,7 +33,7 @@ jobs:
           persist-credentials: false
       - id: list
         shell: bash # with pipefail
-        run: CI_SHARES="$SHARES" .ci/run ${ALL:+"$ALL"} --list | jq -Rnr '"steps=\([inputs] - ["judges"])"' >>"$GITHUB_OUTPUT"
+        run: .ci/run ${ALL:+"$ALL"} --list | jq -Rnr '"steps=\([inputs] - ["judges"])"' >>"$GITHUB_OUTPUT"
 
   step:
     name: ${{ matrix.step }}
@@ -90,4 +88,4 @@ jobs:
           pattern: results-*
           merge-multiple: true
           path: target
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "CI_SHARES=$SHARES" .ci/run ${ALL:+"$ALL"} judges
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${ALL:+"$ALL"} judges

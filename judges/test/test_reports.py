@@ -1,4 +1,3 @@
-import shutil
 import tempfile
 import unittest
 from pathlib import Path
@@ -9,8 +8,6 @@ import reports
 class ReportsTest(unittest.TestCase):
     def setUp(self):
         self.checkout = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.write("dev/shares.txt", "1 OwnShareTest\n2 OtherShareTest\n")
-        shutil.copy(Path(__file__).resolve().parents[2] / "dev/shares.sh", self.checkout / "dev")
 
     def write(self, name, text):
         file = self.checkout / name
@@ -21,8 +18,8 @@ class ReportsTest(unittest.TestCase):
     def row(self, kind, name, seconds=1, reason="", suite="quick"):
         self.write(f"target/reports/{suite}/cli.tsv", f"{kind}\t{name}\t{seconds * 1000}\t{reason}\n")
 
-    def report(self, allowed="", system="debian"):
-        return reports.report(self.checkout, ["test", "share-1"], allowed, system)
+    def report(self, allowed="", system="debian", *, has_comparisons=False):
+        return reports.report(self.checkout, has_comparisons=has_comparisons, allowed=allowed, system=system)
 
     def test_prints_the_ten_slowest_classes(self):
         for seconds in range(1, 13):
@@ -53,7 +50,6 @@ class ReportsTest(unittest.TestCase):
     def test_fails_for_a_class_that_did_not_run(self):
         self.write("cli/src/test/java/a/ForgottenTest.java", "class ForgottenTest {}")
         self.row("class", "a.ForgottenTest")
-        self.write("cli/src/test/java/dev/apiarist/OtherShareTest.java", "class OtherShareTest {}")
         self.write("cli/src/test/java/a/BaseTest.java", "abstract class BaseTest {}")
 
         lines, passed = self.report()
@@ -61,10 +57,11 @@ class ReportsTest(unittest.TestCase):
         self.assertEqual(lines[2:-1], ["Skipped:", "  NOT ALLOWED: a.ForgottenTest: it did not run"])
         self.assertFalse(passed)
 
-    def test_fails_if_the_chosen_share_did_not_run(self):
-        self.write("e2e/src/test/java/dev/apiarist/OwnShareTest.java", "class OwnShareTest {}")
+    def test_expects_a_comparison_only_in_the_whole_run(self):
+        self.write("e2e/src/test/java/a/OldEngineTest.java", '@Tag("comparison")\nclass OldEngineTest {}')
 
-        self.assertFalse(self.report()[1])
+        self.assertTrue(self.report()[1])
+        self.assertFalse(self.report(has_comparisons=True)[1])
 
     def test_fails_for_a_test_in_two_suites(self):
         for suite, method in (("quick", "cases"), ("quick", "cases"), ("quick", "works"), ("slow", "works")):

@@ -16,7 +16,7 @@ final class DevelopmentCommands {
             "Install the tools that the other commands need, and build.",
             "Installs Debian packages and a Docker engine, and builds the project."),
         command(
-                "test [[--machines | --week] [CLASS...] | --only SUITE... | --all | [--lint] [--share N] [arguments for Maven]]",
+                "test [[--machines | --week] [CLASS...] | --only SUITE... | --all | [--lint] [arguments for Maven]]",
                 "Run the tests.",
                 "Runs the quick tests, which need neither Docker nor root. See CONTRIBUTING.md#tests.",
                 "With arguments for Maven, it runs `mvn verify`, which includes the slower tests and needs"
@@ -24,23 +24,21 @@ final class DevelopmentCommands {
                     + " tests run against an AWS emulator.",
                 "With the names of test classes, or `CLASS#METHOD`, it compiles only what has changed,"
                     + " and runs these tests. `-DNAME=VALUE` may follow.")
-            .addOption(flag("--all", "Run every share and check, the demos and the trial."))
+            .addOption(
+                flag("--all", "Run all of CI, with the comparisons, the demos and the trials."))
             .addOption(
                 OptionSpec.builder("--only")
                     .paramLabel("SUITE")
                     .arity("1..*")
                     .type(String[].class)
                     .description(
-                        "Run only these suites: `lint`, `quick`, `slow`, `simulation`, `integration` or `share-N`.")
+                        "Run only these suites: `lint`, `quick`, `slow`, `simulation`, `integration` or `comparison`.")
                     .build())
             .addOption(flag("--lint", "Also run shellcheck, Error Prone and the format check."))
             .addOption(flag("--machines", "Run only the tests with real machines in QEMU."))
             .addOption(
-                flag("--week", "Run only a week of releases and failures with a real application."))
-            .addOption(
-                number(
-                    "--share",
-                    "Add the slower suites, and this share of the tests with engines, or `all`.")),
+                flag(
+                    "--week", "Run only a week of releases and failures with a real application.")),
         command(
                 "simulate [--first-seed N] [--seeds N] [--hours N] [--shrink N] [--trace] [STORY...]",
                 "Run the controller in simulated clusters with faults.",

@@ -31,41 +31,45 @@ class CiRunTest extends LauncherCheckout {
   }
 
   @Test
-  void runsEachListedStepOnceWithTheShareThatTheCommitChooses() throws IOException {
-    fakeProgram("bin/git", "echo 0000003abc");
+  void runsEachListedStepOnceWithoutTheComparisons() throws IOException {
     List<String> listed = ci("--list").output().lines().toList();
 
     assertThat(ci().succeeded()).isTrue();
     assertThat(steps())
         .containsExactlyInAnyOrderElementsOf(listed)
-        .contains("test", "share-2")
-        .doesNotContain("share-1", "compat")
+        .contains("test", "integration")
+        .doesNotContain("comparison", "compat", "moto")
         .endsWith("judges");
   }
 
   @Test
-  void listsEveryShareForAPullRequestButNotTheOtherLongSteps() throws IOException {
-    assertThat(run(".ci/run", Map.of("CI_SHARES", "all"), "--list").output().lines())
-        .contains("test", "share-1", "share-2")
-        .doesNotContain("compat", "moto");
+  void runsOneStepWithEnginesAtATime() throws IOException {
+    fakeProgram(
+        ".ci/step",
+        """
+        case "$1" in simulation | benchmarks) exit ;; esac
+        mkdir running && sleep 0.1 && rmdir running
+        """);
+
+    assertThat(ci("--all").succeeded()).isTrue();
   }
 
   @Test
   void goesOnAfterFailuresAndPrintsTheCommandThatRepeatsThem() throws IOException {
     write("broken/simulation", "");
-    write("broken/share-1", "");
+    write("broken/integration", "");
 
     Command.Result result = ci("--all");
 
     assertThat(result.succeeded()).isFalse();
     assertThat(result.output())
-        .containsPattern("share-1 +FAILED +\\d+\nshare-2 +passed")
+        .containsPattern("integration +FAILED +\\d+\ncomparison +passed")
         .containsPattern("judges +passed")
-        .endsWith(": .ci/run --all simulation share-1 judges");
+        .endsWith(": .ci/run --all simulation integration judges");
 
-    ci("--all", "simulation", "share-1");
+    ci("--all", "simulation", "integration");
 
-    assertThat(steps()).containsExactlyInAnyOrder("simulation --all", "share-1 --all");
+    assertThat(steps()).containsExactlyInAnyOrder("simulation --all", "integration --all");
   }
 
   @Test
@@ -78,10 +82,10 @@ class CiRunTest extends LauncherCheckout {
 
   @Test
   void hasAStepForEverySuite() throws IOException {
-    fakeProgram("suites", "cd \"$CHECKOUT\"; bash -c '. dev/suites.sh; all_suites'");
+    fakeProgram("suites", "cd \"$CHECKOUT\"; bash -c '. dev/suites.sh; echo ${SUITES[*]}'");
     String suites = run("suites", Map.of()).output().replace("quick", "test");
 
-    assertThat(ci("--all", "--list").output().lines()).contains(suites.split("\n", -1));
+    assertThat(ci("--all", "--list").output().lines()).contains(suites.split(" ", -1));
   }
 
   @Test
@@ -93,7 +97,7 @@ class CiRunTest extends LauncherCheckout {
 
   @Test
   void refusesAnUnknownStep() throws IOException {
-    assertThat(ci("test", "share-3").error()).contains("Usage", "share-2");
+    assertThat(ci("test", "unknown").error()).contains("Usage", "integration");
     assertThat(steps()).isEmpty();
   }
 }

@@ -1,6 +1,5 @@
 package dev.apiarist.cli.launcher;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.program.Command;
@@ -8,12 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when the launcher builds the project, and how it runs the tests. */
 class LauncherBuildTest extends LauncherCheckout {
@@ -106,43 +101,14 @@ class LauncherBuildTest extends LauncherCheckout {
     Command.Result tests = launch("test", "--lint", "-pl", "local");
 
     assertThat(tests.succeeded()).as(tests.error()).isTrue();
-    assertThat(checkout.resolve("mvn.log")).content().containsPattern("-B verify \\S+ -pl local");
+    assertThat(checkout.resolve("mvn.log")).content().contains("-B verify -pl local");
     assertThat(Files.readString(checkout.resolve("shellcheck.log"))).contains("./apiarist");
   }
 
-  @ParameterizedTest
-  @CsvSource({"test, OneTest TwoTest", "test --share 2, OneTest", "test --share all, ''"})
-  void mavenLeavesOutTheOtherShares(String command, String leftOut) throws IOException {
-    Command.Result tests = launch((command + " -pl e2e").split(" ", -1));
-
-    assertThat(tests.succeeded()).as(tests.error()).isTrue();
-    Path list = checkout.resolve("target/left-out");
-    assertThat(checkout.resolve("mvn.log")).content().contains("-Dquick", "excludesFile=" + list);
-    assertThat(Files.readAllLines(list).stream().skip(1).collect(joining(" ")))
-        .isEqualTo(leftOut.replaceAll("\\w+", "dev/apiarist/a/$0.java"));
-  }
-
   @Test
-  void testRefusesAShareThatDoesNotExist() {
-    assertThat(launch("test", "--share", "3").error()).contains("There is no share '3'");
+  void testNamesTheSuccessorOfTheShares() {
+    assertThat(launch("test", "--share", "3").error()).contains("--only integration");
     assertThat(checkout.resolve("mvn.log")).doesNotExist();
-  }
-
-  @Test
-  void listsOnlyExistingClassesInSharesWithoutAGap() throws IOException {
-    List<String[]> lines =
-        Files.readAllLines(Path.of("../dev/shares.txt")).stream()
-            .filter(line -> !line.isBlank() && !line.startsWith("#"))
-            .map(line -> line.split(" ", -1))
-            .toList();
-
-    assertThat(lines)
-        .isNotEmpty()
-        .map(line -> Path.of("../e2e/src/test/java/dev/apiarist", line[1] + ".java"))
-        .doesNotHaveDuplicates()
-        .allMatch(Files::exists);
-    List<Integer> shares = lines.stream().map(line -> Integer.valueOf(line[0])).distinct().toList();
-    assertThat(shares).isEqualTo(IntStream.rangeClosed(1, shares.size()).boxed().toList());
   }
 
   @Test

@@ -24,8 +24,7 @@ abstract class LauncherCheckout {
     temporary = Files.createDirectories(checkout.resolve("tmp"));
     Files.createDirectories(checkout.resolve("local/src"));
     copy("apiarist", "local/docker.sh", "dev/commands.sh", "dev/compile.sh", "dev/version.sh");
-    copy("dev/test.sh", "dev/suites.sh", "dev/shares.sh", "dev/jobs.sh", "dev/modules.sh");
-    Files.writeString(checkout.resolve("dev/shares.txt"), "# Shares\n1 a/OneTest\n2 a/TwoTest\n");
+    copy("dev/test.sh", "dev/suites.sh", "dev/jobs.sh", "dev/modules.sh");
     Files.createDirectories(checkout.resolve("benchmarks/target"));
     Files.createDirectories(checkout.resolve("cli/target"));
     Files.writeString(checkout.resolve("cli/target/classpath"), "some.jar");
@@ -69,10 +68,7 @@ abstract class LauncherCheckout {
   Command.Result run(String program, Map<String, String> environment, String... arguments) {
     ProcessBuilder builder = new ProcessBuilder(checkout.resolve(program).toString());
     builder.command().addAll(List.of(arguments));
-    builder
-        .environment()
-        .keySet()
-        .removeIf(name -> name.startsWith("DOCKER_") || name.equals("CI_SHARES"));
+    builder.environment().keySet().removeIf(name -> name.startsWith("DOCKER_"));
     builder.environment().put("PATH", checkout.resolve("bin") + ":/usr/sbin:/usr/bin:/sbin:/bin");
     builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
     builder.environment().put("CHECKOUT", checkout.toString());

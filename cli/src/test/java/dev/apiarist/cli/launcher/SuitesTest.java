@@ -21,7 +21,9 @@ class SuitesTest extends LauncherCheckout {
     }
     write("local/src/test/java/LocalTest.java", "");
     write("e2e/src/test/java/UnlistedTest.java", "");
-    write("e2e/src/test/java/dev/apiarist/a/TwoTest.java", "@Tag(\"integration\")");
+    write(
+        "e2e/src/test/java/dev/apiarist/a/TwoTest.java",
+        "@Tag(\"integration\") @Tag(\"comparison\")");
     fakeJunit("rows passed passed end");
   }
 
@@ -77,19 +79,19 @@ class SuitesTest extends LauncherCheckout {
   }
 
   @Test
-  void aClassOfAShareRunsOnlyThere() throws IOException {
+  void aComparisonRunsOnlyInItsOwnSuite() throws IOException {
     write(
         "local/docker.sh",
         "find_docker() { :; }; on_debian() { :; }; need_packages() { :; }; has_package() { :; }");
 
-    launch("test", "--only", "integration", "share-2");
+    launch("test", "--only", "integration", "comparison");
 
     assertThat(checkout.resolve("target/reports/integration/e2e.log"))
         .content()
-        .endsWith("integration --select-class=UnlistedTest\n");
-    assertThat(checkout.resolve("target/reports/share-2/e2e.log"))
+        .contains("--include-tag integration & !comparison --select-class");
+    assertThat(checkout.resolve("target/reports/comparison/e2e.log"))
         .content()
-        .endsWith("integration --select-class=dev.apiarist.a.TwoTest\n");
+        .contains("--include-tag comparison --select-class");
   }
 
   @Test
@@ -172,7 +174,7 @@ class SuitesTest extends LauncherCheckout {
 
   @Test
   void refusesAnUnknownSuiteBeforeItBuilds() {
-    assertThat(launch("test", "--only", "fast").error()).contains("no suite 'fast'", "share-2");
+    assertThat(launch("test", "--only", "fast").error()).contains("no suite 'fast'", "integration");
     assertThat(launch("test", "--only").succeeded()).isFalse();
     assertThat(checkout.resolve("mvn.log")).doesNotExist();
   }

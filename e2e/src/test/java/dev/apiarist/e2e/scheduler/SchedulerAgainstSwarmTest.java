@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * Compares the scheduler simulation with Swarm's own scheduler. System properties change the number
  * of cases ({@code scheduler.cases}), the random seed ({@code scheduler.seed}) and the engine
  * ({@code scheduler.engine}: {@code trixie} or {@code bookworm}). {@code .ci/run --all} takes the
- * seed from the commit, and passes it as {@code SCHEDULER_SEED}.
+ * date as a new seed, and passes it as {@code SCHEDULER_SEED}.
  */
 @Tag("integration")
 @Order(1)

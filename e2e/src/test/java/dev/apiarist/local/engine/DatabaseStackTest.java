@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deploys {@code stacks/database.yml} with a real NFS server and client, see nfs-machine.sh. */
 @Tag("integration")
-@Order(8)
+@Tag("comparison")
 class DatabaseStackTest {
   @Test
   void keepsItsFilesWhenItMovesToAnotherNode() {

@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * daemon.json}, and only the rules of the stack's security groups connect them.
  */
 @Tag("integration")
-@Order(8)
+@Tag("comparison")
 @Isolated("Its three engines share one CPU, and miss heartbeats beside other tests")
 class RoutingMeshInKernelTest {
   private static final String CONFIGURATION =

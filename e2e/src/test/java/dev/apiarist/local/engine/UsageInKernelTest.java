@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Measures real containers with a node's program and {@code --stats-from}, see usage-machine.sh.
  */
 @Tag("integration")
-@Order(8)
+@Tag("comparison")
 class UsageInKernelTest {
   private final SwarmState swarm = new TestCluster().nodes("1").snapshot().swarm();
 
