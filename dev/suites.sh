@@ -5,6 +5,8 @@ readonly SUITES=(quick slow simulation integration comparison)
 readonly REPORTS="$ROOT/target/reports" # SuiteReport.java describes the files.
 # As in pom.xml, which says why.
 readonly TEST_JVM=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
+# A class with a local cloud needs two thirds of a CPU, so three fill two cores.
+readonly LANES=3
 readonly JUNIT=(org.junit.platform.console.ConsoleLauncher execute --disable-banner --fail-if-no-tests --exclude-tag emulator)
 
 is_suite() { [[ " ${SUITES[*]} " == *" $1 "* ]]; }
@@ -89,7 +91,7 @@ TEXT
 # counts PASSED FAILED SKIPPED
 counts() { if [[ "$3" -eq 0 ]]; then echo "$1 passed, $2 failed"; else echo "$1 passed, $2 failed, $3 skipped"; fi; }
 
-# run_suite SUITE: tests two modules at a time. With engines, it tests two classes of one module instead.
+# run_suite SUITE: tests two modules at a time. With engines, it tests several classes of one module instead.
 run_suite() {
   local module modules limit=2 running=() started=() # by process ID
   modules="$(modules_of "$1")"
@@ -129,6 +131,7 @@ start_module() {
   mapfile -t classes < <(classes_of "$2")
   [[ "$1" != simulation ]] || options=("${SIMULATION_JVM[@]}")
   if needs_engines "$1"; then options+=(-Djunit.jupiter.execution.parallel.mode.classes.default=concurrent); fi
+  [[ "$1" != integration ]] || options+=("-Djunit.jupiter.execution.parallel.config.fixed.parallelism=$LANES")
   cd "$ROOT/$2" || exit
   class_path="$PWD/target/test-classes:$PWD/target/classes:$(<target/suite-classpath)"
   start_junit "${options[@]}" -Dapiarist.suite="$1" -Dapiarist.report="$REPORTS/$1/$2" "${JUNIT[@]}" --details=none \

@@ -32,7 +32,7 @@ import picocli.CommandLine;
 
 /** Scales a group from zero nodes to three and back to two, as its tasks reserve resources. */
 @Tag("integration")
-@Order(7)
+@Order(4)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AutoscalingTest {
   private static final String CONFIGURATION =

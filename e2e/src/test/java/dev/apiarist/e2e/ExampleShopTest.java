@@ -6,12 +6,14 @@ import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys the stack of examples/shop to its cluster. */
 @Tag("integration")
+@Order(2)
 class ExampleShopTest {
   @Test
   void passesTheChecklist(@TempDir Path home, @TempDir Path folder) throws IOException {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A worker stays Ready, but rejects every task of a service. The other worker has no room. */
 @Tag("integration")
+@Order(4)
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class FailingNodeTest {
   private static final String CONFIGURATION =

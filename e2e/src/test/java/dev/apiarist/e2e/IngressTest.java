@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * balancer and {@code stacks/ingress}.
  */
 @Tag("integration")
-@Order(5)
+@Order(2)
 class IngressTest {
   /** A port that only a service opens. */
   private static final int PUBLISHED = EngineFixture.freePort();

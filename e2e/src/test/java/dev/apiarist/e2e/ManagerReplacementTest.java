@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces the managers of one swarm. */
 @Tag("integration")
-@Order(3)
+@Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ManagerReplacementTest {
   private static final String CONFIGURATION =

@@ -13,12 +13,14 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the files of docs/jobs.md with real Redis, RQ and boto3, and with jobs of a minute. */
 @Tag("integration")
+@Order(4)
 class QueueWorkersTest {
   private static final ManualPage PAGE = new ManualPage("jobs.md");
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs tests that break no manager and need only one worker, one after the other in one cloud. */
 @Tag("integration")
-@Order(6)
+@Order(1)
 class SharedCloudTest {
   private static final String CONFIGURATION =
       """

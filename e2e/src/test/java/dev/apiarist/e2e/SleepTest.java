@@ -26,12 +26,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services sleep behind two routers, and requests wake them. Each has its name as its path. */
 @Tag("integration")
+@Order(1)
 class SleepTest {
   private static final String CONFIGURATION =
       """

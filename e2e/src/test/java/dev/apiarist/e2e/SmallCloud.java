@@ -57,6 +57,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -86,6 +87,12 @@ final class SmallCloud implements AutoCloseable {
 
   private static final Duration SCHEDULE = Duration.ofSeconds(15);
   private static final int WHOLE_JOURNAL = 1000;
+  private static final List<String> CREDENTIALS =
+      List.of("ca-certificate", "client-certificate", "client-key");
+
+  /** Each keeps its connections, which saves a TLS handshake for every look at the swarm. */
+  private final Map<DockerSwarmClientFactory.Credentials, DockerSwarmClientFactory> factories =
+      new ConcurrentHashMap<>();
 
   private final EngineFixture engine;
   private final Checkout checkout;
@@ -231,10 +238,14 @@ final class SmallCloud implements AutoCloseable {
 
   /** The groups and the swarm, through the clients that the functions use. */
   ClusterProbe cluster() {
-    DockerSwarmClientFactory.Credentials credentials =
-        new DockerSwarmClientFactory.Credentials(
-            parameter("ca-certificate"), parameter("client-certificate"), parameter("client-key"));
-    DockerSwarmClientFactory managers = new DockerSwarmClientFactory(() -> credentials);
+    Map<String, String> pem = aws().parameters("/apiarist/" + CLUSTER).get(CREDENTIALS);
+    DockerSwarmClientFactory managers =
+        factories.computeIfAbsent(
+            new DockerSwarmClientFactory.Credentials(
+                Objects.requireNonNull(pem.get("ca-certificate")),
+                Objects.requireNonNull(pem.get("client-certificate")),
+                Objects.requireNonNull(pem.get("client-key"))),
+            credentials -> new DockerSwarmClientFactory(() -> credentials));
     return new ClusterProbe(
         aws().autoScalingGroups(CLUSTER),
         () -> managers.connect(managerAddresses()),

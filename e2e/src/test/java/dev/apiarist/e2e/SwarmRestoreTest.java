@@ -28,7 +28,7 @@ import picocli.CommandLine;
 
 /** Loses all managers of a swarm and restores it from the backup of an earlier manager. */
 @Tag("integration")
-@Order(6)
+@Order(3)
 class SwarmRestoreTest {
   private static final String CONFIGURATION =
       """

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 public final class Polling {
   private static final int PAUSE_FACTOR = 8;
   private static final int MIN_PAUSE_MILLIS = 100;
-  private static final int MAX_PAUSE_MILLIS = 600;
+  private static final int MAX_PAUSE_MILLIS = 1500;
 
   private Polling() {}
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * date as a new seed, and passes it as {@code SCHEDULER_SEED}.
  */
 @Tag("integration")
-@Order(1)
+@Order(4)
 class SchedulerAgainstSwarmTest {
   private static final int CASES = Integer.getInteger("scheduler.cases", 80);
   private static final long SEED =

@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Releases an application of Django, gunicorn, PostgreSQL, Redis and RQ under steady writes. */
 @Tag("integration")
+@Order(3)
 class DjangoReleaseTest extends StackShell {
   private static final String SMOKE_TEST =
       "--check='docker exec $(docker ps --quiet --filter name=shop_load) python3 smoke.py'";

@@ -24,10 +24,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
 /** Plays the scenarios of the fake swarm on four real engines. */
 @Tag("integration")
+@Order(4)
 @SuppressWarnings("NullAway.Init") // engines are started before the first test
 class RealSwarmScenariosTest extends SwarmScenarios {
   private static final String MANAGER = "i-00000000000000001";

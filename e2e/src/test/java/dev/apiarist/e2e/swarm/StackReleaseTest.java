@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code stack deploy} and {@code stack rollback} on a real engine, under load. */
 @Tag("integration")
+@Order(3)
 class StackReleaseTest extends StackShell {
   /** The image borrows the node's programs. Its registry refuses connections at once. */
   private static final String IMAGE =

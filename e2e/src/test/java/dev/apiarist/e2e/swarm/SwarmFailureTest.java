@@ -44,6 +44,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Breaks a swarm of three real managers step by step, and checks how the Docker API client reacts.
  */
 @Tag("integration")
+@Order(5)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SwarmFailureTest {

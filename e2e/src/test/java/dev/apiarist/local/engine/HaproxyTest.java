@@ -53,6 +53,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -64,6 +65,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the entry point of {@code stacks/ingress} with this machine's HAProxy. */
 @Tag("integration")
+@Order(5)
 @Timeout(900)
 class HaproxyTest {
   private static final Path ENTRYPOINT =

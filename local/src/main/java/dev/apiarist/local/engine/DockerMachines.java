@@ -7,9 +7,13 @@ import dev.apiarist.local.ecr.Ecr;
 import dev.apiarist.program.Command;
 import dev.apiarist.program.ProgramException;
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +39,12 @@ public final class DockerMachines implements Machines {
    */
   private static final String ECR_ADDRESS = "192.0.2.1";
 
+  /**
+   * How long a machine counts as running without a new question to Docker, which starts a process.
+   * EC2 needs far longer to notice a failed host.
+   */
+  private static final Duration TRUSTED_FOR = Duration.ofSeconds(5);
+
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
   /** Options of containers that mount disks or run engines. */
@@ -53,6 +63,7 @@ public final class DockerMachines implements Machines {
   private final String linkLocal;
   private final List<String> capabilities = Capabilities.ofThisHost();
   private final LoopDisks disks;
+  private final Map<String, Instant> seenRunning = new ConcurrentHashMap<>();
   private @Nullable Size host;
 
   /**
@@ -101,16 +112,19 @@ public final class DockerMachines implements Machines {
   @Override
   public void stop(String instanceId) {
     docker.removeContainers(List.of(containerOf(instanceId)));
+    seenRunning.remove(instanceId);
   }
 
   @Override
   public void stopAndKeepDisk(String instanceId, String volumeId) {
     new KeptDisks(docker, network.installation()).keep(containerOf(instanceId), volumeId);
+    seenRunning.remove(instanceId);
   }
 
   @Override
   public void powerOff(String instanceId) {
     docker.run("stop", containerOf(instanceId));
+    seenRunning.remove(instanceId);
   }
 
   @Override
@@ -120,7 +134,15 @@ public final class DockerMachines implements Machines {
 
   @Override
   public boolean isRunning(String instanceId) {
-    return docker.isRunning(containerOf(instanceId));
+    Instant now = Instant.now();
+    if (now.isBefore(seenRunning.getOrDefault(instanceId, Instant.EPOCH).plus(TRUSTED_FOR))) {
+      return true;
+    }
+    boolean isRunning = docker.isRunning(containerOf(instanceId));
+    if (isRunning) {
+      seenRunning.put(instanceId, now);
+    }
+    return isRunning;
   }
 
   @Override
