@@ -61,8 +61,8 @@
     <error-prone.version>2.54.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!--
-      1.37.0 lacks a method that Spotless calls. 2.0.0 lays out the lambdas of a fifth of the files differently:
-      take it with spotless:apply while no branch is open.
+      1.37.0 lacks a method that Spotless calls. 2.0.0 lays out the lambdas of a fifth of the files differently,
+      which would rewrite files that nobody has a reason to change.
     -->
     <google-java-format.version>1.36.1</google-java-format.version>
 
