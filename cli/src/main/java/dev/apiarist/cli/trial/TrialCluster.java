@@ -57,7 +57,10 @@ record TrialCluster(Trial trial, AwsClients aws, Services services, ClusterProbe
     return trial.cluster().isLocal();
   }
 
-  /** Waits for a state. A failed read is repeated, but {@link #require} fails the check at once. */
+  /**
+   * Waits for a state. A failed read is repeated, but {@link CommandException#require} fails the
+   * check at once.
+   */
   void until(String what, Supplier<Observation> observe) {
     AtomicBoolean isRepeated = new AtomicBoolean();
     trial.until(
