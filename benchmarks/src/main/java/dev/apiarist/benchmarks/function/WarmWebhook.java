@@ -65,7 +65,7 @@ public final class WarmWebhook implements AutoCloseable {
             temporaryDirectory.directory(),
             List.of());
     FunctionUrlServer url =
-        FunctionUrlServer.open(
+        new FunctionUrlServer(
             function,
             FunctionUrlServer.AuthType.NONE,
             MeasuredFunction.IDENTITIES,

@@ -1,5 +1,7 @@
 package dev.apiarist.local.engine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.Arrays;
 import java.util.List;
 
@@ -15,7 +17,8 @@ public final class PostgresImage {
    * @return the image name for services in the swarm
    */
   public static String publish(Docker docker, ImageRegistry.Address registry) {
-    String recipe = Integer.toHexString(Arrays.hashCode(ResourceFolder.read(SCRIPT)));
+    String recipe =
+        Integer.toHexString(Arrays.hashCode(ResourceFolder.read(SCRIPT).getBytes(UTF_8)));
     String made = "apiarist-postgres:" + recipe;
     if (docker.inspect("image", made, "{{.Id}}").isEmpty()) {
       make(docker, made, recipe);

@@ -143,15 +143,8 @@ record AccountEc2(AccountState state) implements AwsService {
   private static Map<String, ?> filtered(
       Map<String, String> form, String list, Stream<? extends Map<String, ?>> all) {
     List<Map<String, ?>> items = new ArrayList<>(all.toList());
-    for (int i = 1; form.containsKey("Filter." + i + ".Name"); i++) {
-      String prefix = "Filter." + i + ".";
-      String name = form.getOrDefault(prefix + "Name", "");
-      List<String> values =
-          form.keySet().stream()
-              .filter(it -> it.startsWith(prefix + "Value."))
-              .map(form::get)
-              .toList();
-      items.removeIf(item -> !values.contains(member(item, name)));
+    for (AwsRequest.Filter filter : AwsRequest.filters(form)) {
+      items.removeIf(item -> !filter.values().contains(member(item, filter.name())));
     }
     return Map.of(list, items);
   }

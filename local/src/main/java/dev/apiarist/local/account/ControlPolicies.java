@@ -5,37 +5,14 @@ import dev.apiarist.local.aws.AwsException;
 import dev.apiarist.local.aws.AwsRequest;
 import dev.apiarist.local.aws.AwsResponse;
 import dev.apiarist.local.aws.AwsService;
-import dev.apiarist.local.aws.HttpCall;
 import dev.apiarist.local.aws.SigV4;
 import dev.apiarist.local.cloud.LocalCloud;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * Puts the account's service control policies in front of a service
  * (https://docs.aws.amazon.com/accounts/latest/reference/scps-and-rcps-for-projects.html).
  */
-record ControlPolicies(AwsService service, AccountState state) implements AwsService {
-  @Override
-  public String signingName() {
-    return service.signingName();
-  }
-
-  @Override
-  public String permissionPrefix() {
-    return service.permissionPrefix();
-  }
-
-  @Override
-  public Map<String, List<String>> conditionKeys(AwsRequest request) {
-    return service.conditionKeys(request);
-  }
-
-  @Override
-  public Optional<String> restAction(HttpCall call) {
-    return service.restAction(call);
-  }
+record ControlPolicies(AwsService service, AccountState state) implements AwsService.Wrapper {
 
   @Override
   public AwsResponse handle(AwsRequest request) {

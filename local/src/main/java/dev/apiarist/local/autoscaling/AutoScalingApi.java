@@ -235,7 +235,7 @@ public record AutoScalingApi(AutoScaling autoScaling) implements AwsService {
     Map<String, String> form = request.form(Set.of(GROUP, "MaxRecords"));
     answer.open("Activities");
     autoScaling.activities(required(form, GROUP)).stream()
-        .limit(number(form, "MaxRecords", "100"))
+        .limit(Integer.parseInt(form.getOrDefault("MaxRecords", "100")))
         .forEach(activity -> activity(required(form, GROUP), activity, answer));
     answer.close();
   }
@@ -261,10 +261,6 @@ public record AutoScalingApi(AutoScaling autoScaling) implements AwsService {
       throw new AwsException(400, "ValidationError", name + " must not be null");
     }
     return value;
-  }
-
-  private static int number(Map<String, String> form, String name, String fallback) {
-    return Integer.parseInt(form.getOrDefault(name, fallback));
   }
 
   private static boolean flag(Map<String, String> form, String name) {

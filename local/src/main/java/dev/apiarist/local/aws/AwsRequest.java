@@ -3,10 +3,12 @@ package dev.apiarist.local.aws;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param operation the operation, such as {@code SendMessage}
  */
 public record AwsRequest(String service, String operation, HttpCall http, AwsCaller caller) {
+  private static final String INDEX = "\\.(member|entry)\\.\\d+";
+
+  /** A filter of EC2. A resource must have one of its values. */
+  public record Filter(String name, List<String> values) {}
 
   /**
    * The JSON body.
@@ -39,7 +45,7 @@ public record AwsRequest(String service, String operation, HttpCall http, AwsCal
    */
   public Map<String, @Nullable Object> json(Set<String> known) {
     Map<String, @Nullable Object> body = json();
-    requireKnown(name(), body.keySet(), known);
+    requireKnown(name(), body.keySet(), known::contains);
     return body;
   }
 
@@ -67,11 +73,7 @@ public record AwsRequest(String service, String operation, HttpCall http, AwsCal
 
   /** Returns the fields if all are known, as for {@link #form(Set)}. */
   public Map<String, String> known(Map<String, String> fields, Set<String> known) {
-    for (String field : fields.keySet()) {
-      if (!known.contains(field.replaceAll("\\.(member|entry)\\.\\d+", ""))) {
-        throw AwsException.unsupported("parameter " + field + " of " + name());
-      }
-    }
+    requireKnown(name(), fields.keySet(), it -> known.contains(it.replaceAll(INDEX, "")));
     return fields;
   }
 
@@ -84,10 +86,44 @@ public record AwsRequest(String service, String operation, HttpCall http, AwsCal
     return members;
   }
 
+  /**
+   * The prefixes of the numbered structures that have a field, such as {@code Targets.member.1.}.
+   */
+  public static List<String> prefixes(Map<String, String> form, String list, String field) {
+    return Stream.iterate(1, index -> index + 1)
+        .map(index -> list + "." + index + ".")
+        .takeWhile(prefix -> form.containsKey(prefix + field))
+        .toList();
+  }
+
+  /** The values of a numbered parameter of EC2. */
+  public static List<String> values(Map<String, String> form, String name) {
+    return form.entrySet().stream()
+        .filter(it -> it.getKey().startsWith(name + "."))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /** The filters of a request to EC2. */
+  public static List<Filter> filters(Map<String, String> form) {
+    return prefixes(form, "Filter", "Name").stream()
+        .map(it -> new Filter(form.getOrDefault(it + "Name", ""), values(form, it + "Value")))
+        .toList();
+  }
+
+  /** Refuses the first field of a Query request whose name and value are not supported. */
+  public void requireFields(BiPredicate<String, String> isSupported) {
+    for (Map.Entry<String, String> field : form().entrySet()) {
+      if (!isSupported.test(field.getKey(), field.getValue())) {
+        throw AwsException.unsupported("parameter " + field + " of " + name());
+      }
+    }
+  }
+
   /** Refuses the first parameter of an operation that is not a known one. */
-  public static void requireKnown(String operation, Set<String> given, Collection<String> known) {
+  public static void requireKnown(String operation, Set<String> given, Predicate<String> isKnown) {
     for (String parameter : given) {
-      if (!known.contains(parameter)) {
+      if (!isKnown.test(parameter)) {
         throw AwsException.unsupported("parameter " + parameter + " of " + operation);
       }
     }

@@ -34,4 +34,29 @@ public interface AwsService {
    *     unknown operation or parameter
    */
   AwsResponse handle(AwsRequest request);
+
+  /** Stands in front of another service, under its name and with its permissions. */
+  interface Wrapper extends AwsService {
+    AwsService service();
+
+    @Override
+    default String signingName() {
+      return service().signingName();
+    }
+
+    @Override
+    default String permissionPrefix() {
+      return service().permissionPrefix();
+    }
+
+    @Override
+    default Optional<String> restAction(HttpCall call) {
+      return service().restAction(call);
+    }
+
+    @Override
+    default Map<String, List<String>> conditionKeys(AwsRequest request) {
+      return service().conditionKeys(request);
+    }
+  }
 }

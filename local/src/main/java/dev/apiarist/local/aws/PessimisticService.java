@@ -3,9 +3,7 @@ package dev.apiarist.local.aws;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * pages, and answers reads with the state of a moment ago. The account's administrator gets the
  * plain service, so that tests and users see the true state.
  */
-public final class PessimisticService implements AwsService {
+public final class PessimisticService implements AwsService.Wrapper {
   /** How old the answer to a read can be. */
   static final Duration LAG = Duration.ofSeconds(2);
 
@@ -104,22 +102,7 @@ public final class PessimisticService implements AwsService {
   }
 
   @Override
-  public String signingName() {
-    return service.signingName();
-  }
-
-  @Override
-  public String permissionPrefix() {
-    return service.permissionPrefix();
-  }
-
-  @Override
-  public Optional<String> restAction(HttpCall call) {
-    return service.restAction(call);
-  }
-
-  @Override
-  public Map<String, List<String>> conditionKeys(AwsRequest request) {
-    return service.conditionKeys(request);
+  public AwsService service() {
+    return service;
   }
 }

@@ -146,10 +146,7 @@ public record SigV4(
   }
 
   private static String canonicalPath(String path) {
-    return Pattern.compile("/", Pattern.LITERAL)
-        .splitAsStream(path + "\u0000")
-        .map(segment -> UrlEncoding.encode(segment.replace("\u0000", "")))
-        .collect(Collectors.joining("/"));
+    return UrlEncoding.encode(path).replace("%2F", "/");
   }
 
   private static String canonicalQuery(String rawQuery) {

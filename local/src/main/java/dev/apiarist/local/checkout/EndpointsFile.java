@@ -1,5 +1,6 @@
 package dev.apiarist.local.checkout;
 
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 
 import dev.apiarist.json.Json;
@@ -129,16 +130,11 @@ public record EndpointsFile(
   /** Writes the file, and {@code .apiarist/env} with the same endpoints for a shell. */
   public void write(Checkout checkout) {
     Checkout.writeJson(checkout.localFile(), this);
-    StringBuilder text = new StringBuilder();
-    environment()
-        .forEach(
-            (name, value) ->
-                text.append("export ")
-                    .append(name)
-                    .append('=')
-                    .append(ShellWord.quote(value))
-                    .append('\n'));
-    Checkout.writePrivately(checkout.environmentFile(), text.toString());
+    String exports =
+        environment().entrySet().stream()
+            .map(it -> "export %s=%s\n".formatted(it.getKey(), ShellWord.quote(it.getValue())))
+            .collect(joining());
+    Checkout.writePrivately(checkout.environmentFile(), exports);
   }
 
   /** The variables for commands that use the local cloud. */

@@ -79,7 +79,7 @@ final class FunctionTypes implements AutoCloseable {
 
   private CreatedResource url(Resource resource, Properties properties) {
     FunctionUrlServer url =
-        FunctionUrlServer.open(
+        new FunctionUrlServer(
             services.function(properties.requiredText("TargetFunctionArn")),
             FunctionUrlServer.AuthType.valueOf(properties.requiredText("AuthType")),
             services.identities(),

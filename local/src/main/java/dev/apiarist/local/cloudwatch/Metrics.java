@@ -1,6 +1,7 @@
 package dev.apiarist.local.cloudwatch;
 
 import dev.apiarist.local.aws.AwsException;
+import dev.apiarist.local.aws.AwsRequest;
 import dev.apiarist.local.aws.XmlWriter;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -120,10 +121,7 @@ final class Metrics {
 
   private static Name name(Map<String, String> form, String namespace, String prefix) {
     Map<String, String> dimensions = new HashMap<>();
-    for (int index = 1;
-        form.containsKey(prefix + "Dimensions.member." + index + ".Name");
-        index++) {
-      String dimension = prefix + "Dimensions.member." + index + ".";
+    for (String dimension : AwsRequest.prefixes(form, prefix + "Dimensions.member", "Name")) {
       dimensions.put(required(form, dimension + "Name"), required(form, dimension + "Value"));
     }
     return new Name(namespace, required(form, prefix + "MetricName"), dimensions);
@@ -132,10 +130,7 @@ final class Metrics {
   /** Returns the prefixes of the members of a list that must not be empty. */
   private static List<String> members(Map<String, String> form, String list, String field) {
     String _ = required(form, list + ".member.1." + field);
-    return Stream.iterate(1, index -> index + 1)
-        .map(index -> list + ".member." + index + ".")
-        .takeWhile(prefix -> form.containsKey(prefix + field))
-        .toList();
+    return AwsRequest.prefixes(form, list + ".member", field);
   }
 
   /** The JSON protocol has seconds since 1970 in place of ISO 8601. */

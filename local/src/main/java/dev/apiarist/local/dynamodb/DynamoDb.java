@@ -97,7 +97,7 @@ public final class DynamoDb implements AwsService, AutoCloseable {
       throw AwsException.unsupported("operation dynamodb:" + operation);
     }
     List<String> known = List.of(("TableName " + parameters).split(" ", 0));
-    AwsRequest.requireKnown("dynamodb:" + operation, request.keySet(), known);
+    AwsRequest.requireKnown("dynamodb:" + operation, request.keySet(), known::contains);
   }
 
   /** The stream of a table. */

@@ -5,10 +5,10 @@ import dev.apiarist.local.aws.AwsRequest;
 import dev.apiarist.local.aws.AwsResponse;
 import dev.apiarist.local.aws.XmlWriter;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -19,7 +19,14 @@ import java.util.stream.Stream;
  * Apiarist reads.
  */
 final class DescribeInstances {
-  static final String NAMESPACE = "http://ec2.amazonaws.com/doc/2016-11-15/";
+  private static final Map<String, Function<Ec2Instance, String>> FILTERS =
+      Map.of(
+          "instance-id",
+          Ec2Instance::id,
+          "instance-state-name",
+          instance -> instance.state().word(),
+          "private-ip-address",
+          instance -> instance.address().getNow(""));
 
   private DescribeInstances() {}
 
@@ -39,7 +46,7 @@ final class DescribeInstances {
       requireReadable(all.values(), disruptedZones);
     }
     List<Ec2Instance> described = select(ids, all, disruptedZones);
-    XmlWriter xml = new XmlWriter("DescribeInstancesResponse", NAMESPACE).open("reservationSet");
+    XmlWriter xml = Volumes.response(request).open("reservationSet");
     described.forEach(instance -> write(xml, instance, volumes));
     return AwsResponse.xml(xml.end());
   }
@@ -71,48 +78,22 @@ final class DescribeInstances {
   }
 
   private static List<String> matching(AwsRequest request, Collection<Ec2Instance> all) {
-    Map<String, String> form = request.form();
+    request.requireFields(
+        (field, value) ->
+            field.startsWith("Filter.")
+                && (!field.endsWith(".Name") || FILTERS.containsKey(value)));
     Stream<Ec2Instance> found = all.stream();
-    for (String field : form.keySet()) {
-      if (field.matches("Filter\\.\\d+\\.Name")) {
-        String prefix = field.replace("Name", "Value.");
-        List<String> values =
-            form.keySet().stream().filter(it -> it.startsWith(prefix)).map(form::get).toList();
-        String name = form.getOrDefault(field, "");
-        Function<Ec2Instance, String> property =
-            switch (name) {
-              case "instance-id" -> Ec2Instance::id;
-              case "instance-state-name" -> instance -> instance.state().word();
-              case "private-ip-address" -> instance -> instance.address().getNow("");
-              default -> throw unsupported(request, field, name);
-            };
-        found = found.filter(instance -> values.contains(property.apply(instance)));
-      } else if (!field.startsWith("Filter.")) {
-        throw unsupported(request, field, form.getOrDefault(field, ""));
-      }
+    for (AwsRequest.Filter filter : AwsRequest.filters(request.form())) {
+      Function<Ec2Instance, String> property = Objects.requireNonNull(FILTERS.get(filter.name()));
+      found = found.filter(instance -> filter.values().contains(property.apply(instance)));
     }
     return found.map(Ec2Instance::id).toList();
   }
 
   /** Returns the IDs that a request names. It may only have these other parameters. */
   static List<String> named(AwsRequest request, Set<String> others) {
-    List<String> ids = new ArrayList<>();
-    request
-        .form()
-        .forEach(
-            (field, id) -> {
-              if (field.startsWith("InstanceId.")) {
-                ids.add(id);
-              } else if (!others.contains(field)) {
-                throw unsupported(request, field, id);
-              }
-            });
-    return ids;
-  }
-
-  private static AwsException unsupported(AwsRequest request, String field, String value) {
-    return AwsException.unsupported(
-        "parameter %s=%s of %s".formatted(field, value, request.name()));
+    request.requireFields((field, _) -> field.startsWith("InstanceId.") || others.contains(field));
+    return AwsRequest.values(request.form(), "InstanceId");
   }
 
   private static void write(XmlWriter xml, Ec2Instance instance, Volumes volumes) {
@@ -161,9 +142,12 @@ final class DescribeInstances {
 
   /** Describes types with the size of their machines. Invalid type names are left out. */
   static AwsResponse types(AwsRequest request, Machines.Size host) {
-    XmlWriter xml =
-        new XmlWriter("DescribeInstanceTypesResponse", NAMESPACE).open("instanceTypeSet");
-    List<String> types = filter(request, "instance-type");
+    XmlWriter xml = Volumes.response(request).open("instanceTypeSet");
+    request.requireFields(
+        (field, value) ->
+            field.startsWith("Filter.1.Value.")
+                || (field.equals("Filter.1.Name") && value.equals("instance-type")));
+    List<String> types = AwsRequest.values(request.form(), "Filter.1.Value");
     for (String type : types.stream().filter(each -> each.contains(".")).toList()) {
       Machines.Size size = InstanceTypes.size(type, host);
       xml.open("item")
@@ -182,20 +166,5 @@ final class DescribeInstances {
           .close();
     }
     return AwsResponse.xml(xml.end());
-  }
-
-  private static List<String> filter(AwsRequest request, String name) {
-    List<String> values = new ArrayList<>();
-    request
-        .form()
-        .forEach(
-            (field, value) -> {
-              if (field.startsWith("Filter.1.Value.")) {
-                values.add(value);
-              } else if (!field.equals("Filter.1.Name") || !value.equals(name)) {
-                throw unsupported(request, field, value);
-              }
-            });
-    return values;
   }
 }

@@ -1,5 +1,7 @@
 package dev.apiarist.local.ec2;
 
+import static dev.apiarist.local.ec2.Volumes.error;
+
 import dev.apiarist.local.autoscaling.GroupDefinition.Placement;
 import dev.apiarist.local.autoscaling.GroupDefinition.TemplateVersion;
 import dev.apiarist.local.autoscaling.InstanceFleet;
@@ -181,8 +183,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
     String id =
         requireInstance(request.form(Set.of("InstanceId.1")).getOrDefault("InstanceId.1", ""));
     start("reboot-" + id, () -> reboot(id));
-    return AwsResponse.xml(
-        new XmlWriter("RebootInstancesResponse", DescribeInstances.NAMESPACE).end());
+    return AwsResponse.xml(Volumes.response(request).end());
   }
 
   /** Restarts a machine, which counts as running meanwhile. Its services start after this call. */
@@ -204,35 +205,28 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
       case STOPPED -> start(id);
       case PENDING, RUNNING -> {}
       case STOPPING, SHUTTING_DOWN, TERMINATED ->
-          throw new AwsException(
-              400,
+          throw error(
               "IncorrectInstanceState",
-              "The instance '" + id + "' is not in a state from which it can be started.");
+              "The instance '%s' is not in a state from which it can be started.",
+              id);
     }
   }
 
   private String requireInstance(String id) {
     if (!instances.containsKey(id)) {
-      throw new AwsException(
-          400, "InvalidInstanceID.NotFound", "The instance ID '" + id + "' does not exist");
+      throw error("InvalidInstanceID.NotFound", "The instance ID '%s' does not exist", id);
     }
     return id;
   }
 
   private static AwsResponse changeEach(AwsRequest request, Consumer<String> change) {
-    XmlWriter xml =
-        new XmlWriter(request.operation() + "Response", DescribeInstances.NAMESPACE)
-            .open("instancesSet");
-    new TreeMap<>(request.form())
-        .forEach(
-            (field, id) -> {
-              if (!field.startsWith("InstanceId.")) {
-                throw AwsException.unsupported(
-                    "parameter %s of %s".formatted(field, request.name()));
-              }
-              change.accept(id);
-              xml.open("item").text("instanceId", id).close();
-            });
+    Map<String, String> form = new TreeMap<>(request.form());
+    AwsRequest.requireKnown(request.name(), form.keySet(), it -> it.startsWith("InstanceId."));
+    XmlWriter xml = Volumes.response(request).open("instancesSet");
+    for (String id : form.values()) {
+      change.accept(id);
+      xml.open("item").text("instanceId", id).close();
+    }
     return AwsResponse.xml(xml.end());
   }
 
@@ -251,10 +245,10 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
             .findFirst()
             .orElseThrow(
                 () ->
-                    new AwsException(
-                        400,
+                    error(
                         "InvalidNetworkInterfaceID.NotFound",
-                        "The networkInterface ID '%s' does not exist".formatted(id)));
+                        "The networkInterface ID '%s' does not exist",
+                        id));
     for (Ec2Instance other : instances.values()) {
       if (other.hasAddress(address)) {
         if (!other.placement().equals(instance.placement())) {
@@ -265,10 +259,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
       }
     }
     instance.secondaryAddresses().add(address);
-    return AwsResponse.xml(
-        new XmlWriter("AssignPrivateIpAddressesResponse", DescribeInstances.NAMESPACE)
-            .text("return", true)
-            .end());
+    return AwsResponse.xml(Volumes.response(request).text("return", true).end());
   }
 
   private static AwsException invalid(String message, String address) {
@@ -280,7 +271,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
     byte[] output = machines.console(requireInstance(id)).getBytes(StandardCharsets.UTF_8);
     byte[] last = Arrays.copyOfRange(output, Math.max(0, output.length - CONSOLE), output.length);
     return AwsResponse.xml(
-        new XmlWriter("GetConsoleOutputResponse", DescribeInstances.NAMESPACE)
+        Volumes.response(request)
             .text("instanceId", id)
             .text("output", Base64.getEncoder().encodeToString(last))
             .end());

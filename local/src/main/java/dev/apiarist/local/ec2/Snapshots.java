@@ -60,19 +60,15 @@ final class Snapshots {
 
   String describe(AwsRequest request) {
     Map<String, String> form = request.form();
-    List<Snapshot> named = Volumes.values(form, "SnapshotId").stream().map(this::find).toList();
+    List<Snapshot> named = AwsRequest.values(form, "SnapshotId").stream().map(this::find).toList();
     List<Snapshot> found = new ArrayList<>(named.isEmpty() ? snapshots.values() : named);
-    form.forEach(
-        (name, value) -> {
-          if (name.matches("Filter\\.\\d+\\.Name")) {
-            List<String> wanted = Volumes.values(form, name.replace("Name", "Value"));
-            found.removeIf(it -> !wanted.contains(property(it, value)));
-          } else if (!name.matches("(Filter\\.\\d+\\.Value|SnapshotId)\\.\\d+|MaxResults")
-              && !(name.equals("Owner.1") && value.equals("self"))) {
-            throw AwsException.unsupported(
-                "parameter %s=%s of %s".formatted(name, value, request.name()));
-          }
-        });
+    request.requireFields(
+        (name, value) ->
+            name.matches("Filter\\.\\d+\\.(Name|Value\\.\\d+)|SnapshotId\\.\\d+|MaxResults")
+                || (name.equals("Owner.1") && value.equals("self")));
+    for (AwsRequest.Filter filter : AwsRequest.filters(form)) {
+      found.removeIf(it -> !filter.values().contains(property(it, filter.name())));
+    }
     XmlWriter xml = response(request).open("snapshotSet");
     found.forEach(it -> write(xml.open("item"), it).close());
     return xml.end();

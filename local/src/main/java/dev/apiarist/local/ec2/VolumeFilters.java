@@ -4,8 +4,8 @@ import dev.apiarist.local.aws.AwsException;
 import dev.apiarist.local.aws.AwsRequest;
 import dev.apiarist.local.ec2.Volume.Attachment;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -18,20 +18,14 @@ final class VolumeFilters {
   private VolumeFilters() {}
 
   static Predicate<Volume> of(AwsRequest request) {
-    Map<String, String> form = request.form();
+    request.requireFields(
+        (name, value) ->
+            name.matches("Filter\\.\\d+\\.(Name|Value\\.\\d+)|VolumeId\\.\\d+|MaxResults")
+                || (name.equals("NextToken") && value.isEmpty()));
     Predicate<Volume> all = _ -> true;
-    for (Map.Entry<String, String> field : form.entrySet()) {
-      String name = field.getKey();
-      String value = field.getValue();
-      if (name.matches("Filter\\.\\d+\\.Name")) {
-        List<String> wanted = Volumes.values(form, name.replace("Name", "Value"));
-        Function<Volume, Collection<String>> property = property(value);
-        all = all.and(volume -> property.apply(volume).stream().anyMatch(wanted::contains));
-      } else if (!name.matches("(Filter\\.\\d+\\.Value|VolumeId)\\.\\d+|MaxResults")
-          && !(name.equals("NextToken") && value.isEmpty())) {
-        throw AwsException.unsupported(
-            "parameter %s=%s of %s".formatted(name, value, request.name()));
-      }
+    for (AwsRequest.Filter filter : AwsRequest.filters(request.form())) {
+      Function<Volume, Collection<String>> property = property(filter.name());
+      all = all.and(volume -> !Collections.disjoint(property.apply(volume), filter.values()));
     }
     return all;
   }

@@ -23,6 +23,8 @@ import java.util.function.Predicate;
  * those of https://docs.aws.amazon.com/AWSEC2/latest/APIReference/errors-overview.html.
  */
 final class Volumes {
+  private static final String NAMESPACE = "http://ec2.amazonaws.com/doc/2016-11-15/";
+
   /**
    * Most instances have 28 attachments. The network interface takes one
    * (https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/volume_limits.html).
@@ -178,12 +180,13 @@ final class Volumes {
   }
 
   static XmlWriter response(AwsRequest request) {
-    return new XmlWriter(request.operation() + "Response", DescribeInstances.NAMESPACE);
+    return new XmlWriter(request.operation() + "Response", NAMESPACE);
   }
 
   private String describe(AwsRequest request) {
     volumes.values().forEach(this::advance);
-    List<Volume> named = values(request.form(), "VolumeId").stream().map(this::find).toList();
+    List<Volume> named =
+        AwsRequest.values(request.form(), "VolumeId").stream().map(this::find).toList();
     Predicate<Volume> filters = VolumeFilters.of(request);
     XmlWriter xml = response(request).open("volumeSet");
     (named.isEmpty() ? volumes.values() : named)
@@ -267,30 +270,28 @@ final class Volumes {
           "The client token '%s' was used with other parameters",
           token);
     }
-    Volume volume;
-    if (earlier == null) {
-      volume =
-          new Volume(
-              newId(),
-              zone,
-              size,
-              form.getOrDefault("VolumeType", "gp2"),
-              form.getOrDefault("Iops", ""),
-              tags,
-              clock.instant());
-      volume.snapshot = snapshot;
-      if (snapshot.isEmpty()) {
-        disks.create(volume.id, size);
-      } else {
-        disks.copy(snapshot, volume.id);
-        disks.enlarge(volume.id, size);
-      }
-      volumes.put(volume.id, volume);
-      if (!token.isEmpty()) {
-        created.put(token, new Created(form, volume));
-      }
+    if (earlier != null) {
+      return write(response(request), earlier.volume()).end();
+    }
+    Volume volume =
+        new Volume(
+            newId(),
+            zone,
+            size,
+            form.getOrDefault("VolumeType", "gp2"),
+            form.getOrDefault("Iops", ""),
+            tags,
+            clock.instant());
+    volume.snapshot = snapshot;
+    if (snapshot.isEmpty()) {
+      disks.create(volume.id, size);
     } else {
-      volume = earlier.volume();
+      disks.copy(snapshot, volume.id);
+      disks.enlarge(volume.id, size);
+    }
+    volumes.put(volume.id, volume);
+    if (!token.isEmpty()) {
+      created.put(token, new Created(form, volume));
     }
     return write(response(request), volume).end();
   }
@@ -414,14 +415,7 @@ final class Volumes {
 
   /** https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_CreateTags.html */
   private String createTags(AwsRequest request) {
-    Map<String, String> tags = new HashMap<>();
-    Map<String, String> form = request.form();
-    form.forEach(
-        (name, key) -> {
-          if (name.matches("Tag\\.\\d+\\.Key")) {
-            tags.put(key, form.getOrDefault(name.replace("Key", "Value"), ""));
-          }
-        });
+    Map<String, String> tags = tags(request.form(), "Tag");
     if (tags.values().stream().anyMatch(value -> value.length() > TAG_VALUE_LENGTH)) {
       throw error(
           "InvalidParameterValue", "Tag value exceeds the maximum length of 256 characters");
@@ -433,7 +427,7 @@ final class Volumes {
   /** A tag that does not exist is no error. */
   private String deleteTags(AwsRequest request) {
     required(request.form(), "Tag.1.Key");
-    List<String> keys = values(request.form(), "Tag");
+    List<String> keys = AwsRequest.values(request.form(), "Tag");
     resources(request, "Key").forEach(volume -> keys.forEach(volume.tags::remove));
     return response(request).end();
   }
@@ -442,12 +436,11 @@ final class Volumes {
   private List<Volume> resources(AwsRequest request, String parts) {
     Map<String, String> form = request.form();
     required(form, "ResourceId.1");
-    for (String name : form.keySet()) {
-      if (!name.matches("ResourceId\\.\\d+|Tag\\.\\d+\\.(" + parts + ")")) {
-        throw AwsException.unsupported("parameter %s of %s".formatted(name, request.name()));
-      }
-    }
-    return values(form, "ResourceId").stream().map(this::find).toList();
+    AwsRequest.requireKnown(
+        request.name(),
+        form.keySet(),
+        it -> it.matches("ResourceId\\.\\d+|Tag\\.\\d+\\.(" + parts + ")"));
+    return AwsRequest.values(form, "ResourceId").stream().map(this::find).toList();
   }
 
   /**
@@ -479,14 +472,17 @@ final class Volumes {
   /** Returns the tags for a new resource. The request may have only these other parameters. */
   static Map<String, String> readTags(AwsRequest request, Set<String> others) {
     Map<String, String> form = request.form();
+    AwsRequest.requireKnown(
+        request.name(),
+        form.keySet(),
+        it -> it.startsWith("TagSpecification.1.") || others.contains(it));
+    return tags(form, "TagSpecification.1.Tag");
+  }
+
+  private static Map<String, String> tags(Map<String, String> form, String list) {
     Map<String, String> tags = new HashMap<>();
-    for (Map.Entry<String, String> field : form.entrySet()) {
-      String name = field.getKey();
-      if (name.matches("TagSpecification\\.1\\.Tag\\.\\d+\\.Key")) {
-        tags.put(field.getValue(), form.getOrDefault(name.replace("Key", "Value"), ""));
-      } else if (!name.startsWith("TagSpecification.1.") && !others.contains(name)) {
-        throw AwsException.unsupported("parameter %s of %s".formatted(name, request.name()));
-      }
+    for (String tag : AwsRequest.prefixes(form, list, "Key")) {
+      tags.put(form.getOrDefault(tag + "Key", ""), form.getOrDefault(tag + "Value", ""));
     }
     return tags;
   }
@@ -495,14 +491,6 @@ final class Volumes {
     xml.open("tagSet");
     tags.forEach((key, value) -> xml.open("item").text("key", key).text("value", value).close());
     return xml.close();
-  }
-
-  /** Returns the values of a numbered parameter. */
-  static List<String> values(Map<String, String> form, String name) {
-    return form.entrySet().stream()
-        .filter(it -> it.getKey().startsWith(name + "."))
-        .map(Map.Entry::getValue)
-        .toList();
   }
 
   static String required(Map<String, String> form, String name) {

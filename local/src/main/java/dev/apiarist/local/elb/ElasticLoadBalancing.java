@@ -273,10 +273,9 @@ public final class ElasticLoadBalancing implements AwsService, AutoCloseable {
     TargetGroup group = authorizedGroup(request);
     Map<String, String> form = request.form(Set.of(GROUP, "Attributes.Key", "Attributes.Value"));
     Map<String, String> attributes = new HashMap<>();
-    for (int index = 1; form.containsKey("Attributes.member." + index + ".Key"); index++) {
-      String attribute = "Attributes.member." + index;
+    for (String prefix : AwsRequest.prefixes(form, "Attributes.member", "Key")) {
       attributes.put(
-          form.getOrDefault(attribute + ".Key", ""), form.getOrDefault(attribute + ".Value", ""));
+          form.getOrDefault(prefix + "Key", ""), form.getOrDefault(prefix + "Value", ""));
     }
     TargetGroupSettings old = group.settings();
     TargetGroupSettings settings =
@@ -492,12 +491,9 @@ public final class ElasticLoadBalancing implements AwsService, AutoCloseable {
     Map<String, String> form = request.form(Set.of(GROUP, "Targets.Id", "Targets.Port"));
     String groupPort = String.valueOf(group.settings().port());
     List<TargetDescription> targets = new ArrayList<>();
-    for (int index = 1; form.containsKey("Targets.member." + index + ".Id"); index++) {
-      String target = "Targets.member." + index;
-      targets.add(
-          new TargetDescription(
-              form.getOrDefault(target + ".Id", ""),
-              Integer.parseInt(form.getOrDefault(target + ".Port", groupPort))));
+    for (String prefix : AwsRequest.prefixes(form, "Targets.member", "Id")) {
+      int port = Integer.parseInt(form.getOrDefault(prefix + "Port", groupPort));
+      targets.add(new TargetDescription(form.getOrDefault(prefix + "Id", ""), port));
     }
     return targets;
   }

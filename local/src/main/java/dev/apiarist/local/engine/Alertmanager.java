@@ -9,18 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Alertmanager in a container, listening on loopback. */
-public final class Alertmanager implements AutoCloseable {
+/**
+ * Alertmanager in a container, listening on loopback.
+ *
+ * @param uri the base URL, such as {@code http://127.0.0.1:9093}
+ */
+public record Alertmanager(ServiceContainer container, URI uri) implements AutoCloseable {
   /** Alertmanager's default port. */
   public static final int DEFAULT_PORT = 9093;
-
-  private final ServiceContainer container;
-  private final URI uri;
-
-  private Alertmanager(ServiceContainer container, URI uri) {
-    this.container = container;
-    this.uri = uri;
-  }
 
   /**
    * Starts Alertmanager and waits until it is ready.
@@ -51,11 +47,6 @@ public final class Alertmanager implements AutoCloseable {
         ServiceContainer.start(
             docker, installation, "alertmanager", options, command, uri.resolve("/-/ready")),
         uri);
-  }
-
-  /** The base URL, such as {@code http://127.0.0.1:9093}. */
-  public URI uri() {
-    return uri;
   }
 
   /**

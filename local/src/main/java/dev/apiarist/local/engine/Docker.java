@@ -13,18 +13,12 @@ import java.util.stream.Stream;
  * Runs the {@code docker} command. It respects {@code DOCKER_HOST} and Docker contexts.
  * Thread-safe.
  */
-public final class Docker {
+public record Docker(String client) {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-  private final String client;
 
   /** Uses the {@code docker} command on the path. */
   public Docker() {
     this("docker");
-  }
-
-  Docker(String client) {
-    this.client = client;
   }
 
   /**

@@ -8,7 +8,7 @@ import java.util.List;
  * An image registry on the machines' network, from which every node pulls its images. It starts
  * empty and loses all images when it stops.
  */
-public final class ImageRegistry implements AutoCloseable {
+public record ImageRegistry(ServiceContainer container, Address address) implements AutoCloseable {
   /** The default port of a registry. */
   public static final int DEFAULT_PORT = 5000;
 
@@ -21,9 +21,6 @@ public final class ImageRegistry implements AutoCloseable {
       "printf %s \"$CONFIGURATION\" >/etc/docker/registry/config.yml"
           + " && exec docker-registry serve /etc/docker/registry/config.yml";
 
-  private final ServiceContainer container;
-  private final Address address;
-
   /**
    * The two addresses of a registry. Both are reachable only on this machine.
    *
@@ -35,11 +32,6 @@ public final class ImageRegistry implements AutoCloseable {
     public static Address on(MachineNetwork network, int port) {
       return new Address(network.gateway() + ":" + port, "127.0.0.1:" + port);
     }
-  }
-
-  private ImageRegistry(ServiceContainer container, Address address) {
-    this.container = container;
-    this.address = address;
   }
 
   /**
@@ -66,11 +58,6 @@ public final class ImageRegistry implements AutoCloseable {
         ServiceContainer.start(
             docker, network.installation(), "registry", options, List.of("-c", START), probe),
         address);
-  }
-
-  /** The addresses. */
-  public Address address() {
-    return address;
   }
 
   /** Stops it and removes its images. */

@@ -2,7 +2,6 @@ package dev.apiarist.local.engine;
 
 import dev.apiarist.local.ec2.Disks;
 import dev.apiarist.program.Command;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,8 +11,7 @@ import java.util.stream.Stream;
  * this needs no rights on the host. {@code disks.sh} has the commands.
  */
 record LoopDisks(Docker docker, Installation installation) implements Disks {
-  private static final String SCRIPT =
-      new String(ResourceFolder.read("disks.sh"), StandardCharsets.UTF_8);
+  private static final String SCRIPT = ResourceFolder.read("disks.sh");
 
   /** Runs a command of {@code disks.sh} in a container. */
   private static Command.Result attempt(Docker docker, String container, String... command) {

@@ -3,8 +3,6 @@ package dev.apiarist.local.engine;
 import dev.apiarist.cluster.Hash;
 import dev.apiarist.program.Command;
 import dev.apiarist.program.ProgramException;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The machine images of the local cloud: Debian releases with their Docker engine. */
 public enum NodeImage {
@@ -66,10 +65,8 @@ public enum NodeImage {
   }
 
   private String recipe() {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    all.writeBytes(suite().getBytes(StandardCharsets.UTF_8));
-    RECIPE.forEach(file -> all.writeBytes(ResourceFolder.read(file)));
-    return HexFormat.of().formatHex(Hash.sha256(all.toByteArray()), 0, 6);
+    String files = RECIPE.stream().map(ResourceFolder::read).collect(Collectors.joining());
+    return HexFormat.of().formatHex(Hash.sha256(suite() + files), 0, 6);
   }
 
   public String suite() {

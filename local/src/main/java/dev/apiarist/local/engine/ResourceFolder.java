@@ -1,12 +1,11 @@
 package dev.apiarist.local.engine;
 
+import dev.apiarist.settings.PackagedText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 
 /** A temporary folder with files from this package's resources. */
 record ResourceFolder(Path path, List<String> files) implements AutoCloseable {
@@ -15,7 +14,7 @@ record ResourceFolder(Path path, List<String> files) implements AutoCloseable {
     try {
       Path folder = Files.createTempDirectory("apiarist");
       for (String file : files) {
-        Files.write(folder.resolve(file), read(file));
+        Files.writeString(folder.resolve(file), read(file));
       }
       return new ResourceFolder(folder, List.copyOf(files));
     } catch (IOException unwritable) {
@@ -23,12 +22,8 @@ record ResourceFolder(Path path, List<String> files) implements AutoCloseable {
     }
   }
 
-  static byte[] read(String file) {
-    try (InputStream stream = ResourceFolder.class.getResourceAsStream(file)) {
-      return Objects.requireNonNull(stream, file).readAllBytes();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+  static String read(String file) {
+    return PackagedText.of(ResourceFolder.class, file);
   }
 
   @Override

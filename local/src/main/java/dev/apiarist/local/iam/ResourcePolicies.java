@@ -48,7 +48,7 @@ public final class ResourcePolicies {
         : texts(principal);
   }
 
-  private static List<String> texts(@Nullable Object oneOrMany) {
+  static List<String> texts(@Nullable Object oneOrMany) {
     return switch (oneOrMany) {
       case null -> List.of();
       case List<?> many -> many.stream().map(String::valueOf).toList();

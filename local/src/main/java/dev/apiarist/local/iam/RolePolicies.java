@@ -1,7 +1,8 @@
 package dev.apiarist.local.iam;
 
+import static dev.apiarist.local.iam.ResourcePolicies.texts;
+
 import dev.apiarist.json.Json;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,22 +95,13 @@ public final class RolePolicies {
                     .containsAll(conditionKeys.getOrDefault(listed.getKey(), List.of())));
   }
 
-  private static List<String> texts(@Nullable Object oneOrMany) {
-    return oneOrMany instanceof List<?> list
-        ? list.stream().map(String::valueOf).toList()
-        : List.of(String.valueOf(oneOrMany));
-  }
-
   private static boolean matches(List<Pattern> patterns, String text) {
     return patterns.stream().anyMatch(pattern -> pattern.matcher(text).matches());
   }
 
   private static List<Pattern> patterns(@Nullable Object oneOrMany, int flags) {
-    List<Pattern> patterns = new ArrayList<>();
-    for (String each : texts(oneOrMany)) {
-      String glob = Pattern.quote(each).replace("*", "\\E.*\\Q");
-      patterns.add(Pattern.compile(glob, flags));
-    }
-    return patterns;
+    return texts(oneOrMany).stream()
+        .map(glob -> Pattern.compile(Pattern.quote(glob).replace("*", "\\E.*\\Q"), flags))
+        .toList();
   }
 }

@@ -12,7 +12,6 @@ import dev.apiarist.local.aws.UrlEncoding;
 import dev.apiarist.local.iam.Identities;
 import dev.apiarist.local.iam.ResourcePolicies;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class FunctionUrlServer implements AutoCloseable {
   private final AuthType authType;
   private final Identities identities;
   private final ResourcePolicies permissions;
-  private final List<HttpEndpoint> endpoints = new ArrayList<>();
+  private final List<HttpEndpoint> endpoints;
 
   /** How callers are authenticated. */
   public enum AuthType {
@@ -44,17 +43,6 @@ public final class FunctionUrlServer implements AutoCloseable {
     AWS_IAM
   }
 
-  private FunctionUrlServer(
-      LambdaFunction function,
-      AuthType authType,
-      Identities identities,
-      ResourcePolicies permissions) {
-    this.function = function;
-    this.authType = authType;
-    this.identities = identities;
-    this.permissions = permissions;
-  }
-
   /**
    * Opens the URL.
    *
@@ -62,19 +50,20 @@ public final class FunctionUrlServer implements AutoCloseable {
    * @param nodeAddress an address of this machine that nodes can reach, or loopback if there are no
    *     nodes
    */
-  public static FunctionUrlServer open(
+  public FunctionUrlServer(
       LambdaFunction function,
       AuthType authType,
       Identities identities,
       ResourcePolicies permissions,
       int port,
       String nodeAddress) {
-    FunctionUrlServer url = new FunctionUrlServer(function, authType, identities, permissions);
-    String name = "url-" + function.settings().name();
-    url.endpoints.addAll(
-        HttpEndpoint.openSamePort(
-            name, Stream.of(LOOPBACK, nodeAddress).distinct().toList(), port, url::answer));
-    return url;
+    this.function = function;
+    this.authType = authType;
+    this.identities = identities;
+    this.permissions = permissions;
+    List<String> hosts = Stream.of(LOOPBACK, nodeAddress).distinct().toList();
+    this.endpoints =
+        HttpEndpoint.openSamePort("url-" + function.settings().name(), hosts, port, this::answer);
   }
 
   /** The URL on loopback, with a trailing slash, as in Lambda. */

@@ -225,13 +225,12 @@ public final class Sns implements AwsService {
 
   private static Map<String, @Nullable Object> attributes(Map<String, String> form) {
     Map<String, @Nullable Object> attributes = new LinkedHashMap<>();
-    for (int index = 1; form.containsKey("MessageAttributes.entry." + index + ".Name"); index++) {
-      String entry = "MessageAttributes.entry." + index;
+    for (String entry : AwsRequest.prefixes(form, "MessageAttributes.entry", "Name")) {
       attributes.put(
-          form.getOrDefault(entry + ".Name", ""),
+          form.getOrDefault(entry + "Name", ""),
           Map.of(
-              "Type", form.getOrDefault(entry + ".Value.DataType", "String"),
-              "Value", form.getOrDefault(entry + ".Value.StringValue", "")));
+              "Type", form.getOrDefault(entry + "Value.DataType", "String"),
+              "Value", form.getOrDefault(entry + "Value.StringValue", "")));
     }
     return attributes;
   }

@@ -1,7 +1,6 @@
 package dev.apiarist.local.sns;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -63,9 +62,7 @@ final class SnsSigner {
               .getEncoded();
       return "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n"
           .formatted(Base64.getMimeEncoder().encodeToString(certificate));
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    } catch (OperatorCreationException impossible) {
+    } catch (IOException | OperatorCreationException impossible) {
       throw new IllegalStateException(impossible);
     }
   }

@@ -88,7 +88,8 @@ public final class Sqs implements AwsService {
     String name = required(body, "QueueName");
     Map<String, String> given = Json.texts(Json.objectAt(body, "Attributes"));
     // No policy of a container's role is evaluated here, so neither is that of a queue.
-    AwsRequest.requireKnown(request.name(), given.keySet(), Set.of("VisibilityTimeout", "Policy"));
+    AwsRequest.requireKnown(
+        request.name(), given.keySet(), it -> it.matches("VisibilityTimeout|Policy"));
     if (!name.matches("[\\w-]{1,80}")) {
       throw invalid(
           "Can only include alphanumeric characters, hyphens, or underscores. 1 to 80 in length");
@@ -130,7 +131,7 @@ public final class Sqs implements AwsService {
                 "ApproximateNumberOfMessagesDelayed", "0"));
     Set<String> names = Set.copyOf(Json.textsAt(body, "AttributeNames"));
     if (!names.contains("All")) {
-      AwsRequest.requireKnown(request.name(), names, attributes.keySet());
+      AwsRequest.requireKnown(request.name(), names, attributes::containsKey);
       attributes.keySet().retainAll(names);
     }
     return AwsResponse.json(attributes.isEmpty() ? Map.of() : Map.of("Attributes", attributes));
@@ -187,10 +188,7 @@ public final class Sqs implements AwsService {
   private Queue queue(String name) {
     Queue queue = queues.get(name);
     if (queue == null) {
-      throw new AwsException(
-          400,
-          "com.amazonaws.sqs#QueueDoesNotExist",
-          "The specified queue does not exist: " + name);
+      throw error("QueueDoesNotExist", "The specified queue does not exist: " + name);
     }
     return queue;
   }
@@ -213,10 +211,7 @@ public final class Sqs implements AwsService {
     if (body.get(name) instanceof String text && !text.isEmpty()) {
       return text;
     }
-    throw new AwsException(
-        400,
-        "com.amazonaws.sqs#MissingParameter",
-        "The request must contain the parameter " + name);
+    throw error("MissingParameter", "The request must contain the parameter " + name);
   }
 
   private static AwsException invalid(String message) {

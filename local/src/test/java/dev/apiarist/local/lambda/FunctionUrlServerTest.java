@@ -201,7 +201,7 @@ class FunctionUrlServerTest {
   private FunctionUrlServer open(
       AuthType authType, ResourcePolicies permissions, String nodeAddress) {
     FunctionUrlServer url =
-        FunctionUrlServer.open(function, authType, IDENTITIES, permissions, 0, nodeAddress);
+        new FunctionUrlServer(function, authType, IDENTITIES, permissions, 0, nodeAddress);
     opened.add(url);
     return url;
   }
