@@ -70,10 +70,8 @@ final class AccessPolicies {
                         "CheckMail",
                         List.of("sns:GetTopicAttributes"),
                         List.of(statements.arn("sns", resourceNames.mail()))),
-                    PolicyStatements.allow(
-                        "CheckImages",
-                        List.of("ec2:DescribeImages", "ec2:DescribeInstances"),
-                        List.of("*"))))
+                    PolicyStatements.allowEverywhere(
+                        "CheckImages", "ec2:DescribeImages", "ec2:DescribeInstances")))
             .build();
     NagExemptions.onCallPolicy(policy);
     return policy;
@@ -93,13 +91,13 @@ final class AccessPolicies {
   }
 
   private static PolicyStatement findManagers() {
-    return PolicyStatements.allow(
-        "FindManagers", List.of("autoscaling:DescribeAutoScalingGroups"), List.of("*"));
+    return PolicyStatements.allowEverywhere(
+        "FindManagers", "autoscaling:DescribeAutoScalingGroups");
   }
 
   /** Lets a deployment refuse to start a service whose files are on a kept disk. */
   private static PolicyStatement findKeptDisks() {
-    return PolicyStatements.allow("FindKeptDisks", List.of("ec2:DescribeVolumes"), List.of("*"));
+    return PolicyStatements.allowEverywhere("FindKeptDisks", "ec2:DescribeVolumes");
   }
 
   /**
@@ -107,13 +105,13 @@ final class AccessPolicies {
    */
   private static PolicyStatement sendKey(
       String instances, Node.Role role, ResourceNames resourceNames) {
-    PolicyStatement statement =
-        PolicyStatements.allow(
-            "SendKey", List.of("ec2-instance-connect:SendSSHPublicKey"), List.of(instances));
     Map<String, Object> conditions = tags("aws:ResourceTag/", role, resourceNames);
     conditions.put("ec2:osuser", "swarm");
-    statement.addCondition("StringEquals", conditions);
-    return statement;
+    return PolicyStatements.allowTagged(
+        "SendKey",
+        List.of("ec2-instance-connect:SendSSHPublicKey"),
+        List.of(instances),
+        conditions);
   }
 
   /**

@@ -18,7 +18,7 @@ record DiskPermissions(PolicyStatements policyStatements) {
   List<PolicyStatement> statements() {
     return List.of(
         // This action does not support resources.
-        PolicyStatements.allow("ListDisks", List.of("ec2:DescribeVolumes"), List.of("*")),
+        PolicyStatements.allowEverywhere("ListDisks", "ec2:DescribeVolumes"),
         mark(),
         changeTags("UnmarkDisks", "ec2:DeleteTags", KeptDisk.MARK_TAGS),
         keep(),

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import software.amazon.awscdk.CustomResource;
-import software.amazon.awscdk.Duration;
 import software.amazon.awscdk.RemovalPolicy;
 import software.constructs.Construct;
 import software.constructs.IDependable;
@@ -32,10 +31,8 @@ final class FunctionCheckResource {
             .map(kind -> functions.of(kind).getFunctionName())
             .collect(Collectors.joining(","));
     CustomResource check =
-        CustomResource.Builder.create(scope, "FunctionCheck")
-            .resourceType(StackCheck.FUNCTION_CHECK)
-            .serviceToken(functions.of(FunctionKind.SETUP).getFunctionArn())
-            .serviceTimeout(Duration.minutes(5))
+        functions
+            .customResource(scope, "FunctionCheck", StackCheck.FUNCTION_CHECK)
             .properties(Map.of("Functions", names))
             // There is nothing to delete. After the rollback of an update, the request would reach
             // the earlier setup, and version 0.1 deletes the cluster's secrets for any resource.

@@ -108,10 +108,10 @@ record FunctionPermissions(
       case SETUP ->
           List.of(
               policyStatements.readOwnStack(),
-              PolicyStatements.allow(
+              PolicyStatements.allowEverywhere(
                   "DescribeGroups",
-                  List.of("autoscaling:DescribeAutoScalingGroups", "autoscaling:DescribeWarmPool"),
-                  List.of("*")),
+                  "autoscaling:DescribeAutoScalingGroups",
+                  "autoscaling:DescribeWarmPool"),
               policyStatements.invoke(FunctionCheckResource.CHECKED),
               policyStatements.readParameters(PolicyStatements.ALL_PARAMETERS),
               policyStatements.writeParameters(PolicyStatements.ALL_PARAMETERS),
@@ -197,8 +197,7 @@ record FunctionPermissions(
           PolicyStatements.allow("ReadQueues", List.of("sqs:GetQueueAttributes"), queues));
     }
     if (load.cloudWatch()) {
-      statements.add(
-          PolicyStatements.allow("ReadMetrics", List.of("cloudwatch:GetMetricData"), List.of("*")));
+      statements.add(PolicyStatements.allowEverywhere("ReadMetrics", "cloudwatch:GetMetricData"));
     }
     return statements;
   }

@@ -18,7 +18,6 @@ import software.amazon.awscdk.services.iam.AnyPrincipal;
 import software.amazon.awscdk.services.iam.Effect;
 import software.amazon.awscdk.services.iam.ManagedPolicy;
 import software.amazon.awscdk.services.iam.Policy;
-import software.amazon.awscdk.services.iam.PolicyDocument;
 import software.amazon.awscdk.services.iam.PolicyStatement;
 import software.amazon.awscdk.services.iam.Role;
 import software.amazon.awscdk.services.iam.ServicePrincipal;
@@ -73,12 +72,7 @@ final class Functions extends Construct {
       }
     }
     CustomResource setup =
-        CustomResource.Builder.create(this, "Cluster")
-            .resourceType("Custom::ApiaristCluster")
-            .serviceToken(of(FunctionKind.SETUP).getFunctionArn())
-            .serviceTimeout(Duration.minutes(5))
-            .properties(properties())
-            .build();
+        customResource(this, "Cluster", "Custom::ApiaristCluster").properties(properties()).build();
     of(FunctionKind.WEBHOOK)
         .addEnvironment("APIARIST_WEBHOOK_TOKEN_SHA256", setup.getAttString("WebhookTokenSha256"))
         .addEnvironment("APIARIST_ALERT_TOKEN_SHA256", setup.getAttString("AlertTokenSha256"));
@@ -118,14 +112,19 @@ final class Functions extends Construct {
     NagExemptions.functionRole(policy);
     NagExemptions.openPorts(Objects.requireNonNull(of(FunctionKind.CONTROLLER).getRole()));
     CustomResource ports =
-        CustomResource.Builder.create(this, "PublishedPorts")
-            .resourceType("Custom::ApiaristPublishedPorts")
-            .serviceToken(of(FunctionKind.SETUP).getFunctionArn())
-            .serviceTimeout(Duration.minutes(5))
+        customResource(this, "PublishedPorts", "Custom::ApiaristPublishedPorts")
             .properties(Map.of("LoadBalancer", loadBalancer))
             .build();
     ports.getNode().addDependency(policy);
     return ports;
+  }
+
+  /** Starts a custom resource whose provider is {@code setup}. */
+  CustomResource.Builder customResource(Construct scope, String id, String type) {
+    return CustomResource.Builder.create(scope, id)
+        .resourceType(type)
+        .serviceToken(of(FunctionKind.SETUP).getFunctionArn())
+        .serviceTimeout(Duration.minutes(5));
   }
 
   /**
@@ -245,8 +244,7 @@ final class Functions extends Construct {
     Role.Builder role =
         Role.Builder.create(scope, "Role")
             .assumedBy(new ServicePrincipal("lambda.amazonaws.com"))
-            .inlinePolicies(
-                Map.of("apiarist", PolicyDocument.Builder.create().statements(statements).build()));
+            .inlinePolicies(PolicyStatements.inline("apiarist", statements));
     if (!config.admins().isEmpty()) {
       role.path(rolePath());
     }

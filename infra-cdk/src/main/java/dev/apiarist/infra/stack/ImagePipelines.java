@@ -5,11 +5,9 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.infra.config.Architecture;
 import dev.apiarist.infra.config.MachineImage;
 import java.util.List;
-import java.util.Map;
 import software.amazon.awscdk.Stack;
 import software.amazon.awscdk.services.iam.CfnInstanceProfile;
 import software.amazon.awscdk.services.iam.ManagedPolicy;
-import software.amazon.awscdk.services.iam.PolicyDocument;
 import software.amazon.awscdk.services.iam.Role;
 import software.amazon.awscdk.services.iam.ServicePrincipal;
 import software.amazon.awscdk.services.imagebuilder.CfnComponent;
@@ -156,11 +154,7 @@ final class ImagePipelines extends Construct {
                     ManagedPolicy.fromAwsManagedPolicyName("EC2InstanceProfileForImageBuilder"),
                     ManagedPolicy.fromAwsManagedPolicyName("AmazonSSMManagedInstanceCore")))
             .inlinePolicies(
-                Map.of(
-                    "apiarist",
-                    PolicyDocument.Builder.create()
-                        .statements(NodeRoles.noParameters(policyStatements))
-                        .build()))
+                PolicyStatements.inline("apiarist", NodeRoles.noParameters(policyStatements)))
             .build();
     NagExemptions.imageRole(role);
     return CfnInstanceProfile.Builder.create(this, "Profile")

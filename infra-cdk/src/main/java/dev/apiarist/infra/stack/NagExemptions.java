@@ -64,10 +64,9 @@ final class NagExemptions {
   static void usageTable(IConstruct table) {
     suppress(
         table,
-        NagPackSuppression.builder()
-            .id("AwsSolutions-DDB3")
-            .reason("The nodes replace all items twice a minute, so there is nothing to recover.")
-            .build());
+        rule(
+            "AwsSolutions-DDB3",
+            "The nodes replace all items twice a minute, so there is nothing to recover."));
   }
 
   /** For the role of a function that opens ports at the load balancer. */

@@ -139,10 +139,8 @@ final class NodeGroups extends Construct {
     properties.put(MaxSize.GROUP, group.name().value());
     properties.put(MaxSize.MAX, Integer.toString(group.max()));
     CustomResource size =
-        CustomResource.Builder.create(scope, "MaxSize")
-            .resourceType(StackCheck.MAX_SIZE)
-            .serviceToken(functions.of(FunctionKind.SETUP).getFunctionArn())
-            .serviceTimeout(software.amazon.awscdk.Duration.minutes(5))
+        functions
+            .customResource(scope, "MaxSize", StackCheck.MAX_SIZE)
             .properties(properties)
             // As in FunctionCheckResource: an earlier setup must not receive its deletion.
             .removalPolicy(RemovalPolicy.RETAIN)

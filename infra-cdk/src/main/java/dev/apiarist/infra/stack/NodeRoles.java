@@ -9,7 +9,6 @@ import java.util.Objects;
 import software.amazon.awscdk.Stack;
 import software.amazon.awscdk.services.iam.CfnInstanceProfile;
 import software.amazon.awscdk.services.iam.ManagedPolicy;
-import software.amazon.awscdk.services.iam.PolicyDocument;
 import software.amazon.awscdk.services.iam.PolicyStatement;
 import software.amazon.awscdk.services.iam.Role;
 import software.amazon.awscdk.services.iam.ServicePrincipal;
@@ -99,8 +98,7 @@ final class NodeRoles extends Construct {
                                 this, group.name().value() + arn, arn))
                     .toList())
             .assumedBy(new ServicePrincipal("ec2.amazonaws.com"))
-            .inlinePolicies(
-                Map.of("apiarist", PolicyDocument.Builder.create().statements(statements).build()))
+            .inlinePolicies(PolicyStatements.inline("apiarist", statements))
             .build();
     NagExemptions.nodeRole(role, group.access().policies());
     return role;
@@ -130,15 +128,13 @@ final class NodeRoles extends Construct {
 
   /** Allows the SSM agent's connections. These actions do not support resources. */
   private static PolicyStatement sessionManager() {
-    return PolicyStatements.allow(
+    return PolicyStatements.allowEverywhere(
         "SessionManager",
-        List.of(
-            "ssm:UpdateInstanceInformation",
-            "ssmmessages:CreateControlChannel",
-            "ssmmessages:CreateDataChannel",
-            "ssmmessages:OpenControlChannel",
-            "ssmmessages:OpenDataChannel"),
-        List.of("*"));
+        "ssm:UpdateInstanceInformation",
+        "ssmmessages:CreateControlChannel",
+        "ssmmessages:CreateDataChannel",
+        "ssmmessages:OpenControlChannel",
+        "ssmmessages:OpenDataChannel");
   }
 
   /**

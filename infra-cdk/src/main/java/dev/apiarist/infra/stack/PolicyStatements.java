@@ -9,6 +9,7 @@ import software.amazon.awscdk.ArnComponents;
 import software.amazon.awscdk.ArnFormat;
 import software.amazon.awscdk.Stack;
 import software.amazon.awscdk.services.iam.Effect;
+import software.amazon.awscdk.services.iam.PolicyDocument;
 import software.amazon.awscdk.services.iam.PolicyStatement;
 
 /**
@@ -130,7 +131,7 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
             "ReadStream",
             List.of("dynamodb:DescribeStream", "dynamodb:GetRecords", "dynamodb:GetShardIterator"),
             List.of(tableArn() + "/stream/*")),
-        allow("ListStreams", List.of("dynamodb:ListStreams"), List.of("*")));
+        allowEverywhere("ListStreams", "dynamodb:ListStreams"));
   }
 
   PolicyStatement sendUndelivered() {
@@ -168,7 +169,7 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
 
   /** Allows the login to the account's registry. This action does not support resources. */
   static PolicyStatement registryLogin() {
-    return allow("RegistryLogin", List.of("ecr:GetAuthorizationToken"), List.of("*"));
+    return allowEverywhere("RegistryLogin", "ecr:GetAuthorizationToken");
   }
 
   /**
@@ -186,31 +187,26 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
 
   /** Allows reading groups. These actions do not support resources. */
   PolicyStatement describeGroups() {
-    return allow(
+    return allowEverywhere(
         "DescribeGroups",
-        List.of(
-            "autoscaling:DescribeAutoScalingGroups",
-            "autoscaling:DescribeInstanceRefreshes",
-            "autoscaling:DescribeWarmPool"),
-        List.of("*"));
+        "autoscaling:DescribeAutoScalingGroups",
+        "autoscaling:DescribeInstanceRefreshes",
+        "autoscaling:DescribeWarmPool");
   }
 
   /** Allows reading the reasons of failed launches. This action does not support resources. */
   PolicyStatement describeLaunches() {
-    return allow(
-        "DescribeLaunches", List.of("autoscaling:DescribeScalingActivities"), List.of("*"));
+    return allowEverywhere("DescribeLaunches", "autoscaling:DescribeScalingActivities");
   }
 
   /** Allows reading the load balancer. These actions do not support resources. */
   PolicyStatement describeLoadBalancer() {
-    return allow(
+    return allowEverywhere(
         "DescribeLoadBalancer",
-        List.of(
-            "elasticloadbalancing:DescribeListenerCertificates",
-            "elasticloadbalancing:DescribeListeners",
-            "elasticloadbalancing:DescribeTargetGroups",
-            "elasticloadbalancing:DescribeTargetHealth"),
-        List.of("*"));
+        "elasticloadbalancing:DescribeListenerCertificates",
+        "elasticloadbalancing:DescribeListeners",
+        "elasticloadbalancing:DescribeTargetGroups",
+        "elasticloadbalancing:DescribeTargetHealth");
   }
 
   /**
@@ -235,10 +231,7 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
   static List<PolicyStatement> changeGroupTargets(List<String> targetGroups) {
     return List.of(
         describeTargetNetwork(),
-        allow(
-            "DescribeGroupTargets",
-            List.of("elasticloadbalancing:DescribeTargetHealth"),
-            List.of("*")),
+        allowEverywhere("DescribeGroupTargets", "elasticloadbalancing:DescribeTargetHealth"),
         allow(
             "ChangeGroupTargets",
             List.of(
@@ -306,17 +299,17 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
 
   /** Allows reading all active alarms. */
   PolicyStatement describeAlarms() {
-    return allow("DescribeAlarms", List.of("cloudwatch:DescribeAlarms"), List.of("*"));
+    return allowEverywhere("DescribeAlarms", "cloudwatch:DescribeAlarms");
   }
 
   /** Allows reading instances. This action does not support resources. */
   PolicyStatement describeInstances() {
-    return allow("DescribeInstances", List.of("ec2:DescribeInstances"), List.of("*"));
+    return allowEverywhere("DescribeInstances", "ec2:DescribeInstances");
   }
 
   /** Allows reading the scheduled events of instances. This action does not support resources. */
   PolicyStatement readScheduledEvents() {
-    return allow("ReadScheduledEvents", List.of("ec2:DescribeInstanceStatus"), List.of("*"));
+    return allowEverywhere("ReadScheduledEvents", "ec2:DescribeInstanceStatus");
   }
 
   /** Allows reading the console output of the cluster's instances. */
@@ -330,13 +323,12 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
 
   /** Allows reading the properties of instance types. */
   PolicyStatement describeTypes() {
-    return allow("DescribeTypes", List.of("ec2:DescribeInstanceTypes"), List.of("*"));
+    return allowEverywhere("DescribeTypes", "ec2:DescribeInstanceTypes");
   }
 
   /** Allows reading the public prices of instances. These actions do not support resources. */
   static PolicyStatement readPrices() {
-    return allow(
-        "ReadPrices", List.of("ec2:DescribeSpotPriceHistory", "pricing:GetProducts"), List.of("*"));
+    return allowEverywhere("ReadPrices", "ec2:DescribeSpotPriceHistory", "pricing:GetProducts");
   }
 
   /** Allows changes to all groups of the cluster. */
@@ -427,6 +419,16 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
         .actions(actions)
         .resources(resources)
         .build();
+  }
+
+  /** Returns the inline policies of a role that has one policy. */
+  static Map<String, PolicyDocument> inline(String name, List<PolicyStatement> statements) {
+    return Map.of(name, PolicyDocument.Builder.create().statements(statements).build());
+  }
+
+  /** Allows actions on all resources. */
+  static PolicyStatement allowEverywhere(String sid, String... actions) {
+    return allow(sid, List.of(actions), List.of("*"));
   }
 
   static PolicyStatement deny(String sid, List<String> actions, String resource) {

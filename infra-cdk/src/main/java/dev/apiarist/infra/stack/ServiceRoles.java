@@ -42,10 +42,7 @@ record ServiceRoles(Construct scope, ClusterConfig config) {
               .roleName(role.iamName(config.cluster().value()))
               .description("Containers with " + ServiceRole.VARIABLE + "=/" + role.name())
               .assumedBy(nodes(role::isFor))
-              .inlinePolicies(
-                  Map.of(
-                      "apiarist",
-                      PolicyDocument.Builder.create().statements(List.of(noParameters())).build()))
+              .inlinePolicies(PolicyStatements.inline("apiarist", List.of(noParameters())))
               .build();
       for (String arn : role.policies().stream().distinct().toList()) {
         created.addManagedPolicy(ManagedPolicy.fromManagedPolicyArn(created, arn, arn));

@@ -25,23 +25,30 @@ final class StateTable extends Construct {
   StateTable(Construct scope, ResourceNames resourceNames, boolean streaming) {
     super(scope, "State");
     Table.Builder builder =
-        Table.Builder.create(this, "Table")
-            .tableName(resourceNames.table())
-            .partitionKey(key("pk"))
+        builder(this, "Table", resourceNames.table())
             .sortKey(key("sk"))
-            .timeToLiveAttribute("expiresAt")
-            .billingMode(BillingMode.PAY_PER_REQUEST)
-            // The account's key aws/dynamodb is created at its first use, which can fail the first
-            // table of a region. An update changes the key in place:
-            // https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-properties-dynamodb-table-ssespecification.html
-            .encryption(TableEncryption.DEFAULT)
             .pointInTimeRecoverySpecification(
-                PointInTimeRecoverySpecification.builder().pointInTimeRecoveryEnabled(true).build())
-            .removalPolicy(RemovalPolicy.DESTROY);
+                PointInTimeRecoverySpecification.builder()
+                    .pointInTimeRecoveryEnabled(true)
+                    .build());
     if (streaming) {
       builder.stream(StreamViewType.NEW_IMAGE);
     }
     table = builder.build();
+  }
+
+  /** Starts a table with the settings that all tables of a cluster have. */
+  static Table.Builder builder(Construct scope, String id, String name) {
+    return Table.Builder.create(scope, id)
+        .tableName(name)
+        .partitionKey(key("pk"))
+        .timeToLiveAttribute("expiresAt")
+        .billingMode(BillingMode.PAY_PER_REQUEST)
+        // The account's key aws/dynamodb is created at its first use, which can fail the first
+        // table of a region. An update changes the key in place:
+        // https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-properties-dynamodb-table-ssespecification.html
+        .encryption(TableEncryption.DEFAULT)
+        .removalPolicy(RemovalPolicy.DESTROY);
   }
 
   ITable table() {

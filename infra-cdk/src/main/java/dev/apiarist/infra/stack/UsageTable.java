@@ -5,12 +5,7 @@ import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.settings.Section;
 import java.util.List;
 import java.util.Map;
-import software.amazon.awscdk.RemovalPolicy;
-import software.amazon.awscdk.services.dynamodb.Attribute;
-import software.amazon.awscdk.services.dynamodb.AttributeType;
-import software.amazon.awscdk.services.dynamodb.BillingMode;
 import software.amazon.awscdk.services.dynamodb.Table;
-import software.amazon.awscdk.services.dynamodb.TableEncryption;
 import software.amazon.awscdk.services.iam.PolicyStatement;
 import software.constructs.Construct;
 
@@ -32,15 +27,7 @@ final class UsageTable {
   }
 
   static Table create(Construct scope, ResourceNames resourceNames) {
-    Table table =
-        Table.Builder.create(scope, "UsageTable")
-            .tableName(resourceNames.usageTable())
-            .partitionKey(Attribute.builder().name("pk").type(AttributeType.STRING).build())
-            .timeToLiveAttribute("expiresAt")
-            .billingMode(BillingMode.PAY_PER_REQUEST)
-            .encryption(TableEncryption.DEFAULT)
-            .removalPolicy(RemovalPolicy.DESTROY)
-            .build();
+    Table table = StateTable.builder(scope, "UsageTable", resourceNames.usageTable()).build();
     NagExemptions.usageTable(table);
     return table;
   }

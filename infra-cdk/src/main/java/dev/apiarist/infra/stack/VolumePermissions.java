@@ -14,10 +14,8 @@ record VolumePermissions(PolicyStatements policyStatements) {
   /** For Data Lifecycle Manager, whose snapshots get the tags of their volumes. */
   List<PolicyStatement> forSnapshots() {
     return List.of(
-        PolicyStatements.allow(
-            "Describe",
-            List.of("ec2:DescribeInstances", "ec2:DescribeSnapshots", "ec2:DescribeVolumes"),
-            List.of("*")),
+        PolicyStatements.allowEverywhere(
+            "Describe", "ec2:DescribeInstances", "ec2:DescribeSnapshots", "ec2:DescribeVolumes"),
         allow("ReadVolumes", List.of("ec2:CreateSnapshot"), "volume", own()),
         PolicyStatements.allow(
             "CreateSnapshots",
@@ -33,10 +31,8 @@ record VolumePermissions(PolicyStatements policyStatements) {
     Map<String, String> own = own();
     return List.of(
         // These actions do not support resources.
-        PolicyStatements.allow(
-            "DescribeVolumes",
-            List.of("ec2:DescribeSnapshots", "ec2:DescribeVolumes"),
-            List.of("*")),
+        PolicyStatements.allowEverywhere(
+            "DescribeVolumes", "ec2:DescribeSnapshots", "ec2:DescribeVolumes"),
         allow("CreateVolumes", List.of("ec2:CreateVolume"), "volume", Map.of(requestTag, cluster)),
         allow("RestoreSnapshots", List.of("ec2:CreateVolume"), "snapshot", own),
         tagNew(requestTag),

@@ -2,7 +2,6 @@ package dev.apiarist.infra.stack;
 
 import dev.apiarist.cluster.BlockVolumes;
 import java.util.List;
-import java.util.Map;
 import software.amazon.awscdk.CfnTag;
 import software.amazon.awscdk.Stack;
 import software.amazon.awscdk.services.dlm.CfnLifecyclePolicy;
@@ -10,7 +9,6 @@ import software.amazon.awscdk.services.dlm.CfnLifecyclePolicy.CreateRuleProperty
 import software.amazon.awscdk.services.dlm.CfnLifecyclePolicy.PolicyDetailsProperty;
 import software.amazon.awscdk.services.dlm.CfnLifecyclePolicy.RetainRuleProperty;
 import software.amazon.awscdk.services.dlm.CfnLifecyclePolicy.ScheduleProperty;
-import software.amazon.awscdk.services.iam.PolicyDocument;
 import software.amazon.awscdk.services.iam.Role;
 import software.amazon.awscdk.services.iam.ServicePrincipal;
 import software.constructs.Construct;
@@ -28,18 +26,11 @@ final class VolumeSnapshots extends Construct {
 
   VolumeSnapshots(Construct scope, ResourceNames resourceNames) {
     super(scope, "VolumeSnapshots");
+    var permissions = new VolumePermissions(new PolicyStatements(Stack.of(this), resourceNames));
     Role role =
         Role.Builder.create(this, "Role")
             .assumedBy(new ServicePrincipal("dlm.amazonaws.com"))
-            .inlinePolicies(
-                Map.of(
-                    "Snapshots",
-                    PolicyDocument.Builder.create()
-                        .statements(
-                            new VolumePermissions(
-                                    new PolicyStatements(Stack.of(this), resourceNames))
-                                .forSnapshots())
-                        .build()))
+            .inlinePolicies(PolicyStatements.inline("Snapshots", permissions.forSnapshots()))
             .build();
     NagExemptions.snapshotRole(role);
     CfnLifecyclePolicy.Builder.create(this, "Daily")
