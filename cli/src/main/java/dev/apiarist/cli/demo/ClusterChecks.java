@@ -145,6 +145,17 @@ final class ClusterChecks {
     return "tasks of " + service + " on each node: " + cluster.running(service).values();
   }
 
+  void awaitRaisedCapacity() {
+    until("desired capacity raised", "desired capacity raised (web 1 → 2)", () -> desired(WEB, 2));
+  }
+
+  void awaitWorkerInService() {
+    until(
+        "the node is ready and labelled, the instance is in service",
+        "in service (launch hook completed)",
+        () -> settled(WEB, 2));
+  }
+
   /**
    * Waits until Apiarist has removed one of two workers. Its tasks must run elsewhere before its
    * node is removed from the swarm, and the instance must be terminated last.

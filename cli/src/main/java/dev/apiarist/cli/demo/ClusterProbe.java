@@ -6,7 +6,6 @@ import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.group.Group;
@@ -61,12 +60,20 @@ public record ClusterProbe(
         .collect(Collectors.toUnmodifiableSet());
   }
 
+  List<Task> runningTasks(String serviceName) {
+    SwarmClient swarm = swarm();
+    return running(swarm.service(serviceName), swarm.state().tasks());
+  }
+
+  private static List<Task> running(Service service, List<Task> tasks) {
+    return tasks.stream()
+        .filter(it -> it.service().equals(service.id()) && it.isRunning())
+        .toList();
+  }
+
   /** The number of a service's running tasks on each node. Tasks that shut down do not count. */
   public Map<NodeId, Long> running(String serviceName) {
-    SwarmClient swarm = swarm();
-    ServiceId id = swarm.service(serviceName).id();
-    return swarm.state().tasks().stream()
-        .filter(task -> task.service().equals(id) && task.isRunning())
+    return runningTasks(serviceName).stream()
         .flatMap(task -> task.node().stream())
         .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
   }
@@ -89,10 +96,7 @@ public record ClusterProbe(
   }
 
   private static boolean isComplete(Service service, List<Task> tasks) {
-    long running =
-        tasks.stream()
-            .filter(task -> task.service().equals(service.id()) && task.isRunning())
-            .count();
+    int running = running(service, tasks).size();
     return !service.isUpdating()
         && (service.replicas().isEmpty() || running == service.replicas().getAsInt());
   }

@@ -99,10 +99,7 @@ record DemoSteps(
     Set<NodeId> before = workers();
     checks.begin("alarm scale=up");
     DemoAlarm alarm = actions.raiseAlarm();
-    checks.until(
-        "desired capacity raised",
-        "desired capacity raised (web 1 → 2)",
-        () -> checks.desired(ClusterChecks.WEB, 2));
+    checks.awaitRaisedCapacity();
     alarm.end();
     checks.until(
         "a new instance is launched",
@@ -117,10 +114,7 @@ record DemoSteps(
         () ->
             Observation.of(
                 !before.containsAll(workers()), "nodes: " + cluster.swarm().nodes().size()));
-    checks.until(
-        "the node is ready and labelled, the instance is in service",
-        "in service (launch hook completed)",
-        () -> checks.settled(ClusterChecks.WEB, 2));
+    checks.awaitWorkerInService();
     checks.until(
         "hello has a task on the new node",
         "first task on the new node",

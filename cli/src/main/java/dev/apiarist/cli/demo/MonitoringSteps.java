@@ -43,7 +43,7 @@ record MonitoringSteps(
     checks.until("Prometheus counts the job", () -> pendingJobs(1));
     checks.begin("alarm scale=up");
     DemoAlarm alarm = actions.raiseAlarm();
-    awaitRaisedCapacity();
+    checks.awaitRaisedCapacity();
     alarm.end();
     awaitSecondWorker();
   }
@@ -66,24 +66,14 @@ record MonitoringSteps(
     monitoring.setPendingJobs(JOBS);
     checks.until("the rule fires in Prometheus", "rule fires", () -> inPrometheus(BUSY, "firing"));
     checks.until("Alertmanager has the alert", () -> inAlertmanager(BUSY, true));
-    awaitRaisedCapacity();
+    checks.awaitRaisedCapacity();
     awaitSecondWorker();
     awaitResolved(BUSY);
     checks.until("Prometheus has the new desired capacity", () -> desiredCapacity("2"));
   }
 
-  private void awaitRaisedCapacity() {
-    checks.until(
-        "desired capacity raised",
-        "desired capacity raised (web 1 → 2)",
-        () -> checks.desired(ClusterChecks.WEB, 2));
-  }
-
   private void awaitSecondWorker() {
-    checks.until(
-        "the node is ready and labelled, the instance is in service",
-        "in service (launch hook completed)",
-        () -> checks.settled(ClusterChecks.WEB, 2));
+    checks.awaitWorkerInService();
     checks.until(
         "Prometheus scrapes the new node",
         "Prometheus scrapes the new node",

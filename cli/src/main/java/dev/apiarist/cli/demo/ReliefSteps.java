@@ -4,17 +4,9 @@ import dev.apiarist.cli.access.ConfigurationFile;
 import dev.apiarist.infra.config.ConfigReader;
 
 /** Step 10 of the demo: a service without reservations overloads its node, and gets another. */
-public final class ReliefSteps {
+public record ReliefSteps(DemoActions actions, ClusterChecks checks) {
   private static final String BUSY = "busy";
   private static final String LOOP = "busy_loop";
-
-  private final DemoActions actions;
-  private final ClusterChecks checks;
-
-  ReliefSteps(DemoActions actions, ClusterChecks checks) {
-    this.actions = actions;
-    this.checks = checks;
-  }
 
   /** Adds a group whose nodes are easy to overload, and lets 4 seconds count as a minute. */
   public static ConfigurationFile prepare(ConfigurationFile file) {

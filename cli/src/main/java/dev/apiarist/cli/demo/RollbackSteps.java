@@ -5,7 +5,6 @@ import static dev.apiarist.cli.access.CommandException.require;
 import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
-import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.Rollback;
 import java.util.Optional;
@@ -51,10 +50,6 @@ record RollbackSteps(ClusterProbe cluster, DemoActions actions, ClusterChecks ch
   }
 
   private Set<String> runningTasks() {
-    ServiceId service = cluster.swarm().service(LICENSED).id();
-    return cluster.swarm().state().tasks().stream()
-        .filter(task -> task.service().equals(service) && task.isRunning())
-        .map(Task::id)
-        .collect(Collectors.toSet());
+    return cluster.runningTasks(LICENSED).stream().map(Task::id).collect(Collectors.toSet());
   }
 }

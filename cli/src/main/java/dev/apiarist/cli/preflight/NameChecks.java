@@ -7,6 +7,7 @@ import dev.apiarist.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import software.amazon.awssdk.services.ssm.model.ParameterMetadata;
 import software.amazon.awssdk.services.ssm.model.ParameterStringFilter;
@@ -72,9 +73,7 @@ final class NameChecks {
             "NotFoundException",
             () -> target.aws.json("kms", "1.1", "TrentService.DescribeKey", Map.of("KeyId", alias)))
         .ifPresent(_ -> steps.add(target.run("kms delete-alias --alias-name " + alias)));
-    List<String> parameters = parameters();
-    for (int from = 0; from < parameters.size(); from += 10) {
-      List<String> batch = parameters.subList(from, Math.min(from + 10, parameters.size()));
+    for (List<String> batch : parameters().stream().gather(Gatherers.windowFixed(10)).toList()) {
       steps.add(target.run("ssm delete-parameters --names " + String.join(" ", batch)));
     }
     return steps.isEmpty()

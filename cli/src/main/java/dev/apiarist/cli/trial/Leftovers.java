@@ -8,7 +8,6 @@ import dev.apiarist.aws.XmlElement;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.BlockVolumes;
-import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -289,15 +288,10 @@ final class Leftovers {
   }
 
   private List<String> repositories() {
-    try {
-      call(Api.ECR, "DescribeRepositories", Map.of("repositoryNames", List.of(trial)));
-      return List.of(trial);
-    } catch (DependencyException failed) {
-      if (failed.hasAwsCode("RepositoryNotFoundException")) {
-        return List.of();
-      }
-      throw failed;
-    }
+    Map<String, ?> input = Map.of("repositoryNames", List.of(trial));
+    var found =
+        unless("RepositoryNotFoundException", () -> call(Api.ECR, "DescribeRepositories", input));
+    return found.isPresent() ? List.of(trial) : List.of();
   }
 
   private List<String> generatedSecrets() {
