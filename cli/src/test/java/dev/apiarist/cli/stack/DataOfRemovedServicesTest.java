@@ -109,6 +109,21 @@ class DataOfRemovedServicesTest extends StackScenario {
     }
 
     @Test
+    void theWaysOutStandOnceForAServiceThatStillHasItsPin() {
+      deploy("db:1 on=b volume=data");
+      deploy("db:2 volume=data");
+      stack.engine.swarm.kill(node("b").id());
+      stack.pass(60);
+      stack.engine.swarm.removeNode(node("b").id(), true);
+      stack.pass(60);
+      keep("shop_db", "shop_data");
+
+      assertThat(failToDeploy("db:2 volume=pgdata:/data"))
+          .contains("which is gone", "the kept disk vol-1", REFUSED)
+          .containsOnlyOnce("Get the files back");
+    }
+
+    @Test
     void aStoppedServiceWithoutAPinIsRefusedToo() {
       deploy(DB + " replicas=0");
       keep("shop_db", "shop_data");

@@ -78,6 +78,11 @@ record DataPins(Situation situation) {
     return hasLostNode(live.service()) && mayStartEmpty(live.service());
   }
 
+  /** Whether {@link #obstacle} refuses a service with the {@link #WAYS_OUT} for its own pin. */
+  boolean waitsForLostNode(Service next) {
+    return hasLostNode(next) && next.replicas().orElse(0) > 0;
+  }
+
   private boolean hasLostNode(Service service) {
     return DataHomes.pinnedNode(service).isPresent() && pinnedNode(service).isEmpty();
   }

@@ -39,9 +39,9 @@ record KeptData(Situation situation, Supplier<Optional<List<KeptDisk>>> disks) {
               .sorted()
               .collect(Collectors.joining(" or "));
       if (!ids.isEmpty()) {
+        String waysOut = situation.pins().waitsForLostNode(service) ? "" : ". " + DataPins.WAYS_OUT;
         String reason =
-            "its data is on the kept disk %s, whose node is gone. %s"
-                .formatted(ids, DataPins.WAYS_OUT);
+            "its data is on the kept disk %s, whose node is gone%s".formatted(ids, waysOut);
         refused.accept(new Failure(service.name(), reason));
       }
     }
