@@ -170,7 +170,7 @@ final class DataBlockers {
               + " left "
               + files,
           isOwn
-              ? firstStep(service) + release(node, notes)
+              ? firstStep(service, node) + release(node, notes)
               : "copy the data if it is needed" + nextStep(node));
     }
     if (running.contains(service.id()) && !service.isScheduled()) {
@@ -217,11 +217,17 @@ final class DataBlockers {
     return new Blocker(Kind.DATA, Optional.empty(), why + until, release(node, all));
   }
 
-  /** The next run of a job would bring the label back. */
-  private static String firstStep(Service service) {
-    return service.isScheduled()
-        ? "pin the job to one node, or give it a block or anonymous volume. Then, "
-        : "";
+  /**
+   * Says how to keep the next run of a job from bringing the label back. A job gets its {@link
+   * DataPin} by itself, unless it has files on several nodes.
+   */
+  private String firstStep(Service service, Node node) {
+    if (!service.isScheduled() || !Constraint.areMet(node, service.constraints())) {
+      return "";
+    }
+    boolean needsPin = DataPin.byAnyone(service).isEmpty() && data.nodesOf(service).size() > 1;
+    return "give the job a block or anonymous volume%s. Then, "
+        .formatted(needsPin ? ", or pin it to one node" : "");
   }
 
   /** Names all services of the notes, because one label has them all. */

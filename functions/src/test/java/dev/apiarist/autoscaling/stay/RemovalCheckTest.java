@@ -327,6 +327,34 @@ class RemovalCheckTest {
           .containsExactly("dump runs on a schedule, and may have a local volume on it");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+        delimiter = '|',
+        textBlock =
+            """
+        node.role==worker | own1      | give the job a block or anonymous volume. Then, if
+        node.role==worker | own1 own2 | give the job a block or anonymous volume, or pin it
+        node.id==own1     | own1 own2 | give the job a block or anonymous volume. Then, if
+        node.id==own2     | own1 own2 | if the data of dump is not needed
+        """)
+    void ofAScheduledJobNeedsAPinByHandOnlyOnSeveralNodes(
+        String constraint, String homes, String remedy) {
+      cluster.service(
+          "dump",
+          it ->
+              it.localVolumes()
+                  .replicas(0)
+                  .restarts(Service.RestartPolicy.NEVER)
+                  .constraints(List.of(constraint))
+                  .labels(Map.of("apiarist.cron", "@daily")));
+      for (String home : homes.split(" ", -1)) {
+        cluster.swarm.changeNode(id(home), NodeChange.labels(Map.of(LabelKeys.DATA, "dump:1")));
+      }
+
+      assertThat(new RemovalCheck(cluster.snapshot()).blockers(node("own1")))
+          .anySatisfy(it -> assertThat(it.remedy()).startsWith(remedy));
+    }
+
     @Test
     void ofAStoppedServiceKeepsAllOldNodesWhileItsPlaceIsUnknown() {
       cluster.service("db", it -> it.localVolumes().replicas(0));
