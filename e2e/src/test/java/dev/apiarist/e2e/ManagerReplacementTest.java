@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces the managers of one swarm. */
 @Tag("integration")
+@Tag("comparison")
 @Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ManagerReplacementTest {

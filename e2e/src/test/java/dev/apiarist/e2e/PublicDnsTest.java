@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * routers use. Each service has its name as its host.
  */
 @Tag("integration")
+@Tag("comparison")
 @Order(5)
 class PublicDnsTest {
   private static final String CONFIGURATION =

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * on no node.
  */
 @Tag("integration")
+@Tag("comparison")
 @Order(1)
 class ScheduledJobTest {
   private static final String CONFIGURATION =

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * numbered rows.
  */
 @Tag("integration")
+@Tag("comparison")
 @Order(2)
 class VolumeMoveTest {
   private static final String CONFIGURATION =
