@@ -42,9 +42,10 @@ public final class LocalDataRecorder {
 
   public void record(Guard guard) {
     state.memory().retain(DELAYED_DATA, id -> state.node(new NodeId(id)).isPresent());
+    List<Service> services = writersDuringAnUpdate();
     for (Node node : state.nodes()) {
       if (node.instance().isPresent()) {
-        guard.run(Subject.of(node), () -> write(node, forgottenWriters(node)));
+        guard.run(Subject.of(node), () -> write(node, forgottenWriters(node, services)));
         awaitFirstWrite(node);
       }
     }
@@ -78,18 +79,20 @@ public final class LocalDataRecorder {
    * Returns the tasks that Swarm's history shows on a node whose label waits for an update. The
    * memory that has this label may have been lost.
    */
-  private List<Task> forgottenWriters(Node node) {
-    boolean mayBeLost =
-        node.isReady()
-            && state.services().stream().anyMatch(Service::isUpdating)
-            && state.services().stream().anyMatch(NodeData::isWrittenBy)
-            && state.mayStopTasks(node);
-    if (!mayBeLost) {
+  private List<Task> forgottenWriters(Node node, List<Service> services) {
+    if (services.isEmpty() || !node.isReady() || !state.mayStopTasks(node)) {
+      return List.of();
+    }
+    return services.stream().flatMap(it -> data.remainingReplicas(it, node).stream()).toList();
+  }
+
+  /** Returns the replicated services that write data, or none unless some service is updating. */
+  private List<Service> writersDuringAnUpdate() {
+    if (state.services().stream().noneMatch(Service::isUpdating)) {
       return List.of();
     }
     return state.services().stream()
         .filter(it -> it.mode() == Service.Mode.REPLICATED && NodeData.isWrittenBy(it))
-        .flatMap(service -> data.remainingReplicas(service, node).stream())
         .toList();
   }
 
