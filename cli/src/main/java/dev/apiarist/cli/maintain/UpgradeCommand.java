@@ -155,7 +155,7 @@ public final class UpgradeCommand implements Callable<Integer> {
   /** Without a status, the progress has whole hostnames. */
   private static Hostnames hostnames(Supplier<Map<String, @Nullable Object>> status) {
     try {
-      return StatusText.hostnames(status.get());
+      return StatusText.names(status.get()).hostnames();
     } catch (CommandException | DependencyException unknown) {
       return Hostnames.NONE;
     }

@@ -116,15 +116,16 @@ public final class DoctorCommand implements Callable<Integer> {
   private static int showText(Cluster cluster) {
     Map<String, @Nullable Object> reports = cluster.reports().read();
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
-    String problems = StatusText.problems(status);
+    NodeNames names = StatusText.names(status);
+    String problems = StatusText.problems(status, names);
     String lastLine = cluster.unchecked().map(UncheckedCluster::text).orElse("no problems found");
     Advice.out()
         .print(
-            StatusText.summary(status)
+            StatusText.summary(status, names)
                 + StatusNotes.incompleteServices(status)
                 + StatusNotes.fallbackGroups(status)
-                + StatusNotes.urgent(status)
-                + StatusNotes.missingReserves(status)
+                + StatusNotes.urgent(status, names)
+                + StatusNotes.missingReserves(status, names)
                 + StatusNotes.ignoredAlertLabels(status)
                 + StatusNotes.spotOnly(status)
                 + StatusNotes.unspread(status)
@@ -134,7 +135,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 + StatusText.unreserved(reports)
                 + (isOnAws(cluster) ? new MailSubscription(cluster).note() : "")
                 + UpgradeNote.of(status)
-                + oldImages(cluster, status)
+                + oldImages(cluster, status, names)
                 + AdviceText.brief(Json.at(reports, "plan", "plan", "advice"))
                 + (problems.isEmpty() ? lastLine + "\n" : problems));
     return problems.isEmpty() ? 0 : 1;
@@ -145,8 +146,7 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   /** Only a cluster on AWS has machine images. */
-  private static String oldImages(Cluster cluster, Map<String, @Nullable Object> status) {
-    NodeNames names = NodeNames.read(status, List.of());
+  private static String oldImages(Cluster cluster, Map<String, @Nullable Object> status, NodeNames names) {
     Map<String, String> hostnames = new HashMap<>();
     Json.listAt(status, "nodes")
         .forEach(

@@ -19,8 +19,8 @@ final class StatusNotes {
   private StatusNotes() {}
 
   /** Returns the notes that {@code status} shows too. The others are only for {@code doctor}. */
-  static String urgent(Map<String, @Nullable Object> status) {
-    return busyNodes(status)
+  static String urgent(Map<String, @Nullable Object> status, NodeNames names) {
+    return busyNodes(status, names)
         + unreachableRoutes(status)
         + ambiguousNames(status)
         + failingRequests(status)
@@ -28,8 +28,7 @@ final class StatusNotes {
   }
 
   /** Names the nodes that use too much now, unless a problem does. */
-  private static String busyNodes(Map<String, @Nullable Object> status) {
-    NodeNames names = NodeNames.read(status, List.of());
+  private static String busyNodes(Map<String, @Nullable Object> status, NodeNames names) {
     List<String> busy = new ArrayList<>();
     for (Object node : Json.listAt(status, "nodes")) {
       String id = Json.textAt(node, "", "node");
@@ -45,8 +44,7 @@ final class StatusNotes {
   }
 
   /** Names the workers without a memory reserve, and those whose tasks need that memory. */
-  static String missingReserves(Map<String, @Nullable Object> status) {
-    NodeNames names = NodeNames.read(status, List.of());
+  static String missingReserves(Map<String, @Nullable Object> status, NodeNames names) {
     List<String> workers = new ArrayList<>();
     List<String> tooFull = new ArrayList<>();
     for (Object worker : Json.listAt(status, "withoutMemoryReserve")) {

@@ -40,24 +40,26 @@ public final class StatusText {
       UnaryOperator<String> urlOf) {
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
     List<@Nullable Object> journal = Json.listAt(reports, "decisions", "decisions");
-    return summary(status)
-        + StatusNotes.urgent(status)
+    NodeNames names = names(status);
+    return summary(status, names)
+        + StatusNotes.urgent(status, names)
         + unreserved(reports)
-        + problems(status)
+        + problems(status, names)
         + changes(reports)
         + otherVersion(status)
-        + groups(status)
-        + nodes(status, machine, machineOf)
+        + groups(status, names)
+        + nodes(status, names, machine, machineOf)
         + services(status, urlOf)
         + VolumeText.table(status)
-        + hooks(status)
+        + hooks(status, names)
         + JournalText.table(journal, NodeNames.read(status, journal))
         + failure(
             "The journal does not answer: ", Json.textAt(reports, "", "decisions", "message"));
   }
 
-  public static Hostnames hostnames(Map<String, @Nullable Object> status) {
-    return NodeNames.read(status, List.of()).hostnames();
+  /** Returns what to call the nodes. It reads every node, so the parts of a text share one. */
+  public static NodeNames names(Map<String, @Nullable Object> status) {
+    return NodeNames.read(status, List.of());
   }
 
   /** Says why the cluster could not make a report. Empty if it made it. */
@@ -66,9 +68,8 @@ public final class StatusText {
   }
 
   /** One line on the whole cluster, and one for each operation. */
-  public static String summary(Map<String, @Nullable Object> status) {
+  public static String summary(Map<String, @Nullable Object> status, NodeNames names) {
     String text = Json.textAt(status, "", "summary", "text");
-    Hostnames hostnames = hostnames(status);
     String operations =
         Json.texts(Json.objectAt(status, "operations")).entrySet().stream()
             .map(
@@ -77,7 +78,7 @@ public final class StatusText {
                         + ": "
                         + (it.getValue().isEmpty()
                             ? "requested"
-                            : Excerpt.printable(hostnames.in(it.getValue())))
+                            : Excerpt.printable(names.hostnames().in(it.getValue())))
                         + "\n")
             .collect(joining());
     String pause = Excerpt.printable(Json.textAt(status, "", "pause", "text"));
@@ -101,8 +102,7 @@ public final class StatusText {
   }
 
   /** Each problem, followed by what to do about it. Empty when there are none. */
-  public static String problems(Map<String, @Nullable Object> status) {
-    NodeNames names = NodeNames.read(status, List.of());
+  public static String problems(Map<String, @Nullable Object> status, NodeNames names) {
     return Json.listAt(status, "problems").stream()
         .map(
             problem ->
@@ -144,14 +144,13 @@ public final class StatusText {
     return Remedies.forCluster(Json.textAt(status, "", "cluster"), text);
   }
 
-  public static String groups(Map<String, @Nullable Object> status) {
+  public static String groups(Map<String, @Nullable Object> status, NodeNames names) {
     String prices = Json.textAt(status, "", "prices");
     List<String> headings = new ArrayList<>(List.of("GROUP", "ROLE", "MIN", "DESIRED", "MAX"));
     if (!prices.isEmpty()) {
       headings.addAll(List.of("$ A MONTH", "SCALE-DOWN SAVES"));
     }
     headings.add("INSTANCES");
-    NodeNames names = NodeNames.read(status, List.of());
     List<List<String>> rows = new ArrayList<>();
     for (Object group : Json.listAt(status, "groups")) {
       List<String> row = cells(group, "", "name", "role", "min", "desired", "max");
@@ -208,7 +207,7 @@ public final class StatusText {
   }
 
   static String nodes(
-      Map<String, @Nullable Object> status, String machine, UnaryOperator<String> machineOf) {
+      Map<String, @Nullable Object> status, NodeNames names, String machine, UnaryOperator<String> machineOf) {
     // Only a cluster of Apiarist has groups and instances.
     boolean isOwn = !"".equals(Json.at(status, "cluster"));
     boolean hasUse = Json.at(status, "use") != null;
@@ -226,11 +225,10 @@ public final class StatusText {
     addIf(hasDisks, headings, "DISK %");
     addIf(isOwn, headings, machine);
     List<List<String>> rows = new ArrayList<>();
-    Hostnames hostnames = hostnames(status);
     for (Object node : Json.listAt(status, "nodes")) {
       List<String> row =
           cells(node, "-", "hostname", "node", "role", "engine", "state", "availability");
-      row.set(0, hostnames.shown(row.getFirst()));
+      row.set(0, names.hostnames().shown(row.getFirst()));
       Object use = Json.at(status, "use", "nodes", Json.textAt(node, "", "node"));
       String unknown = hasUse ? "?" : "-";
       addIf(isOwn, row, cell(node, "-", "group"));
@@ -339,8 +337,7 @@ public final class StatusText {
     return address.replaceFirst("(.*):80$", "http://$1").replaceFirst("(.*):443$", "https://$1");
   }
 
-  static String hooks(Map<String, @Nullable Object> status) {
-    NodeNames names = NodeNames.read(status, List.of());
+  static String hooks(Map<String, @Nullable Object> status, NodeNames names) {
     return Table.of(
         List.of("OPEN HOOK", "GROUP", "NODE"),
         Json.listAt(status, "openHooks").stream()

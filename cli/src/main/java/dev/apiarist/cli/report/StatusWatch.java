@@ -1,5 +1,6 @@
 package dev.apiarist.cli.report;
 
+import dev.apiarist.store.NodeNames;
 import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.ClusterReports;
 import dev.apiarist.cli.access.CommandException;
@@ -67,6 +68,7 @@ public final class StatusWatch {
   /** The nodes come last, because a small terminal shows only the first lines. */
   static String screen(Map<String, @Nullable Object> reports) {
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
+    NodeNames names = StatusText.names(status);
     Overview cluster = new Overview(reports);
     Stream<String> nodes =
         cluster
@@ -75,10 +77,10 @@ public final class StatusWatch {
             .map(it -> new NodeChart(it, cluster.reports))
             .map(it -> Stream.concat(it.header().stream(), it.groups().stream()))
             .orElse(Stream.of(cluster.reports.failure));
-    return StatusText.summary(status)
-        + StatusNotes.urgent(status)
+    return StatusText.summary(status, names)
+        + StatusNotes.urgent(status, names)
         + StatusText.unreserved(reports)
-        + StatusText.problems(status)
+        + StatusText.problems(status, names)
         + DetailsText.overview(cluster)
         + Table.lines(nodes);
   }

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.access;
 
+import dev.apiarist.cli.report.StatusParts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -199,7 +200,7 @@ class DockerCommandTransportTest {
     Map<String, @Nullable Object> reports = ClusterReports.read(managers(), UsageSource.NONE, NOW);
 
     Map<String, @Nullable Object> status = Json.objectAt(reports, "status");
-    assertThat(StatusText.problems(status)).contains("managers: ");
+    assertThat(StatusParts.problems(status)).contains("managers: ");
     assertThat(StatusText.services(status, url -> url)).contains("web ");
     assertThat(Json.listAt(reports, "plan", "snapshot", "nodes")).isNotEmpty();
     assertThat(Json.objectAt(reports, "plan", "plan")).containsKey("scaleUp");

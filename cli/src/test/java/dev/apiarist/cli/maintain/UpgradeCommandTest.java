@@ -1,5 +1,6 @@
 package dev.apiarist.cli.maintain;
 
+import dev.apiarist.cli.report.StatusParts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -160,15 +161,15 @@ class UpgradeCommandTest {
   void theStatusSaysWhatAnAutomaticUpgradeWaitsFor() {
     cluster.workers(1);
     cluster.asg.setTemplateVersion(cluster.web, "2");
-    assertThat(StatusText.groups(status.get())).doesNotContain("automatic");
+    assertThat(StatusParts.groups(status.get())).doesNotContain("automatic");
 
     cluster.policy("{\"autoUpgrade\": \"on\"}");
-    assertThat(StatusText.groups(status.get()))
+    assertThat(StatusParts.groups(status.get()))
         .contains("\nweb: its automatic upgrade starts soon\n")
         .doesNotContain("managers: its");
 
     cluster.policy("{\"autoUpgrade\": \"on\", \"windows\": [\"Wed 02:00-04:00 UTC\"]}");
-    assertThat(StatusText.groups(status.get()))
+    assertThat(StatusParts.groups(status.get()))
         .contains("web: its automatic upgrade waits for the window, Wednesday 02:00");
   }
 
@@ -179,10 +180,10 @@ class UpgradeCommandTest {
     new Upgrade.Request("1", 0, false, true, Map.of()).write(cluster.cluster().memory());
     cluster.run(Duration.ofMinutes(1));
 
-    assertThat(StatusText.summary(status.get()))
+    assertThat(StatusParts.summary(status.get()))
         .isEqualTo(
             "An upgrade is running\nupgrade: managers: 3 out of date, waiting for nodes to join or leave\n\n");
-    assertThat(StatusText.groups(status.get())).doesNotContain("./apiarist upgrade");
+    assertThat(StatusParts.groups(status.get())).doesNotContain("./apiarist upgrade");
   }
 
   @Test
@@ -190,7 +191,7 @@ class UpgradeCommandTest {
     cluster.swarm.useFirstNodeScript(first.getLast());
     String why =
         "managers: 1 out of date: the node script is too old for this version of Apiarist\n";
-    assertThat(StatusText.groups(status.get()))
+    assertThat(StatusParts.groups(status.get()))
         .contains("ip-10-0-0-3 InService (out of date)")
         .contains(why + "  -> ./apiarist upgrade");
 

@@ -128,7 +128,7 @@ class AdviceTextTest {
                      "services": {"web": {"nanoCpus": 250000000, "memoryBytes": 104857600}}}}
             """);
 
-    assertThat(StatusText.nodes(status, "INSTANCE", id -> id).replaceAll(" +", " "))
+    assertThat(StatusParts.nodes(status, "INSTANCE", id -> id).replaceAll(" +", " "))
         .contains("GROUP TYPE CPU % MEMORY % INSTANCE", "t4g.small 0 31 -", "- ? ? -");
     assertThat(StatusText.services(status, url -> url).lines())
         .anyMatch(it -> it.matches("web .* 0.25 CPUs, 100 MiB"))

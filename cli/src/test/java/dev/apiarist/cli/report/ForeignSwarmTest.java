@@ -428,7 +428,7 @@ class ForeignSwarmTest {
   }
 
   private String problems() throws IOException {
-    return StatusText.problems(Json.objectAt(reports(), "status"));
+    return StatusParts.problems(Json.objectAt(reports(), "status"));
   }
 
   private String overview() throws IOException {

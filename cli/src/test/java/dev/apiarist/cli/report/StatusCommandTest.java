@@ -21,7 +21,7 @@ class StatusCommandTest {
   @Test
   void showsGroupsWithTheirInstances() {
     String shown =
-        StatusText.groups(
+        StatusParts.groups(
             status(
                 """
                 {"groups": [{"name": "web", "role": "worker", "min": 0, "desired": 1, "max": 4,
@@ -37,7 +37,7 @@ class StatusCommandTest {
   @Test
   void showsWhatGroupsCostIfPricesAreKnown() {
     String shown =
-        StatusText.groups(
+        StatusParts.groups(
             status(
                 """
                 {"prices": "prices of 2026-12-17", "groups": [
@@ -54,7 +54,7 @@ class StatusCommandTest {
   @Test
   void showsNodesWithTheirContainersAndTheLeader() {
     String shown =
-        StatusText.nodes(
+        StatusParts.nodes(
             status(
                 """
                 {"nodes": [{"node": "n1", "hostname": "ip-10-0-0-1", "role": "manager", "engine": "28.5.2", "leader": true, "state": "ready",
@@ -74,7 +74,7 @@ class StatusCommandTest {
   @Test
   void showsTheStepOfARemovalAndWhichNodesCameBack() {
     String shown =
-        StatusText.nodes(
+        StatusParts.nodes(
             status(
                 """
                 {"nodes": [{"node": "n1", "availability": "pause", "removal": {"step": "surge"}},
@@ -223,11 +223,11 @@ class StatusCommandTest {
     Map<String, @Nullable Object> nothing =
         status("{\"status\": \"OK\", \"groups\": [], \"nodes\": [], \"openHooks\": []}");
 
-    assertThat(StatusText.groups(nothing)).isEmpty();
-    assertThat(StatusText.nodes(nothing, "INSTANCE", instance -> instance)).isEmpty();
-    assertThat(StatusText.hooks(nothing)).isEmpty();
+    assertThat(StatusParts.groups(nothing)).isEmpty();
+    assertThat(StatusParts.nodes(nothing, "INSTANCE", instance -> instance)).isEmpty();
+    assertThat(StatusParts.hooks(nothing)).isEmpty();
     assertThat(JournalText.table(List.of(), new NodeNames(Map.of()))).isEmpty();
-    assertThat(StatusText.problems(nothing)).isEmpty();
+    assertThat(StatusParts.problems(nothing)).isEmpty();
   }
 
   @Test
@@ -249,7 +249,7 @@ class StatusCommandTest {
   @Test
   void showsWhatToDoAboutAProblem() {
     assertThat(
-            StatusText.problems(
+            StatusParts.problems(
                 status(
                     """
                     {"problems": [{"subject": "web", "problem": "its process Launch is suspended",
@@ -301,7 +301,7 @@ class StatusCommandTest {
   @Test
   void showsNoControlCharacters() {
     String shown =
-        StatusText.problems(
+        StatusParts.problems(
             status(
                 "{\"problems\": [{\"subject\": \"web\", \"problem\": \"\\u001b[2J\\n"
                     + "all is well\", \"action\": \"\\u001b[2J\"}]}"));
@@ -339,7 +339,7 @@ class StatusCommandTest {
   @Test
   void callsNodesByTheirHostnames() {
     String shown =
-        StatusText.problems(
+        StatusParts.problems(
             status(
                 """
                 {"nodes": [

@@ -14,7 +14,7 @@ class StatusNotesTest {
          "withoutMemoryReserve": [{"node": "n1"}, {"node": "n2", "usedMib": 3600, "usableMib": 3566}]}
         """;
 
-    assertThat(StatusNotes.missingReserves(Json.parseObject(status)))
+    assertThat(StatusParts.missingReserves(Json.parseObject(status)))
         .containsPattern("no memory reserve protects web.* db\\.")
         .contains("for the tasks of db (3600M used, but a reserve leaves 3566M).");
   }
@@ -39,6 +39,6 @@ class StatusNotesTest {
 
   @Test
   void saysNothingAboutReservesIfTheStatusDoesNot() {
-    assertThat(StatusNotes.missingReserves(Json.parseObject("{}"))).isEmpty();
+    assertThat(StatusParts.missingReserves(Json.parseObject("{}"))).isEmpty();
   }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.apiarist.SavedFormats;
-import dev.apiarist.cli.report.StatusText;
+import dev.apiarist.cli.report.StatusParts;
 import dev.apiarist.cli.view.Problems.Problem;
 import dev.apiarist.json.Json;
 import java.util.List;
@@ -150,7 +150,7 @@ class OverviewTest {
     assertThat(PageJson.write(new Overview(answers), false))
         .contains(
             "Apiarist is paused by alice", "; this waits for the window", "at most $900 a month");
-    assertThat(StatusText.summary(Json.objectAt(answers, "status")))
+    assertThat(StatusParts.summary(Json.objectAt(answers, "status")))
         .startsWith("1 problem\nApiarist is paused by alice\n");
   }
 
