@@ -48,14 +48,16 @@ public record Resources(long nanoCpus, long memoryBytes, List<Generic> generic) 
         (double) memoryBytes / (double) Math.max(1, node.memoryBytes));
   }
 
-  /** Whether each generic resource that a task reserves is here, in at least that amount. */
-  public boolean hasGenericOf(Resources task) {
-    return task.generic.stream()
-        .allMatch(
-            wanted ->
-                generic.stream()
-                    .anyMatch(
-                        it -> it.kind().equals(wanted.kind()) && it.amount() >= wanted.amount()));
+  /** Whether a node of this size has all that a task reserves, when nothing else runs on it. */
+  public boolean isEnoughFor(Resources task) {
+    return task.nanoCpus <= nanoCpus
+        && task.memoryBytes <= memoryBytes
+        && task.generic.stream().allMatch(this::has);
+  }
+
+  private boolean has(Generic wanted) {
+    return generic.stream()
+        .anyMatch(it -> it.kind().equals(wanted.kind()) && it.amount() >= wanted.amount());
   }
 
   /** The scheduler skips the resource filter for a task with an empty reservation. */

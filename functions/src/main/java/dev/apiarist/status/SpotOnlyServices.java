@@ -60,8 +60,7 @@ public final class SpotOnlyServices {
 
   private static boolean canRun(Service service, List<Node> nodes) {
     return nodes.stream()
-        .filter(it -> reservation(service).shareOf(it.resources()) <= 1)
-        .filter(it -> it.resources().hasGenericOf(reservation(service)))
+        .filter(it -> it.resources().isEnoughFor(reservation(service)))
         .anyMatch(it -> Constraint.areMet(it, service.constraints()));
   }
 }

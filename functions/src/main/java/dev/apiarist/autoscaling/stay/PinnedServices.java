@@ -148,7 +148,7 @@ final class PinnedServices {
       Resources reserved = service.currentRevision().template().reservation().plus(agents);
       boolean needsNode =
           running.contains(service)
-              || (isOpen(node) && couldRun(service).test(node) && fits(reserved, node.resources()));
+              || (isOpen(node) && couldRun(service).test(node) && node.resources().isEnoughFor(reserved));
       if (needsNode
           && !hasData.test(service)
           && !hasOtherHost(service, node, afterwards)
@@ -269,17 +269,11 @@ final class PinnedServices {
     List<Constraint> constraints = Constraint.parseAll(needs.constraints()).orElse(List.of());
     return node ->
         constraints.stream().allMatch(it -> it.isMetBy(node))
-            && fits(template.reservation(), node.resources())
+            && node.resources().isEnoughFor(template.reservation())
             && node.plugins().map(it -> needs.missingPlugins(it).isEmpty()).orElse(true)
             && (needs.platforms().isEmpty()
                 || needs.platforms().stream()
                     .anyMatch(it -> node.platform().filter(it::runsOn).isPresent()));
-  }
-
-  private static boolean fits(Resources reserved, Resources node) {
-    return reserved.nanoCpus() <= node.nanoCpus()
-        && reserved.memoryBytes() <= node.memoryBytes()
-        && node.hasGenericOf(reserved);
   }
 
   private Blocker blocker(Service service, String what, String constraint) {

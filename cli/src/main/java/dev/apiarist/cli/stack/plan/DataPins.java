@@ -102,13 +102,10 @@ record DataPins(Situation situation) {
           "its data is on %s, which its constraints exclude. To run without the data, add %s"
               .formatted(situation.volumes().names(List.of(node.get())), LocalVolumes.FLAG));
     }
-    if (next.replicas().orElse(0) == 0) {
-      return Optional.empty();
-    }
-    if (node.isEmpty()) {
+    if (waitsForLostNode(next)) {
       return id.map(DataPins::describeLoss);
     }
-    if (node.get().isSchedulable() || !needsNewTask) {
+    if (next.replicas().orElse(0) == 0 || node.orElseThrow().isSchedulable() || !needsNewTask) {
       return Optional.empty();
     }
     return Optional.of(
