@@ -46,7 +46,7 @@ final class DescribeInstances {
       requireReadable(all.values(), disruptedZones);
     }
     List<Ec2Instance> described = select(ids, all, disruptedZones);
-    XmlWriter xml = Volumes.response(request).open("reservationSet");
+    XmlWriter xml = Ec2Protocol.response(request).open("reservationSet");
     described.forEach(instance -> write(xml, instance, volumes));
     return AwsResponse.xml(xml.end());
   }
@@ -142,7 +142,7 @@ final class DescribeInstances {
 
   /** Describes types with the size of their machines. Invalid type names are left out. */
   static AwsResponse types(AwsRequest request, Machines.Size host) {
-    XmlWriter xml = Volumes.response(request).open("instanceTypeSet");
+    XmlWriter xml = Ec2Protocol.response(request).open("instanceTypeSet");
     request.requireFields(
         (field, value) ->
             field.startsWith("Filter.1.Value.")

@@ -1,6 +1,6 @@
 package dev.apiarist.local.ec2;
 
-import static dev.apiarist.local.ec2.Volumes.error;
+import static dev.apiarist.local.ec2.Ec2Protocol.error;
 
 import dev.apiarist.local.autoscaling.GroupDefinition.Placement;
 import dev.apiarist.local.autoscaling.GroupDefinition.TemplateVersion;
@@ -168,7 +168,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
       case "DescribeInstanceTypes" -> DescribeInstances.types(request, machines.size());
       case "AssignPrivateIpAddresses" -> assignAddress(request);
       case "ModifyInstanceAttribute" -> {
-        String id = requireInstance(Volumes.required(request.form(), "InstanceId"));
+        String id = requireInstance(Ec2Protocol.required(request.form(), "InstanceId"));
         yield volumes.modifyMapping(request, Objects.requireNonNull(instances.get(id)));
       }
       case "RebootInstances" -> reboot(request);
@@ -183,7 +183,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
     String id =
         requireInstance(request.form(Set.of("InstanceId.1")).getOrDefault("InstanceId.1", ""));
     start("reboot-" + id, () -> reboot(id));
-    return AwsResponse.xml(Volumes.response(request).end());
+    return AwsResponse.xml(Ec2Protocol.response(request).end());
   }
 
   /** Restarts a machine, which counts as running meanwhile. Its services start after this call. */
@@ -222,7 +222,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
   private static AwsResponse changeEach(AwsRequest request, Consumer<String> change) {
     Map<String, String> form = new TreeMap<>(request.form());
     AwsRequest.requireKnown(request.name(), form.keySet(), it -> it.startsWith("InstanceId."));
-    XmlWriter xml = Volumes.response(request).open("instancesSet");
+    XmlWriter xml = Ec2Protocol.response(request).open("instancesSet");
     for (String id : form.values()) {
       change.accept(id);
       xml.open("item").text("instanceId", id).close();
@@ -259,7 +259,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
       }
     }
     instance.secondaryAddresses().add(address);
-    return AwsResponse.xml(Volumes.response(request).text("return", true).end());
+    return AwsResponse.xml(Ec2Protocol.response(request).text("return", true).end());
   }
 
   private static AwsException invalid(String message, String address) {
@@ -271,7 +271,7 @@ public final class Ec2 implements AwsService, InstanceFleet, AutoCloseable {
     byte[] output = machines.console(requireInstance(id)).getBytes(StandardCharsets.UTF_8);
     byte[] last = Arrays.copyOfRange(output, Math.max(0, output.length - CONSOLE), output.length);
     return AwsResponse.xml(
-        Volumes.response(request)
+        Ec2Protocol.response(request)
             .text("instanceId", id)
             .text("output", Base64.getEncoder().encodeToString(last))
             .end());

@@ -44,7 +44,7 @@ public final class InstanceEvents {
       throw AwsException.unsupported("%s with %d instances".formatted(request.name(), ids.size()));
     }
     boolean includesAll = Boolean.parseBoolean(request.form().get(INCLUDE_ALL));
-    XmlWriter xml = Volumes.response(request).open("instanceStatusSet");
+    XmlWriter xml = Ec2Protocol.response(request).open("instanceStatusSet");
     DescribeInstances.select(ids, all, disruptedZones).stream()
         .filter(it -> includesAll || it.state() == Ec2Instance.State.RUNNING)
         .forEach(it -> write(xml, it));

@@ -1,8 +1,8 @@
 package dev.apiarist.local.ec2;
 
-import static dev.apiarist.local.ec2.Volumes.error;
-import static dev.apiarist.local.ec2.Volumes.required;
-import static dev.apiarist.local.ec2.Volumes.response;
+import static dev.apiarist.local.ec2.Ec2Protocol.error;
+import static dev.apiarist.local.ec2.Ec2Protocol.required;
+import static dev.apiarist.local.ec2.Ec2Protocol.response;
 
 import dev.apiarist.local.aws.AwsException;
 import dev.apiarist.local.aws.AwsRequest;

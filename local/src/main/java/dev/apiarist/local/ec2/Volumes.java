@@ -1,5 +1,8 @@
 package dev.apiarist.local.ec2;
 
+import static dev.apiarist.local.ec2.Ec2Protocol.response;
+import static dev.apiarist.local.ec2.Ec2Protocol.required;
+import static dev.apiarist.local.ec2.Ec2Protocol.error;
 import dev.apiarist.local.aws.AwsException;
 import dev.apiarist.local.aws.AwsRequest;
 import dev.apiarist.local.aws.AwsResponse;
@@ -23,8 +26,6 @@ import java.util.function.Predicate;
  * those of https://docs.aws.amazon.com/AWSEC2/latest/APIReference/errors-overview.html.
  */
 final class Volumes {
-  private static final String NAMESPACE = "http://ec2.amazonaws.com/doc/2016-11-15/";
-
   /**
    * Most instances have 28 attachments. The network interface takes one
    * (https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/volume_limits.html).
@@ -177,10 +178,6 @@ final class Volumes {
 
   private String newId() {
     return "vol-0%016x".formatted(random.nextLong());
-  }
-
-  static XmlWriter response(AwsRequest request) {
-    return new XmlWriter(request.operation() + "Response", NAMESPACE);
   }
 
   private String describe(AwsRequest request) {
@@ -491,17 +488,5 @@ final class Volumes {
     xml.open("tagSet");
     tags.forEach((key, value) -> xml.open("item").text("key", key).text("value", value).close());
     return xml.close();
-  }
-
-  static String required(Map<String, String> form, String name) {
-    String value = form.getOrDefault(name, "");
-    if (value.isEmpty()) {
-      throw error("MissingParameter", "The request must contain the parameter %s", name);
-    }
-    return value;
-  }
-
-  static AwsException error(String code, String message, String... values) {
-    return new AwsException(400, code, message.formatted((Object[]) values));
   }
 }

@@ -134,15 +134,17 @@ public final class DockerMachines implements Machines {
 
   @Override
   public boolean isRunning(String instanceId) {
+    // The entry is locked meanwhile, so an answer from before a stop cannot outlive that stop.
+    return seenRunning.compute(instanceId, this::confirmRunning) != null;
+  }
+
+  /** Returns when a machine was last seen running, or null if it does not run. */
+  private @Nullable Instant confirmRunning(String instanceId, @Nullable Instant seen) {
     Instant now = Instant.now();
-    if (now.isBefore(seenRunning.getOrDefault(instanceId, Instant.EPOCH).plus(TRUSTED_FOR))) {
-      return true;
+    if (seen != null && now.isBefore(seen.plus(TRUSTED_FOR))) {
+      return seen;
     }
-    boolean isRunning = docker.isRunning(containerOf(instanceId));
-    if (isRunning) {
-      seenRunning.put(instanceId, now);
-    }
-    return isRunning;
+    return docker.isRunning(containerOf(instanceId)) ? now : null;
   }
 
   @Override
