@@ -11,18 +11,26 @@ import org.jspecify.annotations.Nullable;
  * is so generous that a busy machine does not reach it, and it says nothing about speed.
  */
 public final class Wait {
-  /** For a test without Docker engines. */
-  public static final Wait QUICK = new Wait(Duration.ofMinutes(3), Optional.empty(), () -> "");
+  /** For a test without Docker engines. An exception in the condition fails it. */
+  public static final Wait QUICK =
+      new Wait(Duration.ofMinutes(3), false, Optional.empty(), () -> "");
 
-  /** For a test with Docker engines or a whole local cloud. */
-  public static final Wait ENGINES = QUICK.atLeast(Duration.ofMinutes(10));
+  /**
+   * For a test with Docker engines or a whole local cloud. A condition counts as false while it
+   * throws a runtime exception, because an engine may be starting or electing a leader.
+   */
+  public static final Wait ENGINES =
+      new Wait(Duration.ofMinutes(10), true, Optional.empty(), () -> "");
 
   private final Duration limit;
+  private final boolean isTolerant;
   private final Optional<Duration> interval;
   private final Supplier<String> diagnosis;
 
-  Wait(Duration limit, Optional<Duration> interval, Supplier<String> diagnosis) {
+  Wait(
+      Duration limit, boolean isTolerant, Optional<Duration> interval, Supplier<String> diagnosis) {
     this.limit = limit;
+    this.isTolerant = isTolerant;
     this.interval = interval;
     this.diagnosis = diagnosis;
   }
@@ -34,17 +42,17 @@ public final class Wait {
 
   /** Raises the limit, for what takes longer by its nature. It never lowers it. */
   public Wait atLeast(Duration longer) {
-    return longer.compareTo(limit) > 0 ? new Wait(longer, interval, diagnosis) : this;
+    return longer.compareTo(limit) > 0 ? new Wait(longer, isTolerant, interval, diagnosis) : this;
   }
 
   /** Sets a fixed pause between the tries. Otherwise {@link Polling} chooses it. */
   public Wait every(Duration pause) {
-    return new Wait(limit, Optional.of(pause), diagnosis);
+    return new Wait(limit, isTolerant, Optional.of(pause), diagnosis);
   }
 
   /** Adds a text to the failure. It is only read after the limit. */
   public Wait explainedBy(Supplier<String> text) {
-    return new Wait(limit, interval, text);
+    return new Wait(limit, isTolerant, interval, text);
   }
 
   /**
@@ -55,17 +63,17 @@ public final class Wait {
   }
 
   /**
-   * Waits until the condition is true. It counts as false while it throws a runtime exception, for
-   * example because a server is still starting. A failed assertion in it ends the wait.
+   * Waits until the condition is true. A failed assertion in it ends the wait.
    *
    * @throws AssertionError after the limit, with the diagnosis and the exception of the last try
    */
   public void until(String what, BooleanSupplier condition) {
     Tolerant tolerant = new Tolerant(condition);
+    BooleanSupplier attempt = isTolerant ? tolerant : condition;
     boolean isMet =
         interval.isPresent()
-            ? Polling.until(limit, interval.get(), tolerant)
-            : Polling.until(limit, tolerant);
+            ? Polling.until(limit, interval.get(), attempt)
+            : Polling.until(limit, attempt);
     if (!isMet) {
       String message = "waited %d s for %s\n%s".formatted(limit.toSeconds(), what, diagnose());
       throw new AssertionError(message.strip(), tolerant.failure);

@@ -9,13 +9,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class WaitTest {
-  private static final Wait ONE_TRY = new Wait(Duration.ZERO, Optional.empty(), () -> "");
+  private static final Wait ONE_TRY = new Wait(Duration.ZERO, true, Optional.empty(), () -> "");
 
   private final AtomicInteger tries = new AtomicInteger();
 
   @Test
-  void triesAgainAfterARuntimeException() {
-    Wait.QUICK.every(Duration.ZERO).until(() -> tries.incrementAndGet() == 3 || refuse());
+  void endsAtARuntimeExceptionWithoutEngines() {
+    assertThatThrownBy(() -> Wait.QUICK.until(WaitTest::refuse)).hasMessage("refused");
+  }
+
+  @Test
+  void triesAgainAfterARuntimeExceptionWithEngines() {
+    Wait.ENGINES.every(Duration.ZERO).until(() -> tries.incrementAndGet() == 3 || refuse());
 
     assertThat(tries).hasValue(3);
   }
@@ -24,7 +29,7 @@ class WaitTest {
   void endsAtAFailedAssertion() {
     assertThatThrownBy(
             () ->
-                Wait.QUICK.until(
+                Wait.ENGINES.until(
                     () -> {
                       throw new AssertionError("try " + tries.incrementAndGet());
                     }))

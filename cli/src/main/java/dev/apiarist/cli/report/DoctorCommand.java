@@ -146,7 +146,8 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   /** Only a cluster on AWS has machine images. */
-  private static String oldImages(Cluster cluster, Map<String, @Nullable Object> status, NodeNames names) {
+  private static String oldImages(
+      Cluster cluster, Map<String, @Nullable Object> status, NodeNames names) {
     Map<String, String> hostnames = new HashMap<>();
     Json.listAt(status, "nodes")
         .forEach(

@@ -8,7 +8,6 @@ import dev.apiarist.autoscaling.plan.ResourceText;
 import dev.apiarist.cli.view.Overview;
 import dev.apiarist.cli.view.RunTexts;
 import dev.apiarist.cluster.Excerpt;
-import dev.apiarist.cluster.Hostnames;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.json.Json;
 import dev.apiarist.store.NodeNames;
@@ -207,7 +206,10 @@ public final class StatusText {
   }
 
   static String nodes(
-      Map<String, @Nullable Object> status, NodeNames names, String machine, UnaryOperator<String> machineOf) {
+      Map<String, @Nullable Object> status,
+      NodeNames names,
+      String machine,
+      UnaryOperator<String> machineOf) {
     // Only a cluster of Apiarist has groups and instances.
     boolean isOwn = !"".equals(Json.at(status, "cluster"));
     boolean hasUse = Json.at(status, "use") != null;

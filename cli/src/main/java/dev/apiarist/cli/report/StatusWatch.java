@@ -1,6 +1,5 @@
 package dev.apiarist.cli.report;
 
-import dev.apiarist.store.NodeNames;
 import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.ClusterReports;
 import dev.apiarist.cli.access.CommandException;
@@ -8,6 +7,7 @@ import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.view.Overview;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.json.Json;
+import dev.apiarist.store.NodeNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.apiarist.cli.access;
 
-import dev.apiarist.cli.report.StatusParts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import com.github.dockerjava.transport.DockerHttpClient.Request;
 import dev.apiarist.autoscaling.CapacityPlanner;
 import dev.apiarist.cli.access.Snapshots.UsageSource;
 import dev.apiarist.cli.report.PlanText;
+import dev.apiarist.cli.report.StatusParts;
 import dev.apiarist.cli.report.StatusText;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.docker.DockerSwarmClientFactory;

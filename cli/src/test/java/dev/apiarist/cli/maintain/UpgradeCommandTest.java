@@ -1,11 +1,10 @@
 package dev.apiarist.cli.maintain;
 
-import dev.apiarist.cli.report.StatusParts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.report.StatusText;
+import dev.apiarist.cli.report.StatusParts;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;

@@ -30,7 +30,8 @@ public final class StatusParts {
     return StatusNotes.missingReserves(status, names(status));
   }
 
-  static String nodes(Map<String, @Nullable Object> status, String machine, UnaryOperator<String> machineOf) {
+  static String nodes(
+      Map<String, @Nullable Object> status, String machine, UnaryOperator<String> machineOf) {
     return StatusText.nodes(status, names(status), machine, machineOf);
   }
 }

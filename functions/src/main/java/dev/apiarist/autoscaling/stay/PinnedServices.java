@@ -148,7 +148,9 @@ final class PinnedServices {
       Resources reserved = service.currentRevision().template().reservation().plus(agents);
       boolean needsNode =
           running.contains(service)
-              || (isOpen(node) && couldRun(service).test(node) && node.resources().isEnoughFor(reserved));
+              || (isOpen(node)
+                  && couldRun(service).test(node)
+                  && node.resources().isEnoughFor(reserved));
       if (needsNode
           && !hasData.test(service)
           && !hasOtherHost(service, node, afterwards)

@@ -1,8 +1,9 @@
 package dev.apiarist.local.ec2;
 
-import static dev.apiarist.local.ec2.Ec2Protocol.response;
-import static dev.apiarist.local.ec2.Ec2Protocol.required;
 import static dev.apiarist.local.ec2.Ec2Protocol.error;
+import static dev.apiarist.local.ec2.Ec2Protocol.required;
+import static dev.apiarist.local.ec2.Ec2Protocol.response;
+
 import dev.apiarist.local.aws.AwsException;
 import dev.apiarist.local.aws.AwsRequest;
 import dev.apiarist.local.aws.AwsResponse;
