@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs suites of tests on Maven's build, with one JVM for each module. Every test belongs to one suite.
 
-readonly SUITES=(quick slow simulation integration comparison)
+readonly SUITES=(quick slow simulation integration daily)
 readonly REPORTS="$ROOT/target/reports" # SuiteReport.java describes the files.
 # As in pom.xml, which says why.
 readonly TEST_JVM=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
@@ -17,8 +17,8 @@ tags_of() {
     quick) echo '!(slow | simulation | integration)' ;;
     slow) echo 'slow & !(simulation | integration)' ;;
     simulation) echo 'simulation & !integration' ;;
-    integration) echo 'integration & !comparison' ;;
-    comparison) echo comparison ;;
+    integration) echo 'integration & !daily' ;;
+    daily) echo daily ;;
   esac
 }
 
@@ -33,7 +33,7 @@ modules_of() {
 # classes_of MODULE: the classes among whose tests the tags choose.
 classes_of() { find "$1/src/test/java" -name '*Test.java' | sed 's#.*/src/test/java/##; s#\.java$##; s#/#.#g' | LC_ALL=C sort; }
 
-needs_engines() { [[ "$1" == integration || "$1" == comparison ]]; }
+needs_engines() { [[ "$1" == integration || "$1" == daily ]]; }
 
 # test_suites SUITE...: "lint" may be among them.
 test_suites() {

@@ -32,14 +32,14 @@ def read_reports(checkout: Path) -> list[Row]:
     ]
 
 
-def expected_classes(checkout: Path, *, has_comparisons: bool) -> set[str]:
+def expected_classes(checkout: Path, *, is_whole: bool) -> set[str]:
     """Returns all test classes that the run includes."""
     classes = set()
     for sources in checkout.glob("*/src/test/java"):
         for file in sources.rglob("*Test.java"):
             text = file.read_text()
-            is_comparison = '@Tag("comparison")' in text.splitlines()
-            if f"abstract class {file.stem}" not in text and (has_comparisons or not is_comparison):
+            is_daily = '@Tag("daily")' in text.splitlines()
+            if f"abstract class {file.stem}" not in text and (is_whole or not is_daily):
                 classes.add(".".join(file.relative_to(sources).with_suffix("").parts))
     return classes
 
@@ -72,10 +72,10 @@ def is_allowed(test: str, allowed: str, system: str) -> bool:
     return False
 
 
-def report(checkout: Path, *, has_comparisons: bool, allowed: str, system: str) -> tuple[list[str], bool]:
+def report(checkout: Path, *, is_whole: bool, allowed: str, system: str) -> tuple[list[str], bool]:
     """Returns the lines to print, and whether the run is accepted."""
     rows = read_reports(checkout)
-    skipped = skips(rows, expected_classes(checkout, has_comparisons=has_comparisons))
+    skipped = skips(rows, expected_classes(checkout, is_whole=is_whole))
     twice = repeated(rows)
     refused = [test for test in skipped if not is_allowed(test, allowed, system)]
     return [
@@ -92,7 +92,7 @@ if __name__ == "__main__":
     folder = Path(__file__).resolve().parent
     lines, passed = report(
         folder.parent,
-        has_comparisons="--all" in sys.argv,
+        is_whole="--all" in sys.argv,
         allowed=(folder / "allowed-skips.txt").read_text(),
         system=platform.freedesktop_os_release()["ID"],
     )

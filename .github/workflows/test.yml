@@ -43,7 +43,7 @@ jobs:
       matrix:
         step: ${{ fromJSON(needs.list.outputs.steps) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ matrix.step == 'comparison' && 180 || 90 }}
+    timeout-minutes: ${{ matrix.step == 'daily' && 180 || 90 }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -18,8 +18,8 @@ class ReportsTest(unittest.TestCase):
     def row(self, kind, name, seconds=1, reason="", suite="quick"):
         self.write(f"target/reports/{suite}/cli.tsv", f"{kind}\t{name}\t{seconds * 1000}\t{reason}\n")
 
-    def report(self, allowed="", system="debian", *, has_comparisons=False):
-        return reports.report(self.checkout, has_comparisons=has_comparisons, allowed=allowed, system=system)
+    def report(self, allowed="", system="debian", *, is_whole=False):
+        return reports.report(self.checkout, is_whole=is_whole, allowed=allowed, system=system)
 
     def test_prints_the_ten_slowest_classes(self):
         for seconds in range(1, 13):
@@ -57,11 +57,11 @@ class ReportsTest(unittest.TestCase):
         self.assertEqual(lines[2:-1], ["Skipped:", "  NOT ALLOWED: a.ForgottenTest: it did not run"])
         self.assertFalse(passed)
 
-    def test_expects_a_comparison_only_in_the_whole_run(self):
-        self.write("e2e/src/test/java/a/OldEngineTest.java", '@Tag("comparison")\nclass OldEngineTest {}')
+    def test_expects_a_daily_class_only_in_the_whole_run(self):
+        self.write("e2e/src/test/java/a/OldEngineTest.java", '@Tag("daily")\nclass OldEngineTest {}')
 
         self.assertTrue(self.report()[1])
-        self.assertFalse(self.report(has_comparisons=True)[1])
+        self.assertFalse(self.report(is_whole=True)[1])
 
     def test_fails_for_a_test_in_two_suites(self):
         for suite, method in (("quick", "cases"), ("quick", "cases"), ("quick", "works"), ("slow", "works")):

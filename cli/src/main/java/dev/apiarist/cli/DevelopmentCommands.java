@@ -32,7 +32,7 @@ final class DevelopmentCommands {
                     .arity("1..*")
                     .type(String[].class)
                     .description(
-                        "Run only these suites: `lint`, `quick`, `slow`, `simulation`, `integration` or `comparison`.")
+                        "Run only these suites: `lint`, `quick`, `slow`, `simulation`, `integration` or `daily`.")
                     .build())
             .addOption(flag("--lint", "Also run shellcheck, Error Prone and the format check."))
             .addOption(flag("--machines", "Run only the tests with real machines in QEMU."))

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * workers have the oldest supported version.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(3)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AdoptionTest {

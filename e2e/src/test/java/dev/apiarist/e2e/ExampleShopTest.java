@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys the stack of examples/shop to its cluster. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(2)
 class ExampleShopTest {
   @Test

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * balancer and {@code stacks/ingress}.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(2)
 class IngressTest {
   /** A port that only a service opens. */

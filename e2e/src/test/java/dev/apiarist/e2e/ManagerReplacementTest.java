@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces the managers of one swarm. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ManagerReplacementTest {

@@ -30,7 +30,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * measures the containers, because their images need the internet.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(2)
 class MonitoringTest {
   @TempDir private static Path home;

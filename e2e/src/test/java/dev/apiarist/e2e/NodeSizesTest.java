@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A group with {@code sizes: any} buys nodes of the sizes that its tasks need. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(6)
 class NodeSizesTest {
   private static final String CONFIGURATION =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * routers use. Each service has its name as its host.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(5)
 class PublicDnsTest {
   private static final String CONFIGURATION =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the files of docs/jobs.md with real Redis, RQ and boto3, and with jobs of a minute. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(4)
 class QueueWorkersTest {
   private static final ManualPage PAGE = new ManualPage("jobs.md");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * on no node.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(1)
 class ScheduledJobTest {
   private static final String CONFIGURATION =

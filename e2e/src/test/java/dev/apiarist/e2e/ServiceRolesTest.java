@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Services with different roles, and one without, share a node. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(5)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServiceRolesTest {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Services sleep behind two routers, and requests wake them. Each has its name as its path. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(1)
 class SleepTest {
   private static final String CONFIGURATION =

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * node's {@code /srv} as {@code /host}, and files there tell them when to go on.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 30, unit = TimeUnit.MINUTES)

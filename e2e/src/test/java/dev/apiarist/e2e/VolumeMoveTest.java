@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * numbered rows.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(2)
 class VolumeMoveTest {
   private static final String CONFIGURATION =

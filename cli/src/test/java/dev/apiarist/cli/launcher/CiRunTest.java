@@ -31,14 +31,14 @@ class CiRunTest extends LauncherCheckout {
   }
 
   @Test
-  void runsEachListedStepOnceWithoutTheComparisons() throws IOException {
+  void runsEachListedStepOnceWithoutThoseOfTheWholeRun() throws IOException {
     List<String> listed = ci("--list").output().lines().toList();
 
     assertThat(ci().succeeded()).isTrue();
     assertThat(steps())
         .containsExactlyInAnyOrderElementsOf(listed)
         .contains("test", "integration")
-        .doesNotContain("comparison", "compat", "moto")
+        .doesNotContain("daily", "compat", "moto")
         .endsWith("judges");
   }
 
@@ -63,7 +63,7 @@ class CiRunTest extends LauncherCheckout {
 
     assertThat(result.succeeded()).isFalse();
     assertThat(result.output())
-        .containsPattern("integration +FAILED +\\d+\ncomparison +passed")
+        .containsPattern("integration +FAILED +\\d+\ndaily +passed")
         .containsPattern("judges +passed")
         .endsWith(": .ci/run --all simulation integration judges");
 

@@ -21,9 +21,7 @@ class SuitesTest extends LauncherCheckout {
     }
     write("local/src/test/java/LocalTest.java", "");
     write("e2e/src/test/java/UnlistedTest.java", "");
-    write(
-        "e2e/src/test/java/dev/apiarist/a/TwoTest.java",
-        "@Tag(\"integration\") @Tag(\"comparison\")");
+    write("e2e/src/test/java/dev/apiarist/a/TwoTest.java", "@Tag(\"integration\") @Tag(\"daily\")");
     fakeJunit("rows passed passed end");
   }
 
@@ -79,19 +77,19 @@ class SuitesTest extends LauncherCheckout {
   }
 
   @Test
-  void aComparisonRunsOnlyInItsOwnSuite() throws IOException {
+  void aDailyClassRunsOnlyInItsOwnSuite() throws IOException {
     write(
         "local/docker.sh",
         "find_docker() { :; }; on_debian() { :; }; need_packages() { :; }; has_package() { :; }");
 
-    launch("test", "--only", "integration", "comparison");
+    launch("test", "--only", "integration", "daily");
 
     assertThat(checkout.resolve("target/reports/integration/e2e.log"))
         .content()
-        .contains("--include-tag integration & !comparison --select-class");
-    assertThat(checkout.resolve("target/reports/comparison/e2e.log"))
+        .contains("--include-tag integration & !daily --select-class");
+    assertThat(checkout.resolve("target/reports/daily/e2e.log"))
         .content()
-        .contains("--include-tag comparison --select-class");
+        .contains("--include-tag daily --select-class");
   }
 
   @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * date as a new seed, and passes it as {@code SCHEDULER_SEED}.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(4)
 class SchedulerAgainstSwarmTest {
   private static final int CASES = Integer.getInteger("scheduler.cases", 80);

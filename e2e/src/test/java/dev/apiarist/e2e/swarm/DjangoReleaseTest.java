@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Releases an application of Django, gunicorn, PostgreSQL, Redis and RQ under steady writes. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(3)
 class DjangoReleaseTest extends StackShell {
   private static final String SMOKE_TEST =

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Runs the tests with Docker 28.5, whose API is newer than the version that the client requests.
  */
-@Tag("comparison")
+@Tag("daily")
 class ForkySwarmManagerTest extends RealSwarmManagerContract {
   ForkySwarmManagerTest() {
     super(NodeImage.FORKY);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** A leader with Docker 26.1, which has subpaths of volumes, and a manager with Docker 20.10. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 class MixedVersionsTest {
   private static final String NEWER = "i-00000000000000001";
   private static final String OLDER = "i-00000000000000002";

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Plays the scenarios of the fake swarm on four real engines. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Order(4)
 @SuppressWarnings("NullAway.Init") // engines are started before the first test
 class RealSwarmScenariosTest extends SwarmScenarios {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Deploys {@code stacks/database.yml} with a real NFS server and client, see nfs-machine.sh. */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 class DatabaseStackTest {
   @Test
   void keepsItsFilesWhenItMovesToAnotherNode() {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * daemon.json}, and only the rules of the stack's security groups connect them.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 @Isolated("Its three engines share one CPU, and miss heartbeats beside other tests")
 class RoutingMeshInKernelTest {
   private static final String CONFIGURATION =

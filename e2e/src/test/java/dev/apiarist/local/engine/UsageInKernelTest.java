@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Measures real containers with a node's program and {@code --stats-from}, see usage-machine.sh.
  */
 @Tag("integration")
-@Tag("comparison")
+@Tag("daily")
 class UsageInKernelTest {
   private final SwarmState swarm = new TestCluster().nodes("1").snapshot().swarm();
 
