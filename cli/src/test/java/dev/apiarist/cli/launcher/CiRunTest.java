@@ -38,7 +38,7 @@ class CiRunTest extends LauncherCheckout {
     assertThat(steps())
         .containsExactlyInAnyOrderElementsOf(listed)
         .contains("test", "integration")
-        .doesNotContain("daily", "compat", "moto")
+        .doesNotContain("daily", "compat", "cold-start", "moto")
         .endsWith("judges");
   }
 
