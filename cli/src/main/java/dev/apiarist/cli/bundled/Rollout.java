@@ -177,7 +177,7 @@ record Rollout(Swarm swarm, Time time, Terminal out) implements Watch.Owner {
     log.stream()
         .skip(Math.max(0, log.size() - LOG_LINES))
         .map(Excerpt::printable)
-        .forEach(out::line);
+        .forEach(out::quote);
     Optional<LiveService> reverted =
         awaitRollbacks().find(failure.subject()).filter(LiveService::isReverted);
     throw new CommandException(failure.text() + reverted.map(Rollout::describeRollback).orElse(""));

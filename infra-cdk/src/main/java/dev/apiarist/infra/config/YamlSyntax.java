@@ -38,13 +38,12 @@ public final class YamlSyntax {
       int line = malformed.getProblemMark().map(Mark::getLine).orElse(0) + 1;
       // The parser's whole message quotes the lines, which may have a password.
       String problem =
-          malformed.getProblem()
-              + malformed
+          malformed
                   .getContextMark()
                   .map(
-                      it ->
-                          " (%s from line %d)".formatted(malformed.getContext(), it.getLine() + 1))
-                  .orElse("");
+                      it -> "%s from line %d, ".formatted(malformed.getContext(), it.getLine() + 1))
+                  .orElse("")
+              + malformed.getProblem();
       String invisible =
           yaml.contains(NO_BREAK_SPACE)
               ? ". Line %d has a no-break space, which YAML does not take for a space"

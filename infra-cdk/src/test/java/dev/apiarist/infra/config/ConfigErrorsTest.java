@@ -203,7 +203,7 @@ class ConfigErrorsTest {
           a: 1/b: *.example.com/   | 2 | alias
           a: @b/                   | 1 | cannot start any token
           a: "\\d"/                | 1 | unknown escape character
-          a: 1/---/b: 2/           | 2 | another document
+          a: 1/---/b: 2/           | 2 | single document in the stream from line 1, but found another document
           a: 1/b: x\u0007y/        | 2 | remove the character \\u0007
           a: 'it's'/               | 1 | expected <block end>
           """)

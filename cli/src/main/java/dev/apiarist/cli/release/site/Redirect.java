@@ -16,10 +16,15 @@ record Redirect(URI target) {
   private static final Pattern UNESCAPED =
       Pattern.compile("[^\\w.~:/?@!$&'()*+,;=%-]|%(?!\\p{XDigit}{2})");
 
+  /** The fragment, and a login before the host. No request has them in its address. */
+  private static final Pattern UNSENT = Pattern.compile("#.*|(?<=^(?i:https?:)?//)[^/?#]*@");
+
   /** Reads the header of a page; empty if it is no address. */
   static Optional<Redirect> read(URI page, String location) {
     String escaped =
-        UNESCAPED.matcher(location.replaceFirst("#.*", "")).replaceAll(it -> escape(it.group()));
+        UNESCAPED
+            .matcher(UNSENT.matcher(location).replaceAll(""))
+            .replaceAll(it -> escape(it.group()));
     try {
       // For a query alone, URI would drop the last part of the path.
       URI target = page.resolve(escaped.startsWith("?") ? page.getRawPath() + escaped : escaped);
@@ -44,7 +49,7 @@ record Redirect(URI target) {
   /** {@link URI#getHost} has no result for a name with an underscore. */
   private String host() {
     String authority = Objects.requireNonNullElse(target.getRawAuthority(), "");
-    return authority.replaceAll("^.*@|:\\d*$", "").toLowerCase(Locale.ROOT);
+    return authority.replaceAll(":\\d*$", "").toLowerCase(Locale.ROOT);
   }
 
   private static String escape(String text) {

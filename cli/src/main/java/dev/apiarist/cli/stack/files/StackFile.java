@@ -81,8 +81,8 @@ public final class StackFile {
     try {
       return valuesIn(tree == null ? YamlSettings.tree(name(), text) : tree);
     } catch (ConfigException invalid) {
-      // Only Docker decides whether the file is valid.
-      return Stream.empty();
+      // Docker accepts more than this parser, so the whole text counts, with its comments.
+      return Stream.of(text);
     }
   }
 

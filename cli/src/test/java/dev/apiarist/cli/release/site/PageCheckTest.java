@@ -176,6 +176,14 @@ class PageCheckTest {
   }
 
   @Test
+  void followsARedirectWithoutTheLoginInItsAddress() {
+    String redirect = "302 shop_web https://ann:secret@shop.example.com/a@b";
+
+    assertThat(check("https://shop.example.com", redirect, "200 shop_web")).isEmpty();
+    assertThat(requests).last().isEqualTo("shop.example.com/a@b");
+  }
+
+  @Test
   void asksTheLoadBalancerForAHostWithAnUnderscore() {
     URI page = URI.create("https://my_shop.example.com:8443/");
 

@@ -63,6 +63,13 @@ class EnvFileTest {
     assertThat(new StackFile(stack.toString()).requiredVariables()).containsOnly("V_A", "V_B");
   }
 
+  @Test
+  void warnsOfUnsetVariablesInAFileThatOnlyDockerAccepts() throws IOException {
+    Path stack = Files.writeString(folder.resolve("stack.yml"), "a: ${V_A}\nb: [cat, -]\n---\n");
+
+    assertThat(new StackFile(stack.toString()).requiredVariables()).containsOnly("V_A");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"B='hunter2", "B: hunter2", "B=\"a\"hunter2", "B=hunter2\0"})
   void namesAWrongLineWithoutItsValue(String line) {
