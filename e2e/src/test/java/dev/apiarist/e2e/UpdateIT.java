@@ -153,7 +153,7 @@ class UpdateIT {
     checks
         .assertThat(
             cloud.shell().run("INGRESS_GROUP=front ./apiarist router --local small 2>&1").output())
-        .contains("because front has no active node");
+        .contains("from the group edge to front, because the load balancer would have no router");
     run("./apiarist router --local small");
     checks.assertThat(tasksOf(ROUTER)).isEqualTo(routers);
 
