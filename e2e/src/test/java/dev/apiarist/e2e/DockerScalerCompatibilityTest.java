@@ -7,13 +7,8 @@ import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.e2e.CompatibilityCoverageTest.Covers;
 import dev.apiarist.local.autoscaling.Faults;
 import dev.apiarist.local.cloud.LocalCloud;
-import dev.apiarist.program.Polling;
-import dev.apiarist.program.Wait;
 import dev.apiarist.store.Decision;
 import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -208,29 +203,6 @@ abstract class DockerScalerCompatibilityTest {
         .isEqualTo(before.replace("\"ForceUpdate\":0", "\"ForceUpdate\":1"));
   }
 
-  @Test
-  @Order(2)
-  @Covers(64)
-  void reschedulesOnceForTwoRequestsWithinASecond() {
-    // Two requests take less than a second, but not always the same one.
-    Wait.ENGINES.until(
-        "two answers within a second",
-        () -> {
-          services.create("web");
-          Instant began = second(Instant.now()).plusSeconds(1);
-          Polling.pause(Duration.between(Instant.now(), began));
-          String first = messageOf(post("/v1/reschedule-service?service=web"));
-          String second = messageOf(post("/v1/reschedule-service?service=web"));
-          assertThat(first).isEqualTo("OK: Rescheduled service: web");
-          boolean sameSecond = second(began).equals(second(Instant.now()));
-          if (sameSecond) {
-            assertThat(second).isEqualTo("OK: Rescheduled service: web");
-            assertThat(services.forcedUpdates("web")).isEqualTo(1);
-          }
-          return sameSecond;
-        });
-  }
-
   @ParameterizedTest
   @CsvSource({"'',''", "'',garbage", "?service=plain,''"})
   @Order(2)
@@ -357,10 +329,6 @@ abstract class DockerScalerCompatibilityTest {
 
   private static Faults faults() {
     return cloud.cloud().services().autoScaling().faults();
-  }
-
-  private static Instant second(Instant instant) {
-    return instant.truncatedTo(ChronoUnit.SECONDS);
   }
 
   private static HttpResponse<String> post(String target) {

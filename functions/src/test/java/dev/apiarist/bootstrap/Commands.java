@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Runs programs. A missing or hanging program fails the test. */
 public final class Commands {
-  private static final int TIMEOUT_SECONDS = 180;
+  static final int TIMEOUT_SECONDS = 180;
 
   private Commands() {}
 

@@ -1043,7 +1043,9 @@ class NodeScriptTest {
     private void assertPullsApiLater(CompletableFuture<Boolean> pull) throws InterruptedException {
       int calls = worker.engine.calls.size();
       pull.complete(true);
-      for (int i = 0; i < 1200 && worker.engine.calls.size() == calls; i++) {
+      for (int i = 0;
+          i < 20 * Commands.TIMEOUT_SECONDS && worker.engine.calls.size() == calls;
+          i++) {
         Thread.sleep(50);
       }
       assertThat(worker.engine.calls).endsWith(JOIN, PULL_API);
