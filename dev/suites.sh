@@ -5,7 +5,8 @@ readonly SUITES=(quick slow simulation integration daily)
 readonly REPORTS="$ROOT/target/reports" # SuiteReport.java describes the files.
 # As in pom.xml, which says why.
 readonly TEST_JVM=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
-# A class with a local cloud needs two thirds of a CPU, so three fill two cores.
+# A class with a local cloud needs two thirds of a CPU, so three fill two cores. The suite daily keeps JUnit's two,
+# because it has kernels that need a whole CPU.
 readonly LANES=3
 readonly JUNIT=(org.junit.platform.console.ConsoleLauncher execute --disable-banner --fail-if-no-tests --exclude-tag emulator)
 
@@ -18,7 +19,7 @@ tags_of() {
     slow) echo 'slow & !(simulation | integration)' ;;
     simulation) echo 'simulation & !integration' ;;
     integration) echo 'integration & !daily' ;;
-    daily) echo daily ;;
+    daily) echo 'integration & daily' ;;
   esac
 }
 
@@ -84,7 +85,8 @@ Left out (see CONTRIBUTING.md#suites):
   ./apiarist test --only simulation   the other stories and seeds
   ./apiarist test --only slow         tests that take long, or need programs such as curl, Python or Chromium
   ./apiarist test --only integration  tests with Docker engines
-  .ci/run                             all of these, the linters and the benchmarks; needs root
+  .ci/run                             all of these, and the linters; needs root
+  ./apiarist test --only daily        the longest tests with Docker engines
 TEXT
 }
 

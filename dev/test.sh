@@ -45,7 +45,7 @@ test_with_options() {
   for argument in "$@"; do
     case "$argument" in
       --lint) lint=(lint) ;;
-      --share | --share=*) fail "The long tests are one suite now." "Run ./apiarist test --only integration" ;;
+      --share | --share=*) fail "There are no shares." "Run ./apiarist test --only integration daily" ;;
       --all | --only | --machines | --week) fail "$argument must be the first argument." "See ./apiarist test --help" ;;
       *) arguments+=("$argument") ;;
     esac

@@ -52,7 +52,7 @@ record Report(
 
   /**
    * A line for each function that makes more calls than allowed, or needs much more processor time.
-   * Other load on the machine hardly affects these values.
+   * A busy machine affects that time less than the duration.
    */
   List<String> worse() {
     List<String> worse = new ArrayList<>();

@@ -89,7 +89,7 @@ class SuitesTest extends LauncherCheckout {
         .contains("--include-tag integration & !daily --select-class");
     assertThat(checkout.resolve("target/reports/daily/e2e.log"))
         .content()
-        .contains("--include-tag daily --select-class");
+        .contains("--include-tag integration & daily --select-class");
   }
 
   @Test
