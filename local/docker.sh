@@ -121,7 +121,7 @@ release_engine() {
   mapfile -t images < <(docker images --quiet --no-trunc --filter label=dev.apiarist.recipe | sort -u)
   if [[ $# -eq 0 ]]; then
     [[ ${#images[@]} -eq 0 && ! -d "$CACHE" ]] ||
-      say "kept for the next start: node images in Docker and $CACHE; ./apiarist down --purge removes both"
+      say "kept for the next start: node images in Docker and $CACHE; $(is_on_path || echo ./)apiarist down --purge removes both"
   elif [[ -n "$(docker ps --quiet --filter name=^apiarist-)" ]]; then
     say "another checkout's cluster is running: the node images are kept"
   else
