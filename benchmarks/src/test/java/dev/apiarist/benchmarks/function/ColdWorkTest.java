@@ -31,21 +31,29 @@ class ColdWorkTest {
     Path loaded = directory.resolve("classes");
     List<String> logging = List.of("env", "JAVA_TOOL_OPTIONS=-Xlog:class+load:file=" + loaded);
     Certificates certificates = Certificates.create(FakeServices.MANAGER_ADDRESS);
-    try (FakeServices services = FakeServices.start(certificates);
-        LambdaFunction function =
-            MeasuredFunction.of(ARTIFACT, target.handler(), services, directory, logging)) {
-      services.reset(target.joining());
+    try (FakeServices services = FakeServices.start(certificates)) {
+      // As in ColdStart, the first start writes a note that a cluster at rest has already.
+      start(target, services, List.of());
 
-      InvocationResult result =
-          function.invoke(Bytes.utf8(target.event(Path.of("../events"), services.awsUri())));
+      start(target, services, logging);
 
-      assertThat(result.failed()).as(result.payload().text()).isFalse();
       assertThat(services.calls())
           .contains(target.expectedCall())
           .hasSizeLessThanOrEqualTo(target.maxCalls());
-      List<String> classes = Files.readAllLines(loaded);
-      assertThat(classes.stream().anyMatch(it -> it.contains(target.handler()))).isTrue();
-      assertThat(classes.size()).as("classes").isLessThanOrEqualTo(maxClasses(target));
+    }
+    List<String> classes = Files.readAllLines(loaded);
+    assertThat(classes.stream().anyMatch(it -> it.contains(target.handler()))).isTrue();
+    assertThat(classes.size()).as("classes").isLessThanOrEqualTo(maxClasses(target));
+  }
+
+  private void start(BenchmarkTarget target, FakeServices services, List<String> launcher)
+      throws InterruptedException {
+    services.reset(target.joining());
+    try (LambdaFunction function =
+        MeasuredFunction.of(ARTIFACT, target.handler(), services, directory, launcher)) {
+      InvocationResult result =
+          function.invoke(Bytes.utf8(target.event(Path.of("../events"), services.awsUri())));
+      assertThat(result.failed()).as(result.payload().text()).isFalse();
     }
   }
 
