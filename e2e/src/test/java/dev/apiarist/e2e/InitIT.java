@@ -48,7 +48,8 @@ class InitIT {
     shell.edit("hello.py", "Hello", "Welcome");
     assertThat(shell.succeed("apiarist release local")).contains("as release 2");
 
-    assertThat(shell.succeed(visit)).contains("Welcome from shop. This is visit 4.");
+    // A release requests the page before it begins, and again as its check.
+    assertThat(shell.succeed(visit)).contains("Welcome from shop. This is visit 5.");
     assertThat(cloud.succeed("docker service logs shop_worker")).contains("A job is done: Hello");
     assertThat(cloud.succeed(DATABASE_TASKS)).isEqualTo(database);
   }
