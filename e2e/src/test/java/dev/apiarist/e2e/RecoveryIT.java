@@ -246,7 +246,7 @@ class RecoveryIT {
     List<String> before = containers();
     managers().forEach(ec2()::terminate);
 
-    assertThat(shell.succeed(RESTORE)).contains("2 of 2 workers");
+    assertThat(shell.succeed(RESTORE + "--yes")).contains("2 of 2 workers");
 
     assertUndisturbed(before);
     assertThat(load.since(firstWrite).getLast().answer()).isEqualTo("new-column");
@@ -272,7 +272,7 @@ class RecoveryIT {
             "shop_db now uses us-east-1a/second",
             "terminate-instances --instance-ids " + newer);
     ec2().terminate(newer);
-    assertThat(shell.succeed(RESTORE + backup))
+    assertThat(shell.succeed(RESTORE + backup + " --yes"))
         .contains("migration: it is not restored", "shop_db: it is not restored", "--no-rollback");
     awaitNodes();
     shell = OperatorShell.open(cloud, shell.folder());

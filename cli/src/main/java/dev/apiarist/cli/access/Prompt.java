@@ -26,6 +26,16 @@ public record Prompt(BufferedReader in, PrintStream out) {
     }
   }
 
+  /** Returns only if the user agrees at a terminal. The command needs the flag {@code --yes}. */
+  public void confirm(String question, boolean hasTerminal) {
+    if (!hasTerminal) {
+      throw new CommandException(
+          "nothing was changed, because there is no terminal to ask: %s\n  To agree, add --yes"
+              .formatted(question));
+    }
+    requireYes(question);
+  }
+
   private String ask(String question) {
     out.print(question);
     out.flush();

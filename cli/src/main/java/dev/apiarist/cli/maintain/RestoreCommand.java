@@ -130,8 +130,8 @@ public final class RestoreCommand implements Callable<Integer> {
     if (isDryRun) {
       return;
     }
-    if ((changes.exist() || !warnings.isEmpty()) && !isConfirmed && Terminal.isAttached()) {
-      Prompt.standard().requireYes("Restore this backup?");
+    if ((changes.exist() || !warnings.isEmpty()) && !isConfirmed) {
+      Prompt.standard().confirm("Restore this backup?", Terminal.isAttached());
       checkManagers(managers);
     }
     // The operator may have terminated some while the question was open.

@@ -26,6 +26,7 @@ final class Restoration {
   private final Situation situation;
   private final Release target;
   private final Plan plan;
+  private final boolean risksData;
   private final List<Failure> faults = new ArrayList<>();
 
   /**
@@ -47,20 +48,25 @@ final class Restoration {
     this.session = session;
     this.situation = situation;
     this.target = target;
-    plan =
+    RollbackPlanner planner =
         new RollbackPlanner(
-                situation,
-                target,
-                scope,
-                new CallerRegistries(session, target),
-                session.swarm().storedIds())
-            .plan();
+            situation,
+            target,
+            scope,
+            new CallerRegistries(session, target),
+            session.swarm().storedIds());
+    plan = planner.plan();
+    risksData = planner.risksData();
     session.out().line("the target of the rollback is " + target.title());
     plan.lines().forEach(session.out()::line);
   }
 
   Plan plan() {
     return plan;
+  }
+
+  boolean risksData() {
+    return risksData;
   }
 
   void run(UnaryOperator<String> redaction) {

@@ -62,6 +62,9 @@ record Rollback(Session session) {
       session.concludeDryRun(restoration.plan());
       return;
     }
+    if (restoration.risksData() && !situation.allowsEmptyVolumes()) {
+      request.confirmation().accept("Roll back although a service may lack its files?");
+    }
     Restoration.Result result =
         session
             .interruption()

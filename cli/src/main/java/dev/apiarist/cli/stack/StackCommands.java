@@ -165,8 +165,8 @@ public final class StackCommands {
     }
 
     private void confirm(String question) {
-      if (!isConfirmed && Terminal.isAttached()) {
-        Prompt.standard().requireYes(question);
+      if (!isConfirmed) {
+        Prompt.standard().confirm(question, Terminal.isAttached());
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.apiarist.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.DataPin;
@@ -125,6 +126,20 @@ class RollbackWithDataTest extends StackScenario {
     assertThat(stack.spec("web").service().constraints())
         .contains("node.hostname==b")
         .doesNotContain("node.hostname==a");
+  }
+
+  @Test
+  void asksBeforeAServiceLosesItsFiles() {
+    deploy("web:1 on=a" + START_FIRST);
+    deploy("web:2 volume=uploads on=a" + START_FIRST);
+    stack.confirmation =
+        question -> {
+          throw new CommandException("declined: " + question);
+        };
+
+    assertThat(failToRollBack()).contains("declined", "may lack its files");
+    assertThat(stack.running()).containsExactly("web:2");
+    rollBack(EMPTY);
   }
 
   @Test

@@ -223,7 +223,9 @@ class StackReleaseTest extends StackShell {
     assertServes("two second-password", 3);
 
     docker("service scale --detach shop_web=4");
-    assertThat(succeed(apiarist(List.of("rollback", "--watch=1s"))))
+    assertThat(apiarist(List.of("rollback", "--watch=1s")).error()).contains("add --yes");
+    assertServes("two second-password", 4);
+    assertThat(succeed(apiarist(List.of("rollback", "--watch=1s", "--yes"))))
         .contains("shop_migrate stays, because it is a job");
     assertServes("one first-password", 4);
 

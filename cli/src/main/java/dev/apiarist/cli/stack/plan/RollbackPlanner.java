@@ -35,6 +35,8 @@ public final class RollbackPlanner {
   /** The changed servers that it skips. Unlike a service with a fault, each keeps its step. */
   private final List<Failure> skippedServers = new ArrayList<>();
 
+  private boolean risksData;
+
   /**
    * @param storedIds those of the swarm's configs and secrets
    */
@@ -68,6 +70,11 @@ public final class RollbackPlanner {
                 false)),
         warnings,
         Stream.concat(faults.values().stream(), skippedServers.stream()).toList());
+  }
+
+  /** Whether a service could lack its files after the {@link #plan}. */
+  public boolean risksData() {
+    return risksData;
   }
 
   /** Nothing is removed for a write that is refused all the same. */
@@ -142,6 +149,7 @@ public final class RollbackPlanner {
   private void warnOfLeftData(Spec saved, LiveService live) {
     for (Mount mount : SideBySide.data(live.service())) {
       if (saved.service().mounts().stream().noneMatch(it -> it.source().equals(mount.source()))) {
+        risksData = true;
         warnings.add(
             "%s: in that release, it does not mount %s. Copy the files that you need"
                 .formatted(live.name(), mount.source()));
@@ -153,6 +161,7 @@ public final class RollbackPlanner {
   private void warnOfEmptyStart(Spec next, LiveService live) {
     boolean restarts = live.spec().changesTo(next).affectsContainers();
     if (situation.volumes().risk(next, live, restarts).isPresent()) {
+      risksData = true;
       warnings.add(live.name() + ": a new task could start on a node without its local data");
     }
   }
