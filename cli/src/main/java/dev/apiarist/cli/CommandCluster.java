@@ -1,9 +1,12 @@
 package dev.apiarist.cli;
 
 import dev.apiarist.cli.access.ClusterOptions;
+import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.store.Remedies;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Finds the name of a command's cluster: the chosen one, or else that among its arguments. */
@@ -13,7 +16,19 @@ final class CommandCluster {
   /** Returns a text whose remedies reach the command's cluster. */
   static String putInto(String text, CommandLine commands) {
     String options = options(commands).map(ClusterOptions::remedyOptions).orElse("");
-    return Remedies.forCluster(name(commands), options, text);
+    String named = Remedies.forCluster(name(commands), options, text);
+    ParseResult parsed = commands.getParseResult();
+    if (parsed == null) {
+      return named;
+    }
+    CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
+    return swarmChoices(command).findFirst().map(it -> it.putInto(named)).orElse(named);
+  }
+
+  private static Stream<SwarmChoice> swarmChoices(CommandSpec command) {
+    return command.userObject() instanceof SwarmChoice choice
+        ? Stream.of(choice)
+        : command.mixins().values().stream().flatMap(CommandCluster::swarmChoices);
   }
 
   /** Empty before the arguments are parsed, and if they do not clearly name a cluster. */

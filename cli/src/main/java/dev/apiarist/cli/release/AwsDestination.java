@@ -3,6 +3,7 @@ package dev.apiarist.cli.release;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.cli.deploy.ContextSetup;
 import dev.apiarist.cli.release.image.Registry;
 import dev.apiarist.cli.release.needs.MissingResource;
@@ -105,6 +106,12 @@ record AwsDestination(
   @Override
   public String awsCommand() {
     return "aws --region " + destination.region();
+  }
+
+  /** {@link #connectToManager} creates the context. */
+  @Override
+  public String putInto(String advice) {
+    return SwarmChoice.withContext(cluster.name(), advice);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Server;
+import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.cli.release.image.Registry;
 import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.needs.Queues;
@@ -118,9 +119,17 @@ record LocalDestination(
 
   @Override
   public String awsCommand() {
-    return ". %s && aws --endpoint-url %s"
-        .formatted(
-            ShellWord.quote(Checkout.here().environmentFile().toString()), endpoints.awsEndpoint());
+    return "%s && aws --endpoint-url %s".formatted(loadVariables(), endpoints.awsEndpoint());
+  }
+
+  /** Names no context, because one with the cluster's name may lead to production. */
+  @Override
+  public String putInto(String advice) {
+    return SwarmChoice.after(loadVariables(), advice);
+  }
+
+  private static String loadVariables() {
+    return ". " + ShellWord.quote(Checkout.here().environmentFile().toString());
   }
 
   @Override

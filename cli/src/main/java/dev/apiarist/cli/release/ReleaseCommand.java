@@ -1,5 +1,6 @@
 package dev.apiarist.cli.release;
 
+import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.release.site.Site;
@@ -21,9 +22,10 @@ import picocli.CommandLine.Mixin;
           + " It then deploys as `stack deploy` does, with your registry login. A release that fails is rolled back.",
       "See docs/releases.md."
     })
-public final class ReleaseCommand implements Callable<Integer> {
+public final class ReleaseCommand implements Callable<Integer>, SwarmChoice {
   @Mixin private ProjectOptions options = new ProjectOptions();
   @Mixin private ReleaseFlags flags = new ReleaseFlags();
+  private volatile SwarmChoice swarmChoice = advice -> advice;
 
   @Override
   public Integer call() {
@@ -33,6 +35,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     flags.requireValidResolveImage();
     ResolvedDestination target =
         ResolvedDestination.of(options.destination(project), System.getenv());
+    swarmChoice = target;
     Terminal out = new Terminal(System.out, Time.REAL);
     out.line(target.describe());
     // Before the connection, because this says so if there is no such cluster.
@@ -44,5 +47,10 @@ public final class ReleaseCommand implements Callable<Integer> {
       new ReleaseRun(facts, flags, docker, manager.host(), out).run(images);
     }
     return 0;
+  }
+
+  @Override
+  public String putInto(String advice) {
+    return swarmChoice.putInto(advice);
   }
 }

@@ -3,9 +3,9 @@ package dev.apiarist.cli.release;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.cli.release.image.Registry;
 import dev.apiarist.cli.release.needs.MissingResource;
-import dev.apiarist.cli.release.needs.Queues;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ReleaseSettings;
 import dev.apiarist.cli.release.site.Site;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * A destination, with the account and the cluster that it means now. Its two implementations hold
  * all that a release does differently on AWS and in the local cloud.
  */
-sealed interface ResolvedDestination permits AwsDestination, LocalDestination {
+sealed interface ResolvedDestination extends SwarmChoice permits AwsDestination, LocalDestination {
   /**
    * Finds the account and the cluster.
    *

@@ -2,12 +2,13 @@ package dev.apiarist.cli.stack.engine;
 
 import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.ClusterContext;
+import dev.apiarist.cli.access.SwarmChoice;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A mixin for the commands that work in the swarm of a Docker context. */
-public final class ContextOptions {
+public final class ContextOptions implements SwarmChoice {
   @Option(names = "--context", paramLabel = "NAME", description = "Use this Docker context.")
   private String context = "";
 
@@ -18,5 +19,10 @@ public final class ContextOptions {
     DockerContext docker = new DockerContext(context);
     new ClusterContext(Optional.empty(), docker.host(), System.getenv()).requireRegion(awsOptions);
     return docker;
+  }
+
+  @Override
+  public String putInto(String advice) {
+    return context.isEmpty() ? advice : SwarmChoice.withContext(context, advice);
   }
 }
