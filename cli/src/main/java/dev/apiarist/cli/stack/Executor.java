@@ -35,6 +35,7 @@ final class Executor implements Watch.Owner {
   private final Watch watch;
   private final TaskOutput output;
   private final MigrationLogs migrationLogs;
+  private final LogExcerpt excerpt = new LogExcerpt();
   private final Execution done = new Execution();
   private final Map<String, String> logins = new HashMap<>();
 
@@ -216,8 +217,10 @@ final class Executor implements Watch.Owner {
   /** Prints the last lines of a task's log, unless it has been printed as that of a migration. */
   void printLog(String service, Task task) {
     if (!migrationLogs.isFinished(task)) {
-      output.print(service, task, session.swarm().log(task));
+      String log = redact(session.swarm().log(task));
+      output.print(service, task, excerpt.of(log));
       output.end(service, task, Optional.empty());
+      LogExcerpt.cause(log).ifPresent(it -> session.out().line(service + ": " + it));
     }
   }
 
