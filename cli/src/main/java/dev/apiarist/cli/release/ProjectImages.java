@@ -1,6 +1,7 @@
 package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.release.image.EnvFiles;
 import dev.apiarist.cli.release.image.ImageTag;
 import dev.apiarist.cli.release.image.Images;
 import dev.apiarist.cli.release.image.LocalDocker;
@@ -48,6 +49,7 @@ final class ProjectImages {
                 builds.put(variable, build.call(variables));
               }
             });
+    builds.values().forEach(it -> EnvFiles.requireNoneIn(it.context(), it.dockerfile()));
   }
 
   /** Returns the repositories that get an image. */

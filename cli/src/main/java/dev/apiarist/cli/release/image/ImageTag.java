@@ -1,15 +1,11 @@
 package dev.apiarist.cli.release.image;
 
-import dev.apiarist.program.Command;
-import dev.apiarist.program.ProgramException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
@@ -31,7 +27,7 @@ public record ImageTag(String text, boolean isDirty) {
    */
   public static ImageTag of(Path folder, List<Path> contexts, Instant now) {
     String time = TIME.format(now) + "." + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
-    Optional<String> commit = git(folder, "rev-parse", "--short", "HEAD");
+    Optional<String> commit = Git.ask(folder, "rev-parse", "--short", "HEAD");
     if (commit.isEmpty()) {
       return new ImageTag(time, false);
     }
@@ -42,19 +38,7 @@ public record ImageTag(String text, boolean isDirty) {
   }
 
   private static boolean hasChanges(Path folder) {
-    return !git(folder, "status", "--porcelain", "--untracked-files=normal", "--", ".")
+    return !Git.ask(folder, "status", "--porcelain", "--untracked-files=normal", "--", ".")
         .equals(Optional.of(""));
-  }
-
-  /** Empty without Git, or outside a repository. */
-  private static Optional<String> git(Path folder, String... arguments) {
-    List<String> command =
-        Stream.concat(Stream.of("git", "-C", folder.toString()), Stream.of(arguments)).toList();
-    try {
-      Command.Result result = Command.run(Duration.ofMinutes(1), Map.of(), command);
-      return result.succeeded() ? Optional.of(result.output()) : Optional.empty();
-    } catch (ProgramException noGit) {
-      return Optional.empty();
-    }
   }
 }

@@ -28,6 +28,7 @@ public record Build(
     Map<String, String> args,
     List<String> passedArgs) {
   private static final String DOCKERFILE = "Dockerfile";
+  private static final String FILE_OPTION = "--file=";
 
   /** As variables, they would change what Docker's command does. */
   private static final Pattern READ_BY_DOCKER =
@@ -82,6 +83,10 @@ public record Build(
     public Path context() {
       return Path.of(arguments.getLast());
     }
+
+    public Path dockerfile() {
+      return Path.of(arguments.getFirst().substring(FILE_OPTION.length()));
+    }
   }
 
   /**
@@ -100,7 +105,7 @@ public record Build(
       throw new CommandException(
           "there is no " + file + "\n  The key dockerfile is relative to the build's context");
     }
-    List<String> arguments = new ArrayList<>(List.of("--file=" + file));
+    List<String> arguments = new ArrayList<>(List.of(FILE_OPTION + file));
     String stage = Interpolation.expand(target, variables);
     if (!stage.isEmpty()) {
       arguments.add("--target=" + stage);
