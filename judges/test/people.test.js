@@ -75,7 +75,7 @@ const RELEASE = [
   ['ec2:DescribeVolumes'],
   ...CONNECT,
   ['ssm:StartSession', `arn:aws:ssm:${REGION}::document/AWS-StartSSHSession`],
-  ['sqs:GetQueueUrl', arn('sqs', 'shop-jobs')],
+  ...['GetQueueUrl', 'GetQueueAttributes'].map(it => [`sqs:${it}`, arn('sqs', 'shop-jobs')]),
   ...['db-owner', 'db-app'].map(it => ['ssm:GetParameter', parameter(`shop/${it}`)]),
 ];
 

@@ -7,7 +7,6 @@ import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.cli.deploy.ContextSetup;
 import dev.apiarist.cli.release.image.Registry;
 import dev.apiarist.cli.release.needs.MissingResource;
-import dev.apiarist.cli.release.needs.Queues;
 import dev.apiarist.cli.release.needs.Repositories;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ReleaseSettings;
@@ -69,8 +68,8 @@ record AwsDestination(
   }
 
   @Override
-  public List<String> warningsAbout(Queues queues) {
-    return queues.warnings();
+  public boolean hasQueuePolicies() {
+    return true;
   }
 
   @Override

@@ -71,8 +71,8 @@ record LocalDestination(
 
   /** The local cloud evaluates no policy of a queue. */
   @Override
-  public List<String> warningsAbout(Queues queues) {
-    return List.of();
+  public boolean hasQueuePolicies() {
+    return false;
   }
 
   @Override

@@ -70,7 +70,12 @@ record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets 
 
   Queues queues() {
     ResolvedDestination target = facts.target();
-    return new Queues(target.aws(), target.iamAccount(), this::roleArn, facts.outline().services());
+    return new Queues(
+        target.aws(),
+        target.iamAccount(),
+        this::roleArn,
+        target.cluster().names().mail(),
+        facts.outline().services());
   }
 
   private String roleArn(String role) {

@@ -4,8 +4,10 @@ import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.site.StackSite;
+import dev.apiarist.cli.run.ShortTask;
 import dev.apiarist.cli.stack.DeployFlags;
 import dev.apiarist.cli.stack.engine.Image;
+import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -15,6 +17,9 @@ import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.Step;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Workload;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +61,11 @@ final class ReleaseRun {
   void run(Map<String, String> existing) {
     ProjectImages images = new ProjectImages(facts, existing, flags.deploy.isQuiet(), out);
     new StackPreflight(facts, this::warn).requireNoFaults();
-    Optional<Step.Probe> check = facts.site().check(this::warn);
+    Optional<Step.Probe> outside = facts.site().check();
     List<MissingResource> missing = prerequisites.findMissing(images.repositories());
-    target.warningsAbout(prerequisites.queues()).forEach(this::warn);
+    if (target.hasQueuePolicies()) {
+      checkQueues();
+    }
     if (flags.createsOnly) {
       createOnly(missing);
       return;
@@ -78,6 +85,13 @@ final class ReleaseRun {
       images.push();
     }
     deploy(images, check);
+  }
+
+  private void checkQueues() {
+    List<Service> running =
+        facts.site().routes().present().stream().map(LiveService::service).toList();
+    prerequisites.queues().requireTimeForLongerJobs(running, target.awsCommand());
+    prerequisites.queues().warnings().forEach(this::warn);
   }
 
   private void createOnly(List<MissingResource> missing) {

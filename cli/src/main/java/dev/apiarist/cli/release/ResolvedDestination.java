@@ -56,7 +56,8 @@ sealed interface ResolvedDestination extends SwarmChoice permits AwsDestination,
 
   List<MissingResource> missingRepositories(List<String> names);
 
-  List<String> warningsAbout(Queues queues);
+  /** Whether its queues have a policy, which tells whether the command has created them. */
+  boolean hasQueuePolicies();
 
   /** Returns the address that tasks must use in place of AWS's, given the queues' base URL. */
   Optional<String> endpointForTasks(String queuesUrl);

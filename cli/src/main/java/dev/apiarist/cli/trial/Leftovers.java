@@ -7,6 +7,7 @@ import dev.apiarist.aws.SdkClients;
 import dev.apiarist.aws.XmlElement;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.release.needs.DeadLetters;
 import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.json.Json;
 import java.time.Duration;
@@ -30,7 +31,7 @@ import software.amazon.awssdk.services.ssm.model.Parameter;
  * What can outlive a trial's stack, and how to find and delete it. Each service is asked itself,
  * because the tagging API also lists deleted resources. That API only says what the trial owns.
  *
- * <p>{@code release} tags nothing. The repository, the queue and the secrets of {@link GuideCheck}
+ * <p>{@code release} tags nothing. The repository, the queues and the secrets of {@link GuideCheck}
  * count as the trial's by their exact names.
  */
 final class Leftovers {
@@ -162,8 +163,8 @@ final class Leftovers {
         new Kind(
             "queue",
             () -> Stream.of(trial, prefix).flatMap(it -> queues(it).stream()).toList(),
-            it -> isOwned(it) || lastPart(it).equals(trial + "-jobs"),
-            it -> call(Api.SQS, "DeleteQueue", Map.of("QueueUrl", it))),
+            it -> isOwned(it) || List.of(jobs(), deadLetters()).contains(lastPart(it)),
+            this::deleteQueue),
         new Kind(
             "image repository",
             this::repositories,
@@ -192,6 +193,29 @@ final class Leftovers {
             () -> parameters("/apiarist/" + trial),
             _ -> true,
             this::deleteVolumeParameter));
+  }
+
+  private String jobs() {
+    return trial + "-jobs";
+  }
+
+  private String deadLetters() {
+    return new DeadLetters(jobs()).name();
+  }
+
+  /**
+   * The alarm of the dead-letter queue goes first, because only that queue shows that it exists.
+   */
+  private void deleteQueue(String url) {
+    if (lastPart(url).equals(deadLetters())) {
+      var _ =
+          aws.query(
+              "monitoring",
+              "2010-08-01",
+              "DeleteAlarms",
+              Map.of("AlarmNames.member.1", deadLetters()));
+    }
+    var _ = call(Api.SQS, "DeleteQueue", Map.of("QueueUrl", url));
   }
 
   /** Only the parameters of volumes may outlive the stack. Any other one shows a fault. */

@@ -34,7 +34,13 @@ class TrialCleanupTest {
   private static final String QUEUE = "https://sqs/1/" + TRIAL;
   private static final String REPOSITORY = "repository " + TRIAL;
   private static final List<String> RELEASED =
-      List.of(REPOSITORY, QUEUE + "-jobs", "/" + TRIAL + "/db-app", "/" + TRIAL + "/db-owner");
+      List.of(
+          REPOSITORY,
+          QUEUE + "-jobs",
+          QUEUE + "-jobs-dead-letters",
+          "alarm " + TRIAL + "-jobs-dead-letters",
+          "/" + TRIAL + "/db-app",
+          "/" + TRIAL + "/db-owner");
   private static final String TARGETS = "arn:aws:elasticloadbalancing:::targetgroup/x/7d";
   private static final String LOGS = "/aws/lambda/apiarist-" + TRIAL + "-setup";
   private static final String GROUP =
@@ -90,6 +96,12 @@ class TrialCleanupTest {
         it -> {
           delete(UrlEncoding.decodeForm(it.text()).get("TargetGroupArn"));
           return xml("DeleteTargetGroup", "");
+        });
+    aws.on(
+        "DeleteAlarms",
+        it -> {
+          delete("alarm " + UrlEncoding.decodeForm(it.text()).get("AlarmNames.member.1"));
+          return xml("DeleteAlarms", "");
         });
     aws.on("POST /", call -> answer(call));
   }

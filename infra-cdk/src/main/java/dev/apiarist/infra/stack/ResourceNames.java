@@ -70,7 +70,7 @@ public record ResourceNames(Name cluster) {
   }
 
   /** The topic for {@code notify.email}. */
-  String mail() {
+  public String mail() {
     return prefixed("mail");
   }
 

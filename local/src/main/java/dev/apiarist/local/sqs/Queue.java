@@ -100,10 +100,25 @@ public final class Queue {
       if (!message.sent.plus(settings.retention()).isAfter(now)) {
         each.remove();
       } else if (message.isVisible(now)) {
-        received.add(message.receive(now, visibility));
+        var redrive = settings.redrive().filter(it -> message.receiveCount >= it.maxReceiveCount());
+        if (redrive.isPresent()) {
+          each.remove();
+          redrive.get().target().add(message);
+        } else {
+          received.add(message.receive(now, visibility));
+        }
       }
     }
     return received;
+  }
+
+  /**
+   * Takes a dead letter. Its retention still counts from its first sending
+   * (https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html).
+   */
+  private synchronized void add(Stored message) {
+    messages.put(message.id, message);
+    notifyAll();
   }
 
   private static String messageId(String receiptHandle) {

@@ -89,27 +89,47 @@ public final class Sqs implements AwsService {
     Map<String, String> given = Json.texts(Json.objectAt(body, "Attributes"));
     // No policy of a container's role is evaluated here, so neither is that of a queue.
     AwsRequest.requireKnown(
-        request.name(), given.keySet(), it -> it.matches("VisibilityTimeout|Policy"));
+        request.name(),
+        given.keySet(),
+        it -> it.matches("VisibilityTimeout|MessageRetentionPeriod|RedrivePolicy|Policy"));
     if (!name.matches("[\\w-]{1,80}")) {
       throw invalid(
           "Can only include alphanumeric characters, hyphens, or underscores. 1 to 80 in length");
     }
-    String seconds = given.getOrDefault("VisibilityTimeout", "30");
-    if (!seconds.matches("\\d{1,5}") || Integer.parseInt(seconds) > 43_200) {
-      throw error("InvalidAttributeValue", "Invalid value for the parameter VisibilityTimeout.");
-    }
+    QueueSettings standard = QueueSettings.DEFAULTS;
     QueueSettings settings =
         new QueueSettings(
-            Duration.ofSeconds(Integer.parseInt(seconds)), QueueSettings.DEFAULTS.retention());
+            duration(given, "VisibilityTimeout", standard.visibility(), 0, 43_200),
+            duration(given, "MessageRetentionPeriod", standard.retention(), 60, 1_209_600),
+            Optional.ofNullable(given.get("RedrivePolicy")).map(this::redrive));
     String arn = "arn:aws:sqs:%s:%s:%s".formatted(region, account, name);
     Queue queue = queues.computeIfAbsent(name, _ -> new Queue(name, arn, settings, clock));
-    if (!given.isEmpty() && !queue.settings().visibility().equals(settings.visibility())) {
+    if (!given.isEmpty() && !queue.settings().equals(settings)) {
       throw error(
-          "QueueNameExists",
-          "A queue already exists with the same name and a different value for attribute"
-              + " VisibilityTimeout");
+          "QueueNameExists", "A queue already exists with the same name and different attributes");
     }
     return url(queue);
+  }
+
+  private static Duration duration(
+      Map<String, String> attributes, String name, Duration standard, int least, int most) {
+    String seconds = attributes.getOrDefault(name, Long.toString(standard.toSeconds()));
+    if (!seconds.matches("\\d{1,7}")
+        || Integer.parseInt(seconds) < least
+        || Integer.parseInt(seconds) > most) {
+      throw error("InvalidAttributeValue", "Invalid value for the parameter " + name + ".");
+    }
+    return Duration.ofSeconds(Integer.parseInt(seconds));
+  }
+
+  private QueueSettings.Redrive redrive(String policy) {
+    Map<String, @Nullable Object> fields = Json.objectAt(Json.parseOrNull(policy));
+    Optional<Queue> target = byArn(Json.textAt(fields, "", "deadLetterTargetArn"));
+    String count = String.valueOf(fields.get("maxReceiveCount"));
+    if (target.isEmpty() || !count.matches("[1-9]\\d{0,2}|1000")) {
+      throw invalid("Value " + policy + " for parameter RedrivePolicy is invalid.");
+    }
+    return new QueueSettings.Redrive(target.get(), Integer.parseInt(count));
   }
 
   private AwsResponse url(Queue queue) {
@@ -126,6 +146,7 @@ public final class Sqs implements AwsService {
             Map.of(
                 "QueueArn", queue.arn(),
                 "VisibilityTimeout", String.valueOf(queue.settings().visibility().toSeconds()),
+                "MessageRetentionPeriod", String.valueOf(queue.settings().retention().toSeconds()),
                 "ApproximateNumberOfMessages", String.valueOf(depth.visible()),
                 "ApproximateNumberOfMessagesNotVisible", String.valueOf(depth.inFlight()),
                 "ApproximateNumberOfMessagesDelayed", "0"));

@@ -61,6 +61,27 @@ class SqsTest {
   }
 
   @Test
+  void keepsAMessageAsLongAsAskedAndMovesItAfterItsLastAttempt() {
+    String policy =
+        "{\"deadLetterTargetArn\": \"arn:aws:sqs:us-east-1:000000000000:steps\", \"maxReceiveCount\": 2}";
+    Map<String, String> settings =
+        Map.of("MessageRetentionPeriod", "1209600", "RedrivePolicy", policy);
+    String jobs =
+        sqs.createQueue(it -> it.queueName("jobs").attributesWithStrings(settings)).queueUrl();
+    sqs.sendMessage(it -> it.queueUrl(jobs).messageBody("fails"));
+
+    for (int received : List.of(1, 1, 0)) {
+      assertThat(sqs.receiveMessage(it -> it.queueUrl(jobs)).messages()).hasSize(received);
+      clock.advance(Duration.ofMinutes(1));
+    }
+    assertThat(receive()).map(Message::body).containsExactly("fails");
+
+    sqs.sendMessage(it -> it.queueUrl(jobs).messageBody("waits"));
+    clock.advance(Duration.ofDays(13));
+    assertThat(sqs.receiveMessage(it -> it.queueUrl(jobs)).messages()).hasSize(1);
+  }
+
+  @Test
   void createsAQueueOnce() {
     String created = sqs.createQueue(it -> it.queueName("orders")).queueUrl();
     sqs.sendMessage(message -> message.queueUrl(created).messageBody("kept"));

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.release.needs;
 
 import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Service;
@@ -22,14 +23,20 @@ import java.util.function.UnaryOperator;
  *
  * @param account the beginning of the account's ARNs in IAM
  * @param roleArn returns the ARN for the name of one of the cluster's roles
+ * @param mailTopic the name of the topic that mails the cluster's alarms
  */
 public record Queues(
-    AwsAccess aws, String account, UnaryOperator<String> roleArn, List<Spec> services) {
+    AwsAccess aws,
+    String account,
+    UnaryOperator<String> roleArn,
+    String mailTopic,
+    List<Spec> services) {
   /** A message must stay hidden for longer than its job can take, or a second worker gets it. */
   private static final Duration VISIBILITY_MARGIN = Duration.ofMinutes(5);
 
   private static final Duration LONGEST_VISIBILITY = Duration.ofHours(12);
 
+  private static final Duration LONGEST_RETENTION = Duration.ofDays(14);
   private static final String STATEMENT = "ApiaristRoles";
   private static final String VISIBILITY = "VisibilityTimeout";
 
@@ -97,23 +104,44 @@ public record Queues(
     return Json.textAt(call("GetQueueUrl", Map.of("QueueName", name)), "", "QueueUrl");
   }
 
+  /** Creates the queue itself last, so that the next run completes an interrupted one. */
   private void create(String name) {
+    DeadLetters deadLetters = new DeadLetters(name);
+    if (!exists(deadLetters.name())) {
+      create(deadLetters.name(), new TreeMap<>());
+    }
+    var _ =
+        aws.query(
+            "monitoring", "2010-08-01", "PutMetricAlarm", deadLetters.alarm(arn("sns", mailTopic)));
     Map<String, String> attributes = new TreeMap<>();
+    attributes.put("RedrivePolicy", DeadLetters.redrivePolicy(arn("sqs", deadLetters.name())));
     attributes.put(VISIBILITY, Long.toString(visibility(name).toSeconds()));
     policy(name).ifPresent(it -> attributes.put("Policy", it));
+    create(name, attributes);
+  }
+
+  private void create(String name, Map<String, String> attributes) {
+    attributes.put("MessageRetentionPeriod", Long.toString(LONGEST_RETENTION.toSeconds()));
     if (name.endsWith(".fifo")) {
       attributes.put("FifoQueue", "true");
     }
     var _ = call("CreateQueue", Map.of("QueueName", name, "Attributes", attributes));
   }
 
+  private String arn(String service, String name) {
+    return account.replace(":iam::", ":" + service + ":" + aws.requiredRegion() + ":") + ":" + name;
+  }
+
   private Duration longestJob(String name) {
-    return services.stream()
-        .map(Spec::service)
+    return longestJob(name, services.stream().map(Spec::service).toList());
+  }
+
+  private static Duration longestJob(String name, List<Service> workers) {
+    return workers.stream()
         .filter(it -> of(it).contains(new LoadSource.Queue(name)))
         .map(Service::stopGracePeriod)
         .max(Comparator.naturalOrder())
-        .orElseThrow();
+        .orElse(Duration.ZERO);
   }
 
   private Duration visibility(String name) {
@@ -131,13 +159,12 @@ public record Queues(
     if (roles.isEmpty()) {
       return Optional.empty();
     }
-    String queue = account.replace(":iam::", ":sqs:" + aws.requiredRegion() + ":") + ":" + name;
     Map<String, Object> statement = new TreeMap<>();
     statement.put("Sid", STATEMENT);
     statement.put("Effect", "Allow");
     statement.put("Principal", Map.of("AWS", "*"));
     statement.put("Action", ACTIONS);
-    statement.put("Resource", queue);
+    statement.put("Resource", arn("sqs", name));
     statement.put("Condition", Map.of("ArnEquals", Map.of("aws:PrincipalArn", roles)));
     return Optional.of(
         Json.write(Json.object("Version", "2012-10-17", "Statement", List.of(statement))));
@@ -149,6 +176,34 @@ public record Queues(
         .distinct()
         .map(roleArn)
         .toList();
+  }
+
+  /**
+   * Refuses a release whose jobs would outgrow the timeout that the command has given their queue.
+   * The workers of any other queue may extend the timeout themselves.
+   *
+   * @param running the services until now
+   * @param awsCommand the beginning of a command that the user can paste
+   */
+  public void requireTimeForLongerJobs(List<Service> running, String awsCommand) {
+    for (String queue : names()) {
+      if (longestJob(queue).compareTo(longestJob(queue, running)) > 0) {
+        Map<String, String> attributes = attributes(queue);
+        if (admittedRoles(attributes).isPresent() && isTooShort(queue, attributes)) {
+          throw new CommandException(
+              "the queue %s hides a message for less than its worker's new stop_grace_period, so a long job would run twice. First run:\n    %s sqs set-queue-attributes --queue-url %s --attributes %s=%d"
+                  .formatted(
+                      queue, awsCommand, url(queue), VISIBILITY, visibility(queue).toSeconds()));
+        }
+      }
+    }
+  }
+
+  private boolean isTooShort(String queue, Map<String, String> attributes) {
+    String hidden = attributes.get(VISIBILITY);
+    return hidden != null
+        && Long.parseLong(hidden)
+            < Math.min(longestJob(queue).toSeconds(), LONGEST_VISIBILITY.toSeconds());
   }
 
   /** Says how the stack has outgrown the queues that exist. */
@@ -163,11 +218,10 @@ public record Queues(
             "the policy of the queue %s does not admit %s. If that role needs the queue, add it there"
                 .formatted(queue, role));
       }
-      String hidden = attributes.get(VISIBILITY);
-      if (hidden != null && Long.parseLong(hidden) < longestJob(queue).toSeconds()) {
+      if (isTooShort(queue, attributes)) {
         warnings.add(
             "the queue %s hides a message for %s s, less than its worker's stop_grace_period, so a second worker can get it. Raise its %s"
-                .formatted(queue, hidden, VISIBILITY));
+                .formatted(queue, attributes.get(VISIBILITY), VISIBILITY));
       }
     }
     return warnings;

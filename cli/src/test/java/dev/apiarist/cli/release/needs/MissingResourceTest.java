@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.FakeAws;
 import dev.apiarist.cli.release.Outlines;
+import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.files.StackOutline;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.HttpAnswer;
+import dev.apiarist.local.aws.UrlEncoding;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +35,12 @@ class MissingResourceTest {
 
   @BeforeEach
   void answer() {
+    server.on(
+        "PutMetricAlarm",
+        call -> {
+          writes.add(UrlEncoding.decodeForm(call.text()));
+          return HttpAnswer.text(200, "text/xml", "<PutMetricAlarmResponse/>");
+        });
     server.on(
         "POST /",
         call -> {
@@ -63,6 +71,7 @@ class MissingResourceTest {
         aws,
         "arn:aws:iam::123456789012",
         "arn:aws:iam::123456789012:role/apiarist.main."::concat,
+        "apiarist-main-mail",
         SHOP.services());
   }
 
@@ -132,7 +141,7 @@ class MissingResourceTest {
 
     create(queues().missing());
 
-    Map<String, ?> attributes = Json.objectAt(writes.getFirst(), "Attributes");
+    Map<String, ?> attributes = Json.objectAt(writes.getLast(), "Attributes");
     Object statement =
         Json.listAt(Json.parse(Json.textAt(attributes, "", "Policy")), "Statement").getFirst();
     assertThat(attributes.get("VisibilityTimeout")).isEqualTo("1500");
@@ -140,6 +149,33 @@ class MissingResourceTest {
         .isEqualTo("arn:aws:sqs:eu-west-1:123456789012:shop-jobs");
     assertThat(Json.textsAt(statement, "Condition", "ArnEquals", "aws:PrincipalArn"))
         .containsExactly("arn:aws:iam::123456789012:role/apiarist.main.shop-worker");
+  }
+
+  @Test
+  void aNewQueueLosesNoMessageUnnoticed() {
+    errors.put("GetQueueUrl", "com.amazonaws.sqs#QueueDoesNotExist");
+
+    create(queues().missing());
+
+    assertThat(writes).hasSize(3);
+    assertThat(Json.at(writes.getFirst(), "QueueName")).isEqualTo("shop-jobs-dead-letters");
+    assertThat(Json.asObject(writes.get(1)))
+        .containsEntry("Dimensions.member.1.Value", "shop-jobs-dead-letters")
+        .containsEntry(
+            "AlarmActions.member.1", "arn:aws:sns:eu-west-1:123456789012:apiarist-main-mail");
+    assertThat(Json.textAt(writes.getLast(), "", "Attributes", "RedrivePolicy"))
+        .contains("arn:aws:sqs:eu-west-1:123456789012:shop-jobs-dead-letters");
+    assertThat(List.of(writes.getFirst(), writes.getLast()))
+        .map(it -> Json.textAt(it, "", "Attributes", "MessageRetentionPeriod"))
+        .containsOnly("1209600");
+  }
+
+  @Test
+  void aDeadLetterQueueHasAValidNameOfItsQueuesType() {
+    assertThat(new DeadLetters("a.fifo").name()).isEqualTo("a-dead-letters.fifo");
+    assertThat(new DeadLetters("a".repeat(75) + ".fifo").name())
+        .hasSizeLessThanOrEqualTo(80)
+        .isNotEqualTo(new DeadLetters("a".repeat(74) + ".fifo").name());
   }
 
   @Test
@@ -161,6 +197,16 @@ class MissingResourceTest {
     answer = Json.write(Map.of("Attributes", Map.of("VisibilityTimeout", "30")));
 
     assertThat(queues().warnings()).singleElement().asString().contains("for 30 s");
+  }
+
+  @Test
+  void refusesLongerJobsThanItsOwnQueueHidesAMessageFor() {
+    String policy = "{\"Statement\": [{\"Sid\": \"ApiaristRoles\"}]}";
+    answer = Json.write(Map.of("Attributes", Map.of("VisibilityTimeout", "330", "Policy", policy)));
+
+    assertThatThrownBy(() -> queues().requireTimeForLongerJobs(List.of(), "aws"))
+        .hasMessageContainingAll("aws sqs set-queue-attributes", "VisibilityTimeout=1500");
+    queues().requireTimeForLongerJobs(SHOP.services().stream().map(Spec::service).toList(), "aws");
   }
 
   @Test
