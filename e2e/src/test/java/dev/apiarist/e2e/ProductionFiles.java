@@ -27,7 +27,7 @@ record ProductionFiles(Map<String, String> texts) {
   private static final String CHANGES =
       """
       version: "3.8"
-      services: {web: {deploy: {labels: {apiarist.serviceDomain: "", apiarist.warmUp: 2m}}}}
+      services: {web: {deploy: {labels: {apiarist.serviceDomain: "${EVERY_HOST:-}", apiarist.warmUp: 2m}}}}
       """;
 
   /**

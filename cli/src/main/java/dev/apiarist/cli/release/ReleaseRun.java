@@ -181,7 +181,7 @@ final class ReleaseRun {
               images.of(name).ifPresent(it -> volumes.put(spec.image(), it.local().volumes()));
               services.put(name, new WantedService(spec, service.login(), service.dependsOn()));
             });
-    return new WantedStack(services, wanted.redaction(), volumes);
+    return new WantedStack(services, wanted.redaction(), volumes, wanted.doubts());
   }
 
   private void warn(String text) {

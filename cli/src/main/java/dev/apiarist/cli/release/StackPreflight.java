@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 record StackPreflight(ReleaseFacts facts, Consumer<String> warnings) {
   /** Throws a {@link CommandException} for the first fault. */
   void requireNoFaults() {
+    facts.variables().requireClearValues(facts.target().destination(), facts.swarm());
     requireNoConflicts();
     requireCompleteCluster();
     facts.site().routes().requireAccepted();

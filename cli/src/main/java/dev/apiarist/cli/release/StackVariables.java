@@ -4,6 +4,7 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
+import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.files.StackOutline;
 import dev.apiarist.cli.stack.files.Variables;
 import dev.apiarist.cluster.group.Group;
@@ -56,13 +57,22 @@ record StackVariables(ProjectFiles project, Variables fromUser, List<Group> grou
 
   /** Reads the stack as it would be for a destination, before anything is built or created. */
   StackOutline outline(Destination destination) {
-    Map<String, String> placeholders = new HashMap<>(Map.of(QUEUES, "placeholder"));
-    project.builds().keySet().forEach(it -> placeholders.putAll(ReleaseImage.placeholders(it)));
     try {
-      return StackOutline.read(project.files(), of(destination, placeholders), destination.stack());
+      return StackOutline.read(project.files(), withPlaceholders(destination), destination.stack());
     } catch (CommandException invalid) {
       throw explainZone(invalid).orElse(invalid);
     }
+  }
+
+  /** Refuses the values that the deployment is sure to refuse, before anything is built. */
+  void requireClearValues(Destination destination, Swarm swarm) {
+    StackOutline.requireClearValues(project.files(), withPlaceholders(destination), swarm);
+  }
+
+  private Variables withPlaceholders(Destination destination) {
+    Map<String, String> placeholders = new HashMap<>(Map.of(QUEUES, "placeholder"));
+    project.builds().keySet().forEach(it -> placeholders.putAll(ReleaseImage.placeholders(it)));
+    return of(destination, placeholders);
   }
 
   private static Optional<CommandException> explainZone(CommandException invalid) {

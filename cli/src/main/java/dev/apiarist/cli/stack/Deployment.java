@@ -9,13 +9,11 @@ import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.AddedLabels;
 import dev.apiarist.cli.stack.plan.DeploymentPlanner;
 import dev.apiarist.cli.stack.plan.Plan;
-import dev.apiarist.cli.stack.plan.Routes;
 import dev.apiarist.cli.stack.plan.Situation;
 import dev.apiarist.cli.stack.release.Release;
 import dev.apiarist.cli.stack.release.RunningRelease;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cli.stack.watch.TaskTexts;
-import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import java.util.ArrayList;
@@ -79,18 +77,12 @@ final class Deployment {
         DeploymentPlanner.plan(
             wanted, situation, request.options(), images, session.cluster()::keptDisks);
     plan.lines().forEach(session.out()::line);
-    List<Failure> routes = Routes.refused(plan, situation);
-    routes.forEach(
-        it ->
-            session
-                .out()
-                .line(Excerpt.printable("warning: Apiarist refuses the route of " + it.text())));
     if (session.options().isDryRun()) {
       session.concludeDryRun(plan);
       return;
     }
     running.ifPresent(it -> saveRunning(session, it));
-    new Deployment(session, situation, plan, wanted).carryOut(request, routes);
+    new Deployment(session, situation, plan, wanted).carryOut(request);
   }
 
   private static void saveRunning(Session session, Release running) {
@@ -102,7 +94,7 @@ final class Deployment {
                 .formatted(running.number()));
   }
 
-  private void carryOut(Request request, List<Failure> routes) {
+  private void carryOut(Request request) {
     record.begin();
     Optional<Failure> failure = execute();
     Stream.concat(executor.execution().faults.stream(), failure.stream()).forEach(this::printLog);
@@ -114,7 +106,7 @@ final class Deployment {
     }
     List<Failure> faults = faults(request.rollsBack());
     if (!request.options().detaches()) {
-      succeed(faults, routes);
+      succeed(faults);
     } else if (!faults.isEmpty()) {
       session.conclude("the other services of " + session.stack() + " are written", faults);
     }
@@ -152,7 +144,7 @@ final class Deployment {
     return faults;
   }
 
-  private void succeed(List<Failure> faults, List<Failure> routes) {
+  private void succeed(List<Failure> faults) {
     printOpenKinds();
     long number =
         session
@@ -166,8 +158,6 @@ final class Deployment {
           ", except for "
               + Failure.subjects(faults)
               + ". The release is not the cause, so nothing is rolled back";
-    } else if (!routes.isEmpty()) {
-      summary += ", but Apiarist refuses the route of " + Failure.subjects(routes);
     }
     session.conclude(summary, faults);
   }

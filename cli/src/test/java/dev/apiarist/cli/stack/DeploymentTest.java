@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.stack.engine.Stored;
 import dev.apiarist.cli.stack.release.StackLock;
 import dev.apiarist.cli.stack.watch.Waiter;
-import dev.apiarist.routing.ServiceRoutes;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,29 +130,6 @@ class DeploymentTest extends StackScenario {
 
     assertThat(failToDeploy("web:1")).contains("so it keeps", "--with-registry-auth");
     assertThat(failToDeploy("web:2")).contains("No service has changed", "--with-registry-auth");
-  }
-
-  @Test
-  void takesNoSiteOfflineForAMistypedLabel() {
-    String route = " label=apiarist.port=80 label=apiarist.servicePath=/";
-    String mistyped = "web:2" + route + " label=apiarist.httpsOnli=true";
-    deploy("web:1" + route);
-    assertThat(deploy(mistyped, "--dry-run")).as("without the router").contains("warning");
-    var router = new HashMap<>(stack.spec("web").withReplicas(0).json());
-    router.putAll(Map.of("Name", ServiceRoutes.ROUTER, "Labels", Map.of()));
-    stack.engine.services.put(router);
-
-    assertThat(failToDeploy(mistyped))
-        .contains("would go offline", "httpsOnli", "No service has changed");
-  }
-
-  @Test
-  void saysThatARouteIsRefused() {
-    String route = " label=apiarist.port=80 label=apiarist.serviceDomain=shop.example.com";
-    deploy("web:1" + route);
-
-    assertThat(deploy("web:1" + route, "copy:1" + route))
-        .contains("release 2, but Apiarist refuses the route of shop_copy");
   }
 
   @Test

@@ -20,6 +20,7 @@ import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.DeploymentPlanner;
 import dev.apiarist.cli.stack.plan.Step;
+import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.group.KeptDisk;
 import dev.apiarist.fake.FunctionKilledError;
@@ -71,6 +72,9 @@ public final class TestStack {
 
   /** Gets each question of a command. By default, the user agrees. */
   public Consumer<String> confirmation = _ -> {};
+
+  /** What the files leave in doubt. */
+  public List<Failure> doubts = List.of();
 
   private Interceptor interceptor = call -> call.sendTo(engine);
 
@@ -215,7 +219,7 @@ public final class TestStack {
     services
         .values()
         .forEach(it -> it.spec().configsAndSecrets().values().forEach(engine::provideSecret));
-    return new WantedStack(services, UnaryOperator.identity());
+    return new WantedStack(services, UnaryOperator.identity(), Map.of(), doubts);
   }
 
   private static boolean resolves(Words flags) {

@@ -5,6 +5,7 @@ import dev.apiarist.cluster.ServiceLabels;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -51,6 +52,19 @@ public record LoadTarget(LoadSource source, double perTask) {
                   case "metric" -> metric(service, label, value);
                   default -> requests(service, value);
                 });
+  }
+
+  /** Says why labels of a service that name a source cannot be read. */
+  public static List<String> problems(Service service) {
+    List<String> problems = new ArrayList<>();
+    for (String label : labelsOf(service)) {
+      try {
+        var _ = of(service, label);
+      } catch (IllegalArgumentException wrong) {
+        problems.add(String.valueOf(wrong.getMessage()));
+      }
+    }
+    return problems;
   }
 
   /** Returns the label with a setting of a source. One without a number is the default. */

@@ -42,6 +42,7 @@ public final class ScalingLabels {
   private final List<Scheduled> schedules = new ArrayList<>();
   private final List<String> wrongSources = new ArrayList<>();
   private final List<String> otherProblems = new ArrayList<>();
+  private final List<String> adjustments = new ArrayList<>();
   private Optional<Duration> downAfter = Optional.empty();
   private boolean scales;
 
@@ -58,7 +59,7 @@ public final class ScalingLabels {
     labels.readDownAfter();
     labels.checkWarmUp();
     if (min.equals(Optional.of(0)) && losesDataAtZero(service)) {
-      labels.report(
+      labels.adjust(
           "scaleMin",
           "counts as 1 once it runs, because the service could start again on another node, with an empty local volume: use a block volume, or add the constraint node.hostname==NODE");
     }
@@ -162,6 +163,13 @@ public final class ScalingLabels {
     return Stream.concat(wrongSources.stream(), otherProblems.stream()).toList();
   }
 
+  /**
+   * Returns the {@link #problems} of labels that do nothing. The others count with another value.
+   */
+  public List<String> withoutEffect() {
+    return problems().stream().filter(it -> !adjustments.contains(it)).toList();
+  }
+
   public Optional<Integer> min() {
     return min;
   }
@@ -182,7 +190,7 @@ public final class ScalingLabels {
     UseTarget target = written.within(service.currentRevision().template());
     useTargets.add(target);
     if (!target.equals(written)) {
-      report(
+      adjust(
           target.resource().label(),
           "counts as %d%% of the tasks' limit: lower the percentage, or raise the limit"
               .formatted(target.percent()));
@@ -218,7 +226,7 @@ public final class ScalingLabels {
     }
     schedules.add(new Scheduled(replicas, schedule));
     if (replicas > max.orElse(replicas)) {
-      report(label, "gets only what scaleMax allows: set apiarist.scaleMax=" + replicas);
+      adjust(label, "gets only what scaleMax allows: set apiarist.scaleMax=" + replicas);
     }
   }
 
@@ -258,7 +266,7 @@ public final class ScalingLabels {
           && !startsFromZero()
           && !losesDataAtZero(service)
           && !sleepsWhenIdle()) {
-        report("scaleMin", "counts as 1: only a queue, metric or schedule starts a service again");
+        adjust("scaleMin", "counts as 1: only a queue, metric or schedule starts a service again");
       }
     }
   }
@@ -275,6 +283,11 @@ public final class ScalingLabels {
 
   private void report(String label, String problem) {
     otherProblems.add(describe(label, problem));
+  }
+
+  private void adjust(String label, String problem) {
+    report(label, problem);
+    adjustments.add(describe(label, problem));
   }
 
   private String describe(String label, String problem) {

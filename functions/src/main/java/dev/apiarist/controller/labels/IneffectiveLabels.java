@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +36,8 @@ public final class IneffectiveLabels {
   private static final Pattern SCALING =
       Pattern.compile(
           "(apiarist|com\\.df)\\.(scale.+|autoscale|cpu|memory|warmUp|queue.*|metric([A-Z.].+)?|requests|schedule.*|cron|runTimeout|sleepAfter)");
+
+  private static final Pattern MISTAKE = Pattern.compile("^must be |did you mean ");
 
   private static final Set<String> SWITCHES =
       Set.of("evacuate", "reschedule", "notify", "alertPersistent", "migration");
@@ -59,7 +62,28 @@ public final class IneffectiveLabels {
 
   /** Says why labels of a service have no effect. */
   public static List<String> of(Service service, ScalingLabels scaling) {
-    return Stream.of(scaling.problems().stream(), ofEachLabel(service), onContainers(service))
+    return Stream.of(
+            scaling.problems().stream(),
+            ofEachLabel(service, (_, _) -> true),
+            onContainers(service))
+        .flatMap(it -> it)
+        .toList();
+  }
+
+  /**
+   * Says why the service would not do what its owner has asked for: a label for scaling has no
+   * effect, or any label is misspelt or has a wrong value. An empty value asks for nothing.
+   */
+  public static List<String> mistakes(Service service, ScalingLabels scaling) {
+    BiPredicate<String, String> isMistake =
+        (label, reason) ->
+            !service.labels().getOrDefault(label, "").isBlank()
+                && (SCALING.matcher(label).matches() || MISTAKE.matcher(reason).find());
+    return Stream.of(
+            scaling.withoutEffect().stream(),
+            LoadTarget.problems(service).stream(),
+            ofEachLabel(service, isMistake),
+            onContainers(service))
         .flatMap(it -> it)
         .toList();
   }
@@ -79,12 +103,13 @@ public final class IneffectiveLabels {
             "container labels do not %s it: move %s to deploy.labels".formatted(verb, keys));
   }
 
-  private static Stream<String> ofEachLabel(Service service) {
+  private static Stream<String> ofEachLabel(Service service, BiPredicate<String, String> counts) {
     return service.labels().keySet().stream()
         .sorted()
         .flatMap(
             label ->
                 reason(service, label, service.labels().getOrDefault(label, ""))
+                    .filter(reason -> counts.test(label, reason))
                     .map(reason -> "its label " + label + " " + reason)
                     .stream());
   }

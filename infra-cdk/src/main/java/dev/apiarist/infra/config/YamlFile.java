@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -82,6 +83,39 @@ final class YamlFile {
       throw new ConfigException(name + ": has too many levels", tooDeep);
     }
     return tree;
+  }
+
+  List<YamlValue> scalars() {
+    var _ = tree(_ -> true); // refuses cycles, and aliases that expand too far
+    List<YamlValue> scalars = new ArrayList<>();
+    document.ifPresent(it -> addScalars(List.of(), it, scalars));
+    return scalars;
+  }
+
+  private void addScalars(List<String> path, Node node, List<YamlValue> scalars) {
+    switch (node) {
+      case ScalarNode scalar -> {
+        boolean isNull = node.getTag().equals(Tag.NULL);
+        scalars.add(
+            new YamlValue(
+                path,
+                isNull ? "" : scalar.getValue(),
+                isNull,
+                lineOf(node),
+                node.getStartMark().orElseThrow().getIndex(),
+                node.getEndMark().orElseThrow().getIndex(),
+                node.getAnchor().map(Anchor::getValue).orElse("")));
+      }
+      case SequenceNode list -> list.getValue().forEach(it -> addScalars(path, it, scalars));
+      default ->
+          entries("", node)
+              .forEach(
+                  (key, entry) ->
+                      addScalars(
+                          Stream.concat(path.stream(), Stream.of(key)).toList(),
+                          entry.getValueNode(),
+                          scalars));
+    }
   }
 
   private @Nullable Object convert(String path, Node node) {

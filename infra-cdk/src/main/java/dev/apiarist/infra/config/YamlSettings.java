@@ -1,6 +1,7 @@
 package dev.apiarist.infra.config;
 
 import dev.apiarist.settings.SettingException;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,15 @@ public final class YamlSettings {
    */
   public static Map<String, @Nullable Object> tree(String file, String yaml) {
     return new YamlFile(file, yaml).tree(_ -> true);
+  }
+
+  /**
+   * Returns all scalars of a file that are no keys.
+   *
+   * @throws ConfigException if it is not YAML, or has no sections
+   */
+  public static List<YamlValue> values(String file, String yaml) {
+    return new YamlFile(file, yaml).scalars();
   }
 
   /**

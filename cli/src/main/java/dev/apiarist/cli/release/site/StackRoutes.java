@@ -63,15 +63,23 @@ public record StackRoutes(
     return wanted.stream().map(Spec::service);
   }
 
-  /** Throws a {@link CommandException} if the router would refuse a route. */
+  /**
+   * Throws a {@link CommandException} if the router would refuse a route whose labels are new. The
+   * plan of the deployment judges the others, because only it knows which services change.
+   */
   public void requireAccepted() {
-    if (!hasRouter() && otherProxy().isPresent()) {
-      return;
-    }
-    List<Failure> refused = Routes.refused(wanted, removed(), present, now);
+    List<Spec> changed = wanted.stream().filter(this::hasNewLabels).toList();
+    List<Failure> refused = Routes.obstacles(changed, removed(), present, now);
     if (!refused.isEmpty()) {
-      throw new CommandException(Failure.list("the router would refuse a route", refused));
+      throw new CommandException(Failure.list("nothing was built or created", refused));
     }
+  }
+
+  private boolean hasNewLabels(Spec spec) {
+    return present.stream()
+        .filter(it -> it.name().equals(spec.name()))
+        .noneMatch(
+            it -> it.service().labels().entrySet().containsAll(spec.service().labels().entrySet()));
   }
 
   /** Returns the service of this stack to which the router sends a page, if it does so. */

@@ -64,7 +64,7 @@ record Declared(String kind, String key, Map<String, @Nullable Object> json) {
     }
   }
 
-  private Path file() {
+  Path file() {
     return Path.of(Json.textAt(json, "", "file"));
   }
 

@@ -3,21 +3,19 @@ package dev.apiarist.cli.stack.files;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.infra.config.InputFile;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads lines such as {@code NAME=value}, with quotes and comments. Nothing in a value is expanded.
- */
+/** Reads lines such as {@code NAME=value}, with quotes and comments, as Compose does. */
 final class EnvFile {
   private static final Pattern ENTRY =
       Pattern.compile(
           """
           [\\ \\t]*+
-          (?: (?:export[\\ \\t]+)? (?<name>[\\w.-]+) [\\ \\t]*
+          (?: (?:export[\\ \\t]+)? (?<name>[\\w.\\[\\]-]+) [\\ \\t]*
             (?: = (?: [\\ \\t]* '(?<single>[^']*+)'
                     | [\\ \\t]* "(?<double>(?:[^"\\\\]++|\\\\[\\s\\S])*+)"
                     | (?![\\ \\t]*['"]) (?<plain>.*+) ) )? )?
@@ -26,52 +24,69 @@ final class EnvFile {
           Pattern.COMMENTS | Pattern.UNIX_LINES);
   private static final Pattern ESCAPE = Pattern.compile("\\\\[nrt\"\\\\$]");
 
-  private static final Pattern REFERENCE = Pattern.compile("\\$[A-Za-z_{$]");
-
   /**
-   * The value of a variable.
+   * One variable of a file.
    *
-   * @param differsInCompose whether Docker Compose would expand a part of it
+   * @param place its file and line
+   * @param source its text in the file
+   * @param template its value for {@link Interpolation}; empty if the line has only a name
+   * @param unexpanded its value with each $ as it is written
    */
-  record Value(String text, boolean differsInCompose) {}
+  record Entry(
+      String place, String name, String source, Optional<String> template, String unexpanded) {
+    Entry withoutExpansion() {
+      return new Entry(place, name, source, template.map(_ -> escape(unexpanded)), unexpanded);
+    }
+  }
 
   private EnvFile() {}
 
-  static Map<String, Value> read(Path file) {
+  static List<Entry> read(Path file) {
     String text = InputFile.ENVIRONMENT_FILE.text(file).replace("\r\n", "\n");
-    Map<String, Value> variables = new TreeMap<>();
+    List<Entry> entries = new ArrayList<>();
     Matcher entry = ENTRY.matcher(text);
+    long line = 1;
     for (int at = 0; at < text.length(); at = entry.end()) {
+      String place = file + ", line " + line;
       if (!entry.region(at, text.length()).lookingAt() || entry.group().contains("\0")) {
         // The line may have a password, so it is not shown.
         throw new CommandException(
-            "%s, line %d: expected NAME=VALUE, with any quotes around the whole value"
-                .formatted(file, text.substring(0, at).lines().count() + 1));
+            place + ": expected NAME=VALUE, with any quotes around the whole value");
       }
-      value(entry).ifPresent(it -> variables.put(entry.group("name"), it));
+      if (entry.group("name") != null) {
+        entries.add(entry(place, entry));
+      }
+      line += entry.group().chars().filter(it -> it == '\n').count();
     }
-    return variables;
+    return entries;
   }
 
-  private static Optional<Value> value(Matcher entry) {
+  private static Entry entry(String place, Matcher entry) {
+    String name = entry.group("name");
+    String source = entry.group().stripLeading().replaceFirst("\n\\z", "");
     String single = entry.group("single");
     if (single != null) {
-      return Optional.of(new Value(single, false));
+      return new Entry(place, name, source, Optional.of(escape(single)), single);
     }
     String quoted = entry.group("double");
     if (quoted != null) {
-      String withoutEscapes = ESCAPE.matcher(quoted).replaceAll(" ");
-      return Optional.of(new Value(unescape(quoted), REFERENCE.matcher(withoutEscapes).find()));
+      return new Entry(
+          place, name, source, Optional.of(unescape(quoted, "$$")), unescape(quoted, "$"));
     }
-    return Optional.ofNullable(entry.group("plain"))
-        .map(it -> it.replaceFirst("[ \\t]#.*", "").trim())
-        .map(it -> new Value(it, REFERENCE.matcher(it).find()));
+    Optional<String> plain =
+        Optional.ofNullable(entry.group("plain"))
+            .map(it -> it.replaceFirst("[ \\t]#.*", "").trim());
+    return new Entry(place, name, source, plain, plain.orElse(""));
   }
 
-  private static String unescape(String value) {
+  private static String escape(String value) {
+    return value.replace("$", "$$");
+  }
+
+  private static String unescape(String value, String dollar) {
     return ESCAPE
         .matcher(value)
         .replaceAll(
-            it -> Matcher.quoteReplacement(it.group().replace("\\$", "$").translateEscapes()));
+            it -> Matcher.quoteReplacement(it.group().replace("\\$", dollar).translateEscapes()));
   }
 }

@@ -3,31 +3,36 @@ package dev.apiarist.cli.stack.files;
 import dev.apiarist.cli.access.CommandException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
- * The grammar of variables in stack files (docker/cli {@code cli/compose/template}). It serves for
- * warnings, and for the values that Docker does not return to us.
+ * The grammar of variables in Compose's specification
+ * (https://docs.docker.com/reference/compose-file/interpolation/).
  */
 public final class Interpolation {
-  private static final Pattern REFERENCE =
+  private static final String NAME = "[A-Za-z_]\\w*+";
+  private static final Pattern START = Pattern.compile("\\$(?:\\$|\\{|(?<name>" + NAME + "))");
+
+  private static final Pattern BRACED =
+      Pattern.compile("(?s)(?<name>" + NAME + ")(?:(?<colon>:?)(?<operator>[-+?])(?<word>.*))?");
+
+  /**
+   * The references that Docker reads correctly. It looks for an operator anywhere, also after a
+   * name without braces, and ends at the first brace (docker/cli {@code cli/compose/template}).
+   */
+  private static final Pattern READ_BY_DOCKER =
       Pattern.compile(
-          "\\$(?:\\$|(?<plain>[A-Za-z_]\\w*)"
-              + "|\\{(?<braced>[A-Za-z_]\\w*)(?:(?<operator>:?[-?])(?<word>[^}]*))?})");
+          "\\$(?:\\$|%1$s(?!:?[-?])|\\{%1$s(?::-[^${}]*+|-[^${}:]*+|:?\\?[^${}:-]*+)?})"
+              .formatted(NAME));
 
   private Interpolation() {}
 
   /** Returns the text, if {@link #expand} understands it. */
   public static String requireValid(String text) {
-    boolean isNested =
-        REFERENCE.matcher(text).results().anyMatch(it -> it.group().lastIndexOf('{') > 1);
-    if (isNested || REFERENCE.matcher(text).replaceAll("").contains("$")) {
-      throw new IllegalArgumentException(
-          "only ${NAME}, ${NAME:-default} and ${NAME:?} are supported here. For a $, write $$");
-    }
+    var _ = expand(text, Optional::of, _ -> {});
     return text;
   }
 
@@ -41,49 +46,111 @@ public final class Interpolation {
 
   /** Returns the name of the variable, if the text is nothing else. */
   public static Optional<String> onlyVariable(String text) {
-    Matcher reference = REFERENCE.matcher(text);
-    return reference.matches() ? nameIn(reference) : Optional.empty();
+    if (text.matches("\\$" + NAME)) {
+      return Optional.of(text.substring(1));
+    }
+    if (!text.startsWith("${") || closingBrace(text, 2) != text.length() - 1) {
+      return Optional.empty();
+    }
+    Matcher braced = BRACED.matcher(text.substring(2, text.length() - 1));
+    return braced.matches() ? Optional.of(braced.group("name")) : Optional.empty();
   }
 
-  /** Returns the variables that a text uses. */
-  static Stream<String> variablesIn(String text) {
-    return REFERENCE.matcher(text).results().flatMap(it -> nameIn(it).stream());
+  /** Whether {@code docker stack deploy} gives a text the value that {@link #expand} does. */
+  static boolean isReadByDocker(String text) {
+    return !READ_BY_DOCKER.matcher(text).replaceAll("").contains("$");
   }
 
-  /** Returns the variables that become empty in silence if they are not set. */
-  static Stream<String> variablesWithoutDefaultIn(String text) {
-    return REFERENCE
-        .matcher(text)
-        .results()
-        .filter(it -> it.group("operator") == null)
-        .flatMap(it -> nameIn(it).stream());
+  static String describeUnset(String name) {
+    return "the variable %1$s is not set. If it may be empty, write ${%1$s:-}".formatted(name);
   }
 
+  /**
+   * Expands a text of a build.
+   *
+   * @throws CommandException if a variable without a default is not set
+   */
   public static String expand(String text, Map<String, String> variables) {
-    return REFERENCE
-        .matcher(text)
-        .replaceAll(it -> Matcher.quoteReplacement(valueOf(it, variables)));
+    try {
+      return expand(
+          text,
+          name -> Optional.ofNullable(variables.get(name)),
+          name -> {
+            throw new IllegalArgumentException(describeUnset(name));
+          });
+    } catch (IllegalArgumentException wrong) {
+      throw new CommandException("the build cannot start: " + wrong.getMessage(), wrong);
+    }
   }
 
-  private static String valueOf(MatchResult reference, Map<String, String> variables) {
-    Optional<String> name = nameIn(reference);
-    if (name.isEmpty()) {
-      return "$";
+  /**
+   * Expands a text.
+   *
+   * @param unset receives each variable that is empty because it has neither a value nor a default
+   * @throws IllegalArgumentException for a wrong reference, and for a required variable that is
+   *     missing
+   */
+  static String expand(
+      String text, Function<String, Optional<String>> variables, Consumer<String> unset) {
+    StringBuilder result = new StringBuilder();
+    Matcher start = START.matcher(text);
+    int at = 0;
+    while (start.find(at)) {
+      result.append(text, at, start.start());
+      at = start.end();
+      if (start.group().equals("${")) {
+        int end = closingBrace(text, at);
+        result.append(valueOf(end < 0 ? "" : text.substring(at, end), variables, unset));
+        at = end + 1;
+      } else {
+        String name = start.group("name");
+        result.append(name == null ? "$" : valueOf(name, variables, unset));
+      }
     }
-    String value = variables.getOrDefault(name.get(), "");
-    String operator = reference.group("operator");
-    if (operator == null
-        || (operator.startsWith(":") ? !value.isEmpty() : variables.containsKey(name.get()))) {
-      return value;
-    }
-    if (operator.endsWith("?")) {
-      throw new CommandException("the build needs the variable " + name.get());
-    }
-    return reference.group("word").replace("$$", "$");
+    return result.append(text, at, text.length()).toString();
   }
 
-  private static Optional<String> nameIn(MatchResult reference) {
-    return Optional.ofNullable(reference.group("plain"))
-        .or(() -> Optional.ofNullable(reference.group("braced")));
+  /** Returns -1 if there is none. */
+  private static int closingBrace(String text, int from) {
+    int depth = 1;
+    for (int at = from; at < text.length(); at++) {
+      if (text.charAt(at) == '{') {
+        depth++;
+      } else if (text.charAt(at) == '}' && --depth == 0) {
+        return at;
+      }
+    }
+    return -1;
+  }
+
+  private static String valueOf(
+      String reference, Function<String, Optional<String>> variables, Consumer<String> unset) {
+    Matcher parts = BRACED.matcher(reference);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException(
+          "${ must begin a variable, such as ${NAME} or ${NAME:-default}. For a $, write $$");
+    }
+    String name = parts.group("name");
+    Optional<String> value = variables.apply(name);
+    String operator = parts.group("operator");
+    if (operator == null) {
+      if (value.isEmpty()) {
+        unset.accept(name);
+      }
+      return value.orElse("");
+    }
+    boolean isSet = value.filter(it -> !it.isEmpty() || parts.group("colon").isEmpty()).isPresent();
+    if (operator.equals("+")) {
+      return isSet ? expand(parts.group("word"), variables, unset) : "";
+    }
+    if (isSet) {
+      return value.orElseThrow();
+    }
+    if (operator.equals("-")) {
+      return expand(parts.group("word"), variables, unset);
+    }
+    String word = parts.group("word");
+    throw new IllegalArgumentException(
+        "required variable " + name + " is missing a value" + (word.isEmpty() ? "" : ": " + word));
   }
 }

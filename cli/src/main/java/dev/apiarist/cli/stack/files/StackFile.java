@@ -3,22 +3,23 @@ package dev.apiarist.cli.stack.files;
 import dev.apiarist.infra.config.ConfigException;
 import dev.apiarist.infra.config.InputFile;
 import dev.apiarist.infra.config.YamlSettings;
+import dev.apiarist.infra.config.YamlValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One stack file, which a command reads and parses once. Only Docker interprets its services. */
+/** One stack file, which a command reads once. Only Docker interprets its services. */
 public final class StackFile {
   private final String path;
   private final byte[] content;
   private final String text;
-  private @Nullable Map<String, @Nullable Object> tree;
 
   /**
    * @param path {@code -} for standard input
@@ -46,8 +47,9 @@ public final class StackFile {
     return "--compose-file=" + (piped().isPresent() ? "-" : path);
   }
 
+  /** Resolves a path as Docker does if this is the first file. */
   Path sibling(String name) {
-    return Path.of(path).resolveSibling(name).normalize();
+    return piped().isPresent() ? Path.of(name) : Path.of(path).resolveSibling(name).normalize();
   }
 
   String text() {
@@ -56,42 +58,44 @@ public final class StackFile {
 
   /** Passes its sections to a reader, whose refusals get the file's name and line. */
   public <T> T readSettings(Function<Map<String, @Nullable Object>, T> reader) {
-    return YamlSettings.read(
-        name(),
-        text,
-        sections -> {
-          tree = sections;
-          return reader.apply(sections);
-        });
+    return YamlSettings.read(name(), text, reader);
   }
 
-  /** Returns the variables that it uses without a default. */
-  Stream<String> requiredVariables() {
-    return values().flatMap(Interpolation::variablesWithoutDefaultIn);
-  }
-
-  /** Whether it may use a variable, also with a default or by passing it on. */
-  boolean mentions(String variable) {
-    return Interpolation.variablesIn(text).anyMatch(variable::equals)
-        || Pattern.compile("(?m)^[ -]+" + Pattern.quote(variable) + ":? *$").matcher(text).find();
-  }
-
-  /** {@code docker stack config --skip-interpolation} would refuse {@code replicas: $COUNT}. */
-  private Stream<String> values() {
+  /**
+   * Returns its values. Docker accepts more than this parser. In such a file, each line counts as a
+   * value that belongs to no service, and none can be replaced.
+   *
+   * @throws ConfigException if Docker would misread such a file
+   */
+  List<YamlValue> values() {
     try {
-      return valuesIn(tree == null ? YamlSettings.tree(name(), text) : tree);
+      return YamlSettings.values(name(), text);
     } catch (ConfigException invalid) {
-      // Docker accepts more than this parser, so the whole text counts, with its comments.
-      return Stream.of(text);
+      List<String> lines = text.lines().map(it -> it.replaceFirst("(^|\\s)#.*", "")).toList();
+      if (lines.stream()
+          .anyMatch(it -> it.contains("env_file") || !Interpolation.isReadByDocker(it))) {
+        throw invalid;
+      }
+      return IntStream.range(0, lines.size())
+          .mapToObj(at -> new YamlValue(List.of(), lines.get(at), false, at + 1, 0, 0, ""))
+          .toList();
     }
   }
 
-  private static Stream<String> valuesIn(@Nullable Object tree) {
-    return switch (tree) {
-      case String value -> Stream.of(value);
-      case Map<?, ?> section -> section.values().stream().flatMap(StackFile::valuesIn);
-      case List<?> list -> list.stream().flatMap(StackFile::valuesIn);
-      case null, default -> Stream.empty();
-    };
+  /** Returns its text with other texts in place of some values. These need no escapes. */
+  String replace(Map<YamlValue, String> replacements) {
+    StringBuilder edited = new StringBuilder(text);
+    // The aliases of a value lead to one place.
+    Map<Integer, YamlValue> lastFirst = new TreeMap<>(Comparator.reverseOrder());
+    replacements.keySet().forEach(it -> lastFirst.put(it.start(), it));
+    for (YamlValue value : lastFirst.values()) {
+      int start = text.offsetByCodePoints(0, value.start());
+      int end = text.offsetByCodePoints(0, value.end());
+      String anchor = value.anchor().isEmpty() ? "" : "&" + value.anchor() + " ";
+      // The source of a block includes the end of its last line.
+      String lineEnd = text.charAt(end - 1) == '\n' ? "\n" : "";
+      edited.replace(start, end, anchor + '"' + replacements.get(value) + '"' + lineEnd);
+    }
+    return edited.toString();
   }
 }

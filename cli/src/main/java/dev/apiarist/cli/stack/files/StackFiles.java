@@ -1,11 +1,14 @@
 package dev.apiarist.cli.stack.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.program.Command;
 import dev.apiarist.program.Command.Result;
 import dev.apiarist.program.ProgramException;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,20 +24,33 @@ final class StackFiles {
 
   private final List<StackFile> files;
   private final Variables variables;
+  private final List<String> options;
   private final Optional<byte[]> input;
+  private final Optional<Path> folder;
 
   StackFiles(List<StackFile> files, Variables variables) {
     this.variables = variables;
     this.files = files;
+    options = files.stream().map(StackFile::option).toList();
     List<byte[]> piped = files.stream().flatMap(it -> it.piped().stream()).toList();
     if (piped.size() > 1) {
       throw new CommandException("only one stack file can come from a pipe");
     }
     input = piped.stream().findFirst();
+    folder = Optional.empty();
   }
 
-  List<String> warnings() {
-    return variables.warnings(files);
+  /**
+   * Gives Docker copies in place of the files. The first is its standard input, because Docker then
+   * resolves all paths in the folder in which it runs.
+   */
+  StackFiles(List<StackFile> files, Variables variables, String first, List<Path> others) {
+    this.variables = variables;
+    this.files = files;
+    options =
+        Stream.concat(Stream.of("-"), others.stream()).map(it -> "--compose-file=" + it).toList();
+    input = Optional.of(first.getBytes(UTF_8));
+    folder = Optional.of(files.getFirst().sibling("").toAbsolutePath());
   }
 
   /** Returns the merged files. They cannot be deployed, because {@code $$} has become {@code $}. */
@@ -83,13 +99,13 @@ final class StackFiles {
   private Result run(
       PrivateSocket.Handler engine, List<String> command, List<String> arguments, Duration limit)
       throws IOException {
-    List<String> options = files.stream().map(StackFile::option).toList();
     List<String> all =
         Stream.of(List.of("docker", "stack"), command, options, arguments)
             .flatMap(List::stream)
             .toList();
     try (PrivateSocket socket = new PrivateSocket(engine)) {
       ProcessBuilder docker = socket.connect(variables.program(all));
+      folder.ifPresent(it -> docker.directory(it.toFile()));
       return input.isPresent()
           ? Command.run(limit, docker, input.get())
           : Command.run(limit, List.of(docker.redirectInput(Redirect.INHERIT)));

@@ -39,8 +39,29 @@ record StackModel(Map<String, @Nullable Object> json) {
   }
 
   boolean uses(Declared declared) {
-    return services().stream()
-        .flatMap(service -> Json.listAt(json, "services", service, declared.kind()).stream())
-        .anyMatch(it -> declared.key().equals(Json.at(it, "source")));
+    return services().stream().anyMatch(it -> uses(it, declared.kind(), declared.key()));
+  }
+
+  /** Whether keys lead into a service, or into a volume, network, config or secret that it uses. */
+  boolean isPartOf(String service, List<String> path) {
+    if (path.size() < 2) {
+      return false;
+    }
+    return path.getFirst().equals("services")
+        ? path.get(1).equals(service)
+        : uses(service, path.getFirst(), path.get(1));
+  }
+
+  private boolean uses(String service, String kind, String key) {
+    Object used = Json.at(json, "services", service, kind);
+    return switch (kind) {
+      case "networks" ->
+          Json.objectAt(used).isEmpty()
+              ? key.equals("default")
+              : Json.objectAt(used).containsKey(key);
+      case "volumes", Stored.CONFIGS, Stored.SECRETS ->
+          Json.listAt(used).stream().anyMatch(it -> key.equals(Json.at(it, "source")));
+      default -> false;
+    };
   }
 }

@@ -2,10 +2,12 @@ package dev.apiarist.cli.stack.files;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.engine.Swarm;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * What stack files need from a cluster. Reading it asks no swarm, so its networks and secrets need
@@ -16,8 +18,23 @@ import java.util.TreeMap;
  */
 public record StackOutline(List<Spec> services, Map<String, String> sources) {
   public static StackOutline read(List<StackFile> files, Variables variables, String stack) {
-    try {
-      return of(new StackFiles(files, variables).merge(), stack);
+    return read(files, variables, (model, _) -> of(model, stack));
+  }
+
+  /** Refuses the values that a deployment is sure to refuse. */
+  public static void requireClearValues(List<StackFile> files, Variables variables, Swarm swarm) {
+    var _ =
+        read(
+            files,
+            variables,
+            (model, corrections) ->
+                new ValueChecks(corrections, model, variables.fixed()).run(swarm));
+  }
+
+  private static <T> T read(
+      List<StackFile> files, Variables variables, BiFunction<StackModel, Corrections, T> reader) {
+    try (Corrections corrections = new Corrections(files, variables)) {
+      return reader.apply(ValueChecks.merge(corrections.apply(), corrections), corrections);
     } catch (IOException failed) {
       throw new CommandException("cannot pass the stack files to Docker: " + failed, failed);
     }

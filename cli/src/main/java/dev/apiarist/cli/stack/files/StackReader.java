@@ -2,11 +2,13 @@ package dev.apiarist.cli.stack.files;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
  * it changes no service.
  *
  * @param flags for {@code docker stack deploy}
- * @param out receives Docker's messages, and warnings
+ * @param out receives Docker's messages
  */
 public record StackReader(
     List<StackFile> stackFiles,
@@ -25,10 +27,10 @@ public record StackReader(
     boolean isDryRun,
     Consumer<String> out) {
   public WantedStack read(Swarm swarm) {
-    try {
-      StackFiles files = new StackFiles(stackFiles, variables);
-      files.warnings().forEach(it -> out.accept("warning: " + it));
-      StackModel model = files.merge();
+    try (Corrections corrections = new Corrections(stackFiles, variables)) {
+      StackFiles files = corrections.apply();
+      StackModel model = ValueChecks.merge(files, corrections);
+      List<Failure> doubts = new ValueChecks(corrections, model, variables.fixed()).run(swarm);
       Versions versions = new Versions(swarm, model, secrets);
       SpecRecorder recorder = new SpecRecorder(swarm, model, isDryRun);
       for (Version version : versions.missing()) {
@@ -38,7 +40,7 @@ public record StackReader(
       files
           .deploy(recorder, arguments(versions.overrides(), swarm.stack()), model.services().size())
           .forEach(out);
-      return new WantedStack(recorder.services(), versions::redact);
+      return new WantedStack(recorder.services(), versions::redact, Map.of(), doubts);
     } catch (IOException failed) {
       throw new CommandException("cannot pass the stack files to Docker: " + failed, failed);
     }

@@ -1,32 +1,65 @@
 package dev.apiarist.cli.stack.files;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.infra.config.ConfigException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The variables for stack files. As in Docker Compose, those of the shell come first, and then
  * those of the last {@code --env-file}.
  *
+ * @param entries those of all these files, in their order
  * @param fixed those of a release's destination, which win over all others
  */
 public record Variables(
-    List<Path> envFiles, Map<String, EnvFile.Value> fromFiles, Map<String, String> fixed) {
+    List<Path> envFiles, List<EnvFile.Entry> entries, Map<String, String> fixed) {
+
+  /**
+   * A text after its expansion.
+   *
+   * @param doubts why it may not be what the user means, each with its file and line
+   */
+  record Value(String text, List<String> doubts) {
+    /**
+     * Expands a text. It has the doubts of the variables that it uses.
+     *
+     * @param unset describes a variable that has neither a value nor a default
+     */
+    static Value of(String template, Map<String, Value> variables, UnaryOperator<String> unset) {
+      List<String> doubts = new ArrayList<>();
+      String text =
+          Interpolation.expand(
+              template,
+              name -> {
+                Optional<Value> value = Optional.ofNullable(variables.get(name));
+                value.ifPresent(it -> doubts.addAll(it.doubts()));
+                return value.map(Value::text);
+              },
+              name -> doubts.add(unset.apply(name)));
+      return new Value(text, doubts.stream().distinct().toList());
+    }
+  }
+
   public static Variables read(List<Path> envFiles) {
-    Map<String, EnvFile.Value> fromFiles = new TreeMap<>();
-    envFiles.forEach(it -> fromFiles.putAll(EnvFile.read(it)));
-    return new Variables(envFiles, fromFiles, Map.of());
+    return new Variables(
+        envFiles, envFiles.stream().flatMap(it -> EnvFile.read(it).stream()).toList(), Map.of());
   }
 
   public Variables with(Map<String, String> winners) {
-    return new Variables(envFiles, fromFiles, winners);
+    Map<String, String> all = new HashMap<>(fixed);
+    all.putAll(winners);
+    return new Variables(envFiles, entries, all);
+  }
+
+  /** Returns the values that Docker's own commands would take from the files. */
+  Variables withoutExpansion() {
+    return new Variables(
+        envFiles, entries.stream().map(EnvFile.Entry::withoutExpansion).toList(), fixed);
   }
 
   /** Returns all values, also those of the shell. */
@@ -37,52 +70,47 @@ public record Variables(
   /** Returns a program with these variables. */
   ProcessBuilder program(List<String> command) {
     ProcessBuilder program = CallerEnvironment.program(command);
-    fromFiles.forEach((name, it) -> program.environment().putIfAbsent(name, it.text()));
+    values().forEach((name, it) -> program.environment().putIfAbsent(name, it.text()));
     program.environment().putAll(fixed);
     return program;
   }
 
-  List<String> warnings(List<StackFile> files) {
-    Set<String> set = program(List.of()).environment().keySet();
-    Stream<String> unset =
-        files.stream()
-            .flatMap(StackFile::requiredVariables)
-            .distinct()
-            .filter(it -> !set.contains(it))
-            .map(it -> "the variable " + it + " is not set and has no default, so it is empty");
-    Predicate<String> isMissed =
-        name -> !set.contains(name) && files.stream().anyMatch(it -> it.mentions(name));
-    return Stream.concat(unset, envFiles.isEmpty() ? ignored(files, isMissed) : unexpanded(files))
-        .toList();
+  Map<String, Value> values() {
+    Map<String, Value> winners = new HashMap<>();
+    for (var source : List.of(CallerEnvironment.program(List.of()).environment(), fixed)) {
+      source.forEach((name, text) -> winners.put(name, new Value(text, List.of())));
+    }
+    Map<String, Value> values = expand(entries, winners);
+    values.putAll(winners);
+    return values;
   }
 
-  private Stream<String> unexpanded(List<StackFile> files) {
-    Set<String> inShell = CallerEnvironment.program(List.of()).environment().keySet();
-    return fromFiles.entrySet().stream()
-        .filter(it -> it.getValue().differsInCompose())
-        .map(Map.Entry::getKey)
-        .filter(name -> !inShell.contains(name) && files.stream().anyMatch(it -> it.mentions(name)))
-        .map(
-            "the variable %s has a $ that Compose would expand, but --env-file does not. Write its final value, in single quotes"
-                ::formatted);
+  /** Returns the values of a file. An entry sees the given variables, and then earlier entries. */
+  static Map<String, Value> expand(List<EnvFile.Entry> entries, Map<String, Value> variables) {
+    Map<String, Value> values = new HashMap<>();
+    Map<String, Value> visible = new HashMap<>(variables);
+    for (EnvFile.Entry entry : entries) {
+      if (entry.template().isPresent()) {
+        Value value = expand(entry, visible);
+        values.put(entry.name(), value);
+        visible.put(entry.name(), variables.getOrDefault(entry.name(), value));
+      }
+    }
+    return values;
   }
 
-  /** A {@code .env} is not used unasked, because it often has a developer's values. */
-  private static Stream<String> ignored(List<StackFile> files, Predicate<String> isMissed) {
-    return Stream.of(files.getFirst().sibling(".env"), Path.of(".env"))
-        .filter(it -> Files.isRegularFile(it) && mayHave(it, isMissed))
-        .limit(1)
-        .map(
-            it ->
-                "%s is ignored, as by docker stack deploy. To use its variables, add --env-file %s"
-                    .formatted(it, it));
-  }
-
-  private static boolean mayHave(Path file, Predicate<String> variable) {
+  /** No message shows what follows a bare $, because that may be a part of a password. */
+  private static Value expand(EnvFile.Entry entry, Map<String, Value> variables) {
+    String quotes = "To keep the $, write %s='…' with single quotes".formatted(entry.name());
+    UnaryOperator<String> unset =
+        name ->
+            entry.source().contains("${" + name + "}")
+                ? entry.place() + ": " + Interpolation.describeUnset(name)
+                : entry.place() + ": a $ begins a variable that is not set. " + quotes;
     try {
-      return EnvFile.read(file).keySet().stream().anyMatch(variable);
-    } catch (CommandException | ConfigException unreadable) {
-      return true;
+      return Value.of(entry.template().orElseThrow(), variables, unset);
+    } catch (IllegalArgumentException wrong) {
+      throw new CommandException(entry.place() + ": " + wrong.getMessage(), wrong);
     }
   }
 }

@@ -73,8 +73,7 @@ final class DataChecks {
 
   /** A migration is new in each deployment, also when its file is unchanged. */
   private boolean isChanged(Spec spec) {
-    return !Workload.isMigration(spec.service())
-        && situation.live(spec).filter(it -> situation.merger().runs(it, spec)).isEmpty();
+    return !Workload.isMigration(spec.service()) && situation.changes(spec);
   }
 
   private boolean startsAgain(Spec spec) {

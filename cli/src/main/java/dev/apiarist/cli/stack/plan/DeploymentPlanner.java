@@ -2,6 +2,7 @@ package dev.apiarist.cli.stack.plan;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.Step.Remove.Purpose;
@@ -10,10 +11,12 @@ import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.cluster.group.KeptDisk;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -70,7 +73,12 @@ public final class DeploymentPlanner {
     wanted.services().values().stream()
         .map(it -> Digests.likeItsServers(it, wanted))
         .forEach(it -> accept(options.resolvesImages() ? digests.restore(it) : it));
+    for (Failure doubt : wanted.doubts()) {
+      Optional.ofNullable(unplanned.get(doubt.subject()))
+          .ifPresent(it -> refuseIfChanged(it, doubt.reason()));
+    }
     planEarlierServices();
+    checkRoutes();
     MigrationOrder.of(unplanned, refusals::add).forEach(this::planEarlyStage);
     List<WantedService> services =
         unplanned.values().stream().filter(it -> !isWrittenLast(it)).toList();
@@ -93,26 +101,45 @@ public final class DeploymentPlanner {
     new DataChecks(situation, stages.stream().flatMap(it -> it.steps().stream()).toList())
         .run(images, kept, refusals::add, warnings::add);
     if (!refusals.isEmpty()) {
-      throw new CommandException(
-          refusals.stream()
-              .map(Failure::text)
-              .distinct()
-              .collect(Collectors.joining("\n  ", "", "\n  No service has changed")));
+      throw Failure.refusal(refusals);
     }
-    return new Plan(stages, warnings, digests.kept());
+    return new Plan(stages, warnings.stream().distinct().toList(), digests.kept());
   }
 
   private void accept(WantedService wanted) {
     refuse(wanted, SpecChecks.refusalOfLabels(wanted.spec()));
     refuse(wanted, situation.history().observedKind(wanted.spec()).map(TaskTexts::needsKindLabel));
-    refuse(wanted, Routes.loss(wanted.spec(), situation));
     new SpecChecks(situation).warnings(wanted.spec()).forEach(warnings::add);
     warnings.addAll(Routes.ignoredLabels(wanted.spec()));
     situation
         .live(wanted.spec())
         .flatMap(live -> situation.merger().describeLostReplicas(wanted.spec(), live))
         .ifPresent(it -> warnings.add(wanted.name() + ": " + it));
-    unplanned.put(wanted.name(), new InheritedJobs(situation, warnings::add).keepSecrets(wanted));
+    WantedService next = new InheritedJobs(situation, warnings::add).keepSecrets(wanted);
+    for (String mistake : new SpecChecks(situation).mistakes(next.spec().service())) {
+      refuseIfChanged(next, mistake);
+    }
+    unplanned.put(next.name(), next);
+  }
+
+  /** An unchanged service gets only a warning, so that an urgent fix of another one deploys. */
+  private void refuseIfChanged(WantedService wanted, String reason) {
+    Failure failure = new Failure(wanted.name(), reason);
+    if (situation.changes(wanted.spec())) {
+      refusals.add(failure);
+    } else {
+      warnings.add(failure.text());
+    }
+  }
+
+  private void checkRoutes() {
+    List<Spec> all = unplanned.values().stream().map(WantedService::spec).toList();
+    List<Spec> changed = all.stream().filter(situation::changes).toList();
+    Set<String> removed = pruned.stream().map(LiveService::name).collect(Collectors.toSet());
+    Instant now = situation.state().now();
+    refusals.addAll(Routes.obstacles(changed, removed, situation.allServices(), now));
+    Routes.refused(all, removed, situation.allServices(), now)
+        .forEach(it -> warnings.add("Apiarist refuses the route of " + it.text()));
   }
 
   /** A migration that a killed command has left must end before its database changes. */

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -21,14 +20,26 @@ import java.util.stream.Collectors;
 public final class Routes {
   private Routes() {}
 
-  /** Returns the refusals that concern the services of a plan, or that they cause. */
-  public static List<Failure> refused(Plan plan, Situation situation) {
-    Set<String> removed =
-        plan.steps()
-            .filter(Step.Remove.class::isInstance)
-            .map(Step::subject)
-            .collect(Collectors.toSet());
-    return refused(specs(plan), removed, situation.allServices(), situation.state().now());
+  /**
+   * Whether another proxy takes the router's place, and may read the same labels in its own way.
+   */
+  private static boolean haveOtherProxy(List<Service> services) {
+    return services.stream().noneMatch(Routers::isBundled)
+        && services.stream().anyMatch(Routers::hasWebPort);
+  }
+
+  /**
+   * Returns the refusals that stop a deployment: those of its new and changed services, and those
+   * that they cause.
+   */
+  public static List<Failure> obstacles(
+      List<Spec> changed, Set<String> removed, List<LiveService> allServices, Instant now) {
+    if (haveOtherProxy(after(changed, removed, allServices, now))) {
+      return List.of();
+    }
+    return refused(changed, removed, allServices, now).stream()
+        .map(it -> new Failure(it.subject(), "the router would refuse its route: " + it.reason()))
+        .toList();
   }
 
   /**
@@ -38,7 +49,7 @@ public final class Routes {
    * @param removed the names of services that are removed before the writes
    * @param allServices the services of all stacks
    */
-  public static List<Failure> refused(
+  static List<Failure> refused(
       List<Spec> written, Set<String> removed, List<LiveService> allServices, Instant now) {
     Set<String> known =
         refusals(allServices.stream().map(LiveService::service).toList()).stream()
@@ -69,28 +80,6 @@ public final class Routes {
         .flatMap(it -> it.warnings().stream())
         .map(it -> spec.name() + ": " + it)
         .toList();
-  }
-
-  /** Returns why a service that the router serves would lose its routes, as by a mistyped label. */
-  static Optional<String> loss(Spec spec, Situation situation) {
-    boolean isServed =
-        situation.live(spec).filter(it -> ServiceRoutes.exist(it.service())).isPresent()
-            && situation.allServices().stream().anyMatch(it -> Routers.isBundled(it.service()));
-    return isServed
-        ? ServiceRoutes.refusal(spec.service()).map("it would go offline, because "::concat)
-        : Optional.empty();
-  }
-
-  private static List<Spec> specs(Plan plan) {
-    List<Spec> specs = new ArrayList<>();
-    for (Step step : plan.steps().toList()) {
-      if (step instanceof Step.Write write) {
-        specs.add(write.spec());
-      } else if (step instanceof Step.Keep keep) {
-        specs.add(keep.spec());
-      }
-    }
-    return specs;
   }
 
   /** The older service gets a route that two want. */

@@ -42,6 +42,11 @@ public record Situation(
     return merger.next(spec, live(spec));
   }
 
+  /** Whether the service is new, or would change in more than its replicas. */
+  boolean changes(Spec spec) {
+    return live(spec).filter(it -> merger.runs(it, spec)).isEmpty();
+  }
+
   boolean takesOver(Spec spec, LiveService other) {
     return spec.takesOver(other.spec(), live(spec).map(LiveService::spec));
   }

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.load.CronLabel;
+import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.controller.labels.IneffectiveLabels;
 import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.settings.Quantities;
@@ -116,15 +117,24 @@ record SpecChecks(Situation situation) {
         && !Workload.takesRequests(service);
   }
 
+  /** Says why the service would not do what its labels and variables ask for. */
+  List<String> mistakes(Service service) {
+    List<String> mistakes = new ArrayList<>(IneffectiveLabels.mistakes(service, scaling(service)));
+    service.awsRole().flatMap(ServiceRole::problemOfPath).ifPresent(mistakes::add);
+    service.misspeltRoleVariable().map(ServiceRole::problemOfName).ifPresent(mistakes::add);
+    return mistakes;
+  }
+
   Stream<String> warnings(Spec spec) {
     Service service = spec.service();
-    List<String> warnings =
-        new ArrayList<>(
-            IneffectiveLabels.of(service, situation.merger().scaling().labelsOf(service)));
-    service.awsRole().flatMap(ServiceRole::problemOfPath).ifPresent(warnings::add);
-    service.misspeltRoleVariable().map(ServiceRole::problemOfName).ifPresent(warnings::add);
     return Stream.concat(
-        warnings.stream().map(it -> service.name() + ": " + it), pausedNodes(spec));
+        IneffectiveLabels.of(service, scaling(service)).stream()
+            .map(it -> service.name() + ": " + it),
+        pausedNodes(spec));
+  }
+
+  private ScalingLabels scaling(Service service) {
+    return situation.merger().scaling().labelsOf(service);
   }
 
   /** Names the nodes on which a global service will keep another version. */

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.stack.watch;
 
+import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.Task;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,15 @@ public record Failure(String subject, String reason, Optional<Task> task) {
   /** Returns a summary, and a line for each failure. */
   public static String list(String summary, List<Failure> failures) {
     return summary + failures.stream().map(it -> "\n  " + it.text()).collect(Collectors.joining());
+  }
+
+  /** Returns the end of a command that has found these faults before its first write. */
+  public static CommandException refusal(List<Failure> failures) {
+    return new CommandException(
+        failures.stream()
+            .map(Failure::text)
+            .distinct()
+            .collect(Collectors.joining("\n  ", "", "\n  No service has changed")));
   }
 
   public static String subjects(List<Failure> failures) {

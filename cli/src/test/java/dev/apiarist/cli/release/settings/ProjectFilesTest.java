@@ -207,7 +207,7 @@ class ProjectFilesTest {
             """
             web: {image: $IMAGE, build: {ssh: [default]}}               | build.ssh: is not a known key
             web: {image: $IMAGE, build: "https://example.com/a.git"}    | a folder on this machine
-            web: {image: $IMAGE, build: "${A:-${B}}"}                   | are supported here
+            web: {image: $IMAGE, build: "${A:-${B}"}                    | must begin a variable
             web: {image: shop, build: .}                                | needs image: ${IMAGE:?}
             web: {build: .}                                             | needs image: ${IMAGE:?}
             a: {image: $IMAGE, build: a}, b: {image: $IMAGE, build: b}  | builds this image differently

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -19,17 +18,17 @@ class EnvFileTest {
 
   private Map<String, String> read(String text) throws IOException {
     Map<String, String> values = new TreeMap<>();
-    EnvFile.read(Files.writeString(folder.resolve("env"), text))
+    Variables.expand(EnvFile.read(Files.writeString(folder.resolve("env"), text)), Map.of())
         .forEach((name, it) -> values.put(name, it.text()));
     return values;
   }
 
   @Test
-  void readsQuotesAndCommentsAndExpandsNothing() throws IOException {
+  void readsQuotesAndComments() throws IOException {
     assertThat(
             read(
-                "# note\r\n\nexport A = a#b=$c # note\r\nB='x\n\\n #'\nC=\"\\\"\\n\\$\\\\\" # note\nD\nE= # note"))
-        .isEqualTo(Map.of("A", "a#b=$c", "B", "x\n\\n #", "C", "\"\n$\\", "E", ""));
+                "# note\r\n\nexport A = a#b=c # note\r\nB='x\n\\n #'\nC=\"\\\"\\n\\$\\\\\" # note\nD\nE= # note"))
+        .isEqualTo(Map.of("A", "a#b=c", "B", "x\n\\n #", "C", "\"\n$\\", "E", ""));
   }
 
   @Test
@@ -44,32 +43,6 @@ class EnvFileTest {
     assertThatThrownBy(() -> EnvFile.read(file)).hasMessageContaining("env: is not UTF-8");
   }
 
-  @Test
-  void anEscapedNameOrADefaultIsNoVariable() throws IOException {
-    String yaml = "a: $$V_ESCAPED ${V_DEFAULT:-$V_WORD} ${V_NEEDED:?} ${V_BARE}";
-    StackFile file = new StackFile(Files.writeString(folder.resolve("stack.yml"), yaml).toString());
-
-    assertThat(file.requiredVariables()).containsExactly("V_BARE");
-    assertThat(List.of("V_ESCAPED", "V_DEFAULT", "V_WORD", "V_NEEDED", "V_BARE"))
-        .filteredOn(file::mentions)
-        .containsExactly("V_DEFAULT", "V_NEEDED", "V_BARE");
-  }
-
-  @Test
-  void warnsOfUnsetVariablesInValuesAlone() throws IOException {
-    String yaml = "\ufeff$V_KEY:\t$V_A # $V_COMMENT\r\nb: &b [{c: $V_B}, null]\r\nd: *b\r\n";
-    Path stack = Files.writeString(folder.resolve("stack.yml"), yaml);
-
-    assertThat(new StackFile(stack.toString()).requiredVariables()).containsOnly("V_A", "V_B");
-  }
-
-  @Test
-  void warnsOfUnsetVariablesInAFileThatOnlyDockerAccepts() throws IOException {
-    Path stack = Files.writeString(folder.resolve("stack.yml"), "a: ${V_A}\nb: [cat, -]\n---\n");
-
-    assertThat(new StackFile(stack.toString()).requiredVariables()).containsOnly("V_A");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"B='hunter2", "B: hunter2", "B=\"a\"hunter2", "B=hunter2\0"})
   void namesAWrongLineWithoutItsValue(String line) {
@@ -79,32 +52,8 @@ class EnvFileTest {
   }
 
   @Test
-  void warnsOfUsedValuesThatComposeWouldExpand() throws IOException {
-    Path first =
-        Files.writeString(
-            folder.resolve("first"),
-            """
-            V_URL="postgres://${HOST}/hunter2"
-            V_PASSWORD=pa$$hunter2
-            V_PATH=$HOME/hunter2
-            V_SINGLE='$HOME'
-            V_ESCAPED="\\$HOME"
-            V_PRICE=5$ # or $MORE
-            V_UNUSED=$HOME
-            V_REPLACED=$HOME
-            PATH=$HOME
-            """);
-    Path second = Files.writeString(folder.resolve("second"), "V_REPLACED=a");
-    Path stack =
-        Files.writeString(
-            folder.resolve("stack.yml"),
-            "a: $V_URL $V_PASSWORD $V_PATH $V_SINGLE $V_ESCAPED $V_PRICE $V_REPLACED $PATH");
-
-    assertThat(
-            Variables.read(List.of(first, second))
-                .warnings(List.of(new StackFile(stack.toString()))))
-        .noneMatch(it -> it.contains("hunter2"))
-        .map(it -> it.replaceFirst("the variable (\\w+) .*", "$1"))
-        .containsExactly("V_PASSWORD", "V_PATH", "V_URL");
+  void expandsEarlierEntriesExceptInSingleQuotes() throws IOException {
+    assertThat(read("A=1\nB=\"${A}\\$A\"\nC='$A'\nD=$A$$A 5$ # or $MORE"))
+        .isEqualTo(Map.of("A", "1", "B", "1$A", "C", "$A", "D", "1$A 5$"));
   }
 }

@@ -80,23 +80,6 @@ class StackReaderTest {
   }
 
   @Test
-  void namesUnsetVariablesAndAnIgnoredFile() throws IOException {
-    Path ignored = write(".env", "SHOP_A=right");
-
-    assertThat(
-            environment(
-                """
-        A: ${SHOP_A}$SHOP_A # $COMMENT
-        B: "x #$SHOP_B $$ESCAPED ${SHOP_C:-c} ${SHOP_D-} $PATH"
-        $KEY: x
-        """))
-        .contains("A=");
-    assertThat(output.toString(UTF_8))
-        .contains("SHOP_A is not set", "SHOP_B is not set", "--env-file " + ignored)
-        .hasLineCount(3);
-  }
-
-  @Test
   void prefersTheShellAndThenTheLastFile() throws IOException {
     assertThat(
             environment(
