@@ -63,6 +63,11 @@ record BuiltService(Spec spec, LocalImage image, Optional<String> healthPage, Op
     return !Json.textsAt(container("Command")).isEmpty();
   }
 
+  /** Whether its image can run {@link InlineScript#HEALTH}. */
+  boolean canRequestPages() {
+    return image.programs().contains("sh") && !Collections.disjoint(image.programs(), HTTP_CLIENTS);
+  }
+
   /** Returns why its tasks could not run, or never be healthy. */
   Optional<String> refusal() {
     boolean hasShell = image.programs().contains("sh");
@@ -72,8 +77,7 @@ record BuiltService(Spec spec, LocalImage image, Optional<String> healthPage, Op
           "its entrypoint needs sh, which the image lacks. Use a base image with a shell, such as Alpine or Debian's slim one."
               + " Or remove entrypoint, and let the application read its secrets from /run/secrets");
     }
-    boolean canAsk = hasShell && !Collections.disjoint(image.programs(), HTTP_CLIENTS);
-    if (!canAsk && healthArguments().isPresent()) {
+    if (!canRequestPages() && healthArguments().isPresent()) {
       return Optional.of(
           "its health check needs sh, and bash, curl or wget, which the image lacks. Add them, or give the service a healthcheck with a test of its own");
     }

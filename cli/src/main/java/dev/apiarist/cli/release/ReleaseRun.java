@@ -11,7 +11,9 @@ import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.files.AwsSecrets;
+import dev.apiarist.cli.stack.files.RegistryLogins;
 import dev.apiarist.cli.stack.files.StackReader;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * One run of {@code release}. It reads and builds first, then creates what is missing, and deploys
@@ -73,7 +76,10 @@ final class ReleaseRun {
 
     warnOfLocalVariables();
     images.obtain();
-    inspect(images);
+    List<BuiltService> built =
+        facts.outline().services().stream().flatMap(it -> built(it, images).stream()).toList();
+    new ImageFindings(built, facts.swarm().nodes()).requireRunnable();
+    Optional<Step.Probe> check = outside.map(it -> withTaskCheck(it, built));
     if (flags.deploy.isDryRun() && !missing.isEmpty()) {
       describe(missing);
       out.line("the services cannot be planned before that");
@@ -113,10 +119,23 @@ final class ReleaseRun {
         .forEach(it -> warn("your shell's " + it + " counts only in the local cloud"));
   }
 
-  private void inspect(ProjectImages images) {
-    List<BuiltService> services =
-        facts.outline().services().stream().flatMap(it -> built(it, images).stream()).toList();
-    new ImageFindings(services, facts.swarm().nodes()).requireRunnable();
+  /** Prefers the image of the service itself, which its node has already. */
+  private Step.Probe withTaskCheck(Step.Probe outside, List<BuiltService> built) {
+    Optional<String> client =
+        built.stream()
+            .filter(BuiltService::canRequestPages)
+            .map(it -> it.spec().service())
+            .filter(it -> !Workload.isMigration(it) && !it.isScheduled())
+            .map(Service::name)
+            .max(Comparator.comparing(outside.service()::equals));
+    ShortTask tasks = new ShortTask(facts.swarm(), Time.REAL, out::line);
+    Function<Image, String> logins =
+        flags.deploy.sendsLogin() ? new RegistryLogins(Map.of())::of : _ -> "";
+    return facts
+        .site()
+        .directRequest(client.isPresent(), this::warn)
+        .map(it -> new TaskCheck(it, client.orElseThrow(), tasks, logins).after(outside))
+        .orElse(outside);
   }
 
   private Optional<BuiltService> built(Spec spec, ProjectImages images) {

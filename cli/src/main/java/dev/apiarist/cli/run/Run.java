@@ -52,6 +52,16 @@ final class Run {
     }
   }
 
+  /** Returns the exit status of the task's own program, whose output nobody needs. */
+  int withoutLog() {
+    try {
+      service.create(login);
+      return exitStatus(await(Task::hasEnded, _ -> {}));
+    } finally {
+      service.remove();
+    }
+  }
+
   /** Returns the exit status of a session in a task that only waits. */
   int withSession(ToIntFunction<Task> session) {
     try {

@@ -55,6 +55,10 @@ public final class DeployFlags {
     waiting.sendsLogin = Optional.of(waiting.sendsLogin.orElse(true));
   }
 
+  public boolean sendsLogin() {
+    return waiting.sendsLogin.orElse(false);
+  }
+
   public boolean isDryRun() {
     return waiting.isDryRun;
   }
@@ -73,9 +77,7 @@ public final class DeployFlags {
 
   /** Returns the flags for {@code docker stack deploy}. */
   public List<String> dockerFlags(String resolveImage) {
-    return List.of(
-        "--resolve-image=" + resolveImage,
-        "--with-registry-auth=" + waiting.sendsLogin.orElse(false));
+    return List.of("--resolve-image=" + resolveImage, "--with-registry-auth=" + sendsLogin());
   }
 
   /**

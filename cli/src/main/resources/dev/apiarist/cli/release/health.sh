@@ -1,14 +1,16 @@
 #!/bin/sh
-# Usage: health.sh PORT PATH HOST SCHEME
+# Usage: health.sh PORT PATH HOST SCHEME [ADDRESS]
 # Asks a page as the router would. An application without that page is healthy too, but 400 means that it refuses the host.
-url=http://127.0.0.1:$1$2
-export no_proxy=127.0.0.1 http_proxy=
+# With an address, it serves the check of a release: it exits with 4 or 5 for such a status, and with 6 without an answer.
+address=${5:-127.0.0.1}
+url=http://$address:$1$2
+export no_proxy="$address" http_proxy=
 # Docker would end a check that hangs without a word. The -T of Debian 12's busybox wget crashes.
 limited() { if command -v timeout >/dev/null; then timeout 25 "$@"; else "$@"; fi; }
 # Slim images lack curl, but Debian's have bash, and Alpine's have wget.
 if command -v bash >/dev/null; then
   # shellcheck disable=SC2016 # for bash
-  answer=$(limited bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$1" &&
+  answer=$(limited bash -c 'exec 3<>"/dev/tcp/${5:-127.0.0.1}/$1" &&
     printf "GET %s HTTP/1.1\r\nHost: %s\r\nX-Forwarded-Proto: %s\r\nConnection: close\r\n\r\n" "$2" "$3" "$4" >&3 && cat <&3' bash "$@" 2>&1)
 elif command -v curl >/dev/null; then
   answer=$(limited curl -gsS -D - -o /dev/null -H "Host: $3" -H "X-Forwarded-Proto: $4" "$url" 2>&1)
@@ -24,6 +26,9 @@ while :; do
   esac
   case $status in 1*) ;; *) break ;; esac
 done
+if [ -n "${5:-}" ]; then
+  case $status in [23]*) exit 0 ;; 4*) exit 4 ;; 5*) exit 5 ;; *) exit 6 ;; esac
+fi
 case $status in
   400*) problem='400. Does the application allow this host?' ;;
   [234]*) exit 0 ;;

@@ -49,7 +49,8 @@ class HealthScriptTest {
   }
 
   /** The log of the container's first process is a file here. */
-  private Command.Result check(String client, String page, String host) throws IOException {
+  private Command.Result check(String client, String page, String host, String... address)
+      throws IOException {
     for (String program : List.of(client, "cat", "timeout")) {
       if (Files.notExists(folder.resolve(program))) {
         String path = run(Map.of(), List.of("sh", "-c", "command -v " + program)).output();
@@ -59,11 +60,22 @@ class HealthScriptTest {
     String text = InlineScript.HEALTH.text().replace("/proc/1/fd/2", folder + "/log");
     List<String> command = new ArrayList<>(List.of("sh", "-c", text, "health"));
     command.addAll(List.of("" + application.getAddress().getPort(), page, host, "https"));
+    command.addAll(List.of(address));
     return run(Map.of("PATH", folder.toString()), command);
   }
 
   private static Command.Result run(Map<String, String> variables, List<String> command) {
     return Command.run(Wait.QUICK.limit(), variables, command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bash", "curl", "wget"})
+  void tellsTheCheckOfAReleaseWhatAnotherAddressHasAnswered(String client) throws IOException {
+    String host = "shop.example.com";
+    assertThat(check(client, "/302", host, "localhost").status()).isZero();
+    assertThat(check(client, "/404", host, "localhost").status()).isEqualTo(4);
+    assertThat(check(client, "/500", host, "localhost").status()).isEqualTo(5);
+    assertThat(check(client, "/200", host, "127.0.0.2").status()).isEqualTo(6);
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import dev.apiarist.cluster.Service;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -11,10 +12,24 @@ import java.util.stream.Stream;
 record ProxyLabels(List<Map.Entry<String, String>> labels) {
   private static final Pattern TRAEFIK_PATH = Pattern.compile("Path(?:Prefix)?\\([`\"]([^`\"]+)");
 
+  private static final Pattern PORT =
+      Pattern.compile(
+          "(?i)(?:^traefik\\.(?:http\\..*\\.server\\.)?port=|^com\\.df\\.port(?:\\.\\d+)?=|\\{\\{ *upstreams )(\\d{1,5})\\b");
+
+  private static final Pattern OTHER_PROTOCOL =
+      Pattern.compile("(?i)(\\.scheme=|\\.protocol=|upstreams )(https|h2c)");
+
+  /** Whether a label of any proxy, also of the router, may change a request on its way. */
+  static boolean mayRewrite(Service service) {
+    return service.labels().keySet().stream()
+        .anyMatch(
+            it -> it.matches("(?i).*(middlewares|reqPath|Strip|handle_path|rewrite|\\.uri).*"));
+  }
+
   static ProxyLabels of(Service service) {
     return new ProxyLabels(
         service.labels().entrySet().stream()
-            .filter(it -> it.getKey().matches("(traefik\\.|com\\.df\\.service|caddy).*"))
+            .filter(it -> it.getKey().matches("(traefik\\.|com\\.df\\.(service|port)|caddy).*"))
             .toList());
   }
 
@@ -43,6 +58,20 @@ record ProxyLabels(List<Map.Entry<String, String>> labels) {
         .mapToInt(String::length)
         .max()
         .orElse(withoutMatch);
+  }
+
+  /** Returns the port at which the containers get plain HTTP/1, if the labels name just one. */
+  Optional<Integer> port() {
+    if (labels.stream().anyMatch(it -> OTHER_PROTOCOL.matcher(it.toString()).find())) {
+      return Optional.empty();
+    }
+    List<Integer> ports =
+        labels.stream()
+            .flatMap(it -> PORT.matcher(it.toString()).results())
+            .map(it -> Integer.valueOf(it.group(1)))
+            .distinct()
+            .toList();
+    return ports.size() == 1 ? Optional.of(ports.getFirst()) : Optional.empty();
   }
 
   private static Stream<String> paths(Map.Entry<String, String> label) {

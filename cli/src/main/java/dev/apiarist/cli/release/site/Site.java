@@ -22,6 +22,11 @@ public sealed interface Site {
   /** Returns the proxy through which this machine asks for a page. */
   Optional<HttpHost> proxy(URI page);
 
+  /** Whether this machine asks the domain, which may lead to another site than the cluster's. */
+  default boolean mayLeadElsewhere() {
+    return this instanceof OnAws site && site.balancer().isEmpty();
+  }
+
   default boolean hasHttps() {
     return portOf(address()) == HTTPS;
   }

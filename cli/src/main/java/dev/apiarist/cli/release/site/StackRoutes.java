@@ -8,6 +8,7 @@ import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.change.Routers;
+import dev.apiarist.json.Json;
 import dev.apiarist.routing.ServiceRoutes;
 import java.net.URI;
 import java.time.Instant;
@@ -39,12 +40,57 @@ public record StackRoutes(
     return services().anyMatch(ServiceRoutes::exist);
   }
 
-  /** Returns the first service that is a proxy itself, or has the labels of another proxy. */
-  public Optional<String> serviceForOtherProxy() {
-    return services()
-        .filter(it -> Routers.hasWebPort(it) || ProxyLabels.of(it).exist())
+  /**
+   * Returns the service of the files that gets a page from another proxy. If the labels do not
+   * tell, it is the first one that has labels of such a proxy, or is a proxy itself.
+   */
+  public Optional<String> serviceForOtherProxy(URI page) {
+    return Stream.concat(
+            receiversBehindOtherProxy(page, services().toList()).stream(),
+            services().filter(it -> Routers.hasWebPort(it) || ProxyLabels.of(it).exist()))
         .map(Service::name)
         .findFirst();
+  }
+
+  /** Returns how a service of the files gets a page; empty unless its files name a plain port. */
+  Optional<DirectRequest> directRequest(String name, URI page) {
+    Optional<Spec> spec = wanted.stream().filter(it -> it.name().equals(name)).findFirst();
+    return spec.flatMap(it -> useRouter() ? routedPort(it.service(), page) : proxiedPort(it))
+        .map(
+            port ->
+                new DirectRequest(
+                    name, port, page, ProxyLabels.mayRewrite(spec.orElseThrow().service())));
+  }
+
+  private static Optional<Integer> routedPort(Service service, URI page) {
+    List<ServiceRoutes.Endpoint> routes =
+        ServiceRoutes.endpoints(service).stream()
+            .filter(it -> page.getRawPath().startsWith(it.path()))
+            .filter(it -> page.getHost().endsWith(it.host().replace("*", "")))
+            .toList();
+    boolean isClear =
+        routes.stream()
+            .allMatch(it -> it.speaksPlainHttp1() && it.port() == routes.getFirst().port());
+    return isClear
+        ? routes.stream().map(ServiceRoutes.Endpoint::port).findFirst()
+        : Optional.empty();
+  }
+
+  private static Optional<Integer> proxiedPort(Spec spec) {
+    if (!Routers.hasWebPort(spec.service())) {
+      return ProxyLabels.of(spec.service()).port();
+    }
+    return Json.listAt(spec.json(), "EndpointSpec", "Ports").stream()
+        .filter(it -> Json.longAt(it, 0, "PublishedPort") == Site.HTTP)
+        .map(it -> (int) Json.longAt(it, 0, "TargetPort"))
+        .findFirst();
+  }
+
+  /** Whether a service that the files no longer have gets a page until the end of the release. */
+  boolean hasFormerServiceFor(URI page) {
+    return serviceFor(page, present.stream().map(LiveService::service).toList())
+        .filter(name -> wanted.stream().noneMatch(it -> it.name().equals(name)))
+        .isPresent();
   }
 
   public boolean hasRouter() {
@@ -102,11 +148,17 @@ public record StackRoutes(
         && ownsBehindOtherProxy(page, Routes.after(wanted, removed(), present, now));
   }
 
-  /**
-   * Whether only this stack can get a page. A label that names its host wins over one for any host,
-   * and then the longest path wins.
-   */
   private boolean ownsBehindOtherProxy(URI page, List<Service> services) {
+    List<Service> receivers = receiversBehindOtherProxy(page, services);
+    return !receivers.isEmpty()
+        && receivers.stream().allMatch(it -> ownServices().contains(it.name()));
+  }
+
+  /**
+   * Returns the services that can get a page. A label that names its host wins over one for any
+   * host, and then the longest path wins.
+   */
+  private static List<Service> receiversBehindOtherProxy(URI page, List<Service> services) {
     ToIntFunction<Service> length = it -> ProxyLabels.of(it).matchedLength(page.getRawPath());
     List<Predicate<Service>> rules =
         List.of(
@@ -116,12 +168,10 @@ public record StackRoutes(
     for (Predicate<Service> rule : rules) {
       int longest = services.stream().filter(rule).mapToInt(length).max().orElse(-1);
       if (longest >= 0) {
-        return services.stream()
-            .filter(rule.and(it -> length.applyAsInt(it) == longest))
-            .allMatch(it -> ownServices().contains(it.name()));
+        return services.stream().filter(rule.and(it -> length.applyAsInt(it) == longest)).toList();
       }
     }
-    return false;
+    return List.of();
   }
 
   /** Returns the hosts that the stack's routes name, possibly with {@code *.} before them. */

@@ -48,27 +48,71 @@ public record StackSite(
    *
    * @throws CommandException when its request would not reach this stack
    */
-  public Optional<Step.Probe> check(Consumer<String> warnings) {
+  public Optional<Step.Probe> check() {
     if (page().isEmpty()) {
       return Optional.empty();
     }
-    URI address = URI.create(access.orElseThrow().address() + page().get());
-    String service = routes.useRouter() ? routedService(address) : serviceBehindOtherProxy();
+    URI address = address();
+    String service = serviceFor(address);
     Set<String> hosts = new HashSet<>(domains);
     hosts.addAll(routes.hosts());
     hosts.add(address.getHost());
-    Proof proof = proof(address);
-    if (proof != Proof.BACKEND_HEADER) {
-      warnings.accept(
-          "the proxy does not say which service answers, so the check relies on the labels");
-    }
     PageCheck check =
-        new PageCheck(access.get(), page().get(), hosts, routes.ownServices(), proof, Time.REAL);
+        new PageCheck(
+            access.orElseThrow(),
+            page().get(),
+            hosts,
+            routes.ownServices(),
+            proof(address),
+            Time.REAL);
     if (routes.hasRouter()) {
       check.requireConnection();
     }
     check.requireOwnAnswer();
     return Optional.of(check.asStep(service));
+  }
+
+  /**
+   * Returns the request that the release's own tasks must pass too, if the answer at the site's
+   * address could be another's.
+   *
+   * @param canAsk whether an image of the stack can send it
+   * @throws CommandException if nothing else could show that the release has answered
+   */
+  public Optional<DirectRequest> directRequest(boolean canAsk, Consumer<String> warnings) {
+    if (page().isEmpty()) {
+      return Optional.empty();
+    }
+    URI address = address();
+    boolean mayLeadElsewhere = access.orElseThrow().mayLeadElsewhere();
+    if (routes.useRouter() && !mayLeadElsewhere && !routes.hasFormerServiceFor(address)) {
+      return Optional.empty();
+    }
+    String service = serviceFor(address);
+    Optional<DirectRequest> request = routes.directRequest(service, address);
+    if (request.isPresent() && canAsk) {
+      return request;
+    }
+    String obstacle =
+        request.isEmpty()
+            ? "its labels do not name one port for plain HTTP"
+            : "no image of the project has sh, and bash, curl or wget";
+    String problem = "the check cannot ask %s itself, because %s".formatted(service, obstacle);
+    if (mayLeadElsewhere && proof(address) == Proof.EXISTING_ROUTE) {
+      throw new CommandException(
+          "%s\n  The answer at %s could be from another site. Add what is missing. Or set x-apiarist.check to none, and pass a command that knows your release to --check"
+              .formatted(problem, address));
+    }
+    warnings.accept(problem + ". It relies on the proxy and the labels");
+    return Optional.empty();
+  }
+
+  private URI address() {
+    return URI.create(access.orElseThrow().address() + page().orElseThrow());
+  }
+
+  private String serviceFor(URI page) {
+    return routes.useRouter() ? routedService(page) : serviceBehindOtherProxy(page);
   }
 
   private Proof proof(URI page) {
@@ -88,8 +132,8 @@ public record StackSite(
                         .formatted(page, routes.stack())));
   }
 
-  private String serviceBehindOtherProxy() {
-    Optional<String> service = routes.serviceForOtherProxy();
+  private String serviceBehindOtherProxy(URI page) {
+    Optional<String> service = routes.serviceForOtherProxy(page);
     if (service.isEmpty()) {
       throw new CommandException(
           "the check would not reach the stack %s, because %s\n  Add the labels for a route, or set x-apiarist.check to none"

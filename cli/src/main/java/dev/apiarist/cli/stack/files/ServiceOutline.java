@@ -87,6 +87,7 @@ record ServiceOutline(StackModel model, String stack, String key) {
   private Object port(@Nullable Object port) {
     return Map.of(
         "PublishedPort", Json.longAt(port, 0, "published"),
+        "TargetPort", Json.longAt(port, 0, "target"),
         "Protocol", Json.textAt(port, "tcp", "protocol"),
         "PublishMode", Json.textAt(port, "ingress", "mode"));
   }

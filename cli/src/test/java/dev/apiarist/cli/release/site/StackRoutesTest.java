@@ -9,6 +9,8 @@ import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.fake.FakeEngine;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +107,59 @@ class StackRoutesTest {
     deploy("shop", TRAEFIK.formatted(own));
 
     assertThat(routes(TRAEFIK.formatted(own), false).keepPage(PAGE)).isEqualTo(keeps);
+  }
+
+  private Optional<DirectRequest> directRequest(
+      StackRoutes routes, String balancer, boolean canAsk) {
+    Site site =
+        new Site.OnAws(
+            PAGE.resolve("//shop.example.com"), Optional.of(balancer).filter(it -> !it.isEmpty()));
+    return new StackSite(Optional.of(site), routes, List.of(), Optional.of("/"))
+        .directRequest(canAsk, _ -> {});
+  }
+
+  @Test
+  void behindAnotherProxyTheServiceItselfMustAnswer() {
+    String yaml =
+        """
+        services:
+          admin: {image: a, deploy: {labels: {traefik.http.routers.a.rule: 'Host(`admin.example.com`)'}}}
+          web:
+            image: web
+            deploy:
+              labels:
+                traefik.http.routers.web.rule: Host(`shop.example.com`)
+                traefik.http.services.web.loadbalancer.server.port: 8080
+        """;
+    deploy("edge", PROXY);
+    deploy("shop", yaml);
+
+    assertThat(directRequest(routes(yaml, false), "", true))
+        .hasValue(new DirectRequest("shop_web", 8080, PAGE, false));
+    assertThatThrownBy(() -> directRequest(routes(yaml, false), "", false))
+        .hasMessageContainingAll("cannot ask shop_web itself", "could be from another site");
+    assertThat(directRequest(routes(yaml, false), "the-clusters-own", false)).isEmpty();
+  }
+
+  @Test
+  void theRoutersWordIsEnoughOnlyForThisClusterAndAServiceThatStays() {
+    deploy("shop", WEB.formatted("old", "/"));
+    StackRoutes same = routes(WEB.formatted("old", "/"), true);
+    StackRoutes renamed = routes(WEB.formatted("web", "/"), true);
+
+    assertThat(directRequest(same, "the-clusters-own", true)).isEmpty();
+    assertThat(directRequest(same, "", true)).isPresent();
+    assertThat(directRequest(renamed, "the-clusters-own", true))
+        .hasValue(new DirectRequest("shop_web", 80, PAGE, false));
+  }
+
+  @Test
+  void leavesARefusedRouteWithUnchangedLabelsToThePlan() {
+    deploy("blog", WEB.formatted("web", "/"));
+    deploy("shop", WEB.formatted("web", "/"));
+
+    assertThatCode(routes(WEB.formatted("web", "/"), false)::requireAccepted)
+        .doesNotThrowAnyException();
   }
 
   @Test

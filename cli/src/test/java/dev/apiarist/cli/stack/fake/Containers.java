@@ -8,7 +8,9 @@ import dev.apiarist.fake.FakeServiceApi;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.json.Json;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,9 @@ public final class Containers implements Agent {
 
   /** Since Docker 29.7, a task has the error of its pull instead. */
   public String pullError = "No such image";
+
+  /** The exit statuses of the next one-off commands, in place of what their words say. */
+  public final Deque<Integer> oneOffExits = new ArrayDeque<>();
 
   /** What a task runs. The name of its service lacks that of the stack. */
   public record Program(String service, Image image, Words words, boolean hasHealthCheck) {
@@ -120,6 +125,12 @@ public final class Containers implements Agent {
   }
 
   private Optional<Report> next(Task task, Program program, long seconds) {
+    if (task.isRunning() && program.service().contains("-run-") && !oneOffExits.isEmpty()) {
+      int status = oneOffExits.remove();
+      return status == 0
+          ? Report.of(Task.State.COMPLETE)
+          : Report.of(Task.State.FAILED, "task: non-zero exit (" + status + ")");
+    }
     return switch (task.state()) {
       case ASSIGNED -> isCancelled(task) ? CANCELLED : pull(task, program.image());
       case READY ->
