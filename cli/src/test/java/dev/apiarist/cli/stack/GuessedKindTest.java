@@ -166,7 +166,7 @@ class GuessedKindTest extends StackScenario {
     @ValueSource(
         strings = {
           " port=80",
-          " label=apiarist.port=80",
+          " label=apiarist.port=80 label=apiarist.servicePath=/",
           " label=apiarist.kind=server",
           " restart=any"
         })
