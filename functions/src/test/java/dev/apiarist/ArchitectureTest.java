@@ -85,7 +85,7 @@ class ArchitectureTest {
     "pass, cluster json scheduler settings snapshot store",
     "node, data cluster json scheduler settings snapshot store autoscaling pass",
     "service, cluster json store pass",
-    "request, cluster json store replicas pass node service settings",
+    "request, cluster json store replicas pass node service settings autoscaling monitoring snapshot",
     "controller, data cluster json settings monitoring routing scheduler snapshot store autoscaling pass"
         + " node replicas service request",
     "status, data cluster json scheduler settings snapshot store autoscaling pass node service"

@@ -3,9 +3,9 @@ package dev.apiarist.http;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.json.Json;
-import dev.apiarist.json.JsonException;
 import dev.apiarist.request.AlertNotification;
 import dev.apiarist.request.InvalidRequestException;
+import dev.apiarist.request.ScaleRequestHandler;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.JournalWriter;
@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
  * changes, so an alert is only written when it fires, once a day while it lasts, and when it is
  * resolved.
  */
-record AlertsEndpoint(JournalWriter.Factory journals, LeaseStore leases, InstantSource clock) {
+record AlertsEndpoint(
+    JournalWriter.Factory journals,
+    LeaseStore leases,
+    InstantSource clock,
+    ScaleRequestHandler requests) {
   private static final Duration REPEAT_AFTER = Duration.ofDays(1);
   private static final int MAX_REASON = 1000;
 
   HttpResponse handle(String body) {
-    List<@Nullable Object> alerts;
-    try {
-      alerts = Json.listAt(Json.parseObject(body), "alerts");
-    } catch (JsonException malformed) {
-      alerts = List.of();
-    }
+    Map<String, @Nullable Object> notification = Json.objectAt(Json.parseOrNull(body));
+    List<@Nullable Object> alerts = Json.listAt(notification, "alerts");
     if (alerts.isEmpty()) {
       throw new InvalidRequestException("No alerts in request: send Alertmanager's notifications");
     }
@@ -47,6 +47,7 @@ record AlertsEndpoint(JournalWriter.Factory journals, LeaseStore leases, Instant
     } catch (DependencyException failed) {
       return HttpResponse.nok(500, "Unable to write to the journal: " + failed.getMessage());
     }
+    requests.review(new AlertNotification(notification));
     return HttpResponse.ok("Received " + alerts.size() + " alerts");
   }
 

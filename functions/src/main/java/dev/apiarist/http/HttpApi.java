@@ -90,7 +90,8 @@ public final class HttpApi {
             sns,
             requests,
             journal);
-    this.alerts = new AlertsEndpoint(clients.journals(), clients.leases(), clients.clock());
+    this.alerts =
+        new AlertsEndpoint(clients.journals(), clients.leases(), clients.clock(), requests);
     this.reportEndpoints = new ReportEndpoints(clients, observer, settings);
     this.metrics =
         new MetricsEndpoint(clients.groups(), clients.directory(), clients.journal(), observer);

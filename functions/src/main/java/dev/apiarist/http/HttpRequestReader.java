@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  *       field would be missing.
  *   <li>The labels {@code group} and {@code by} of a notification's alerts count too.
  *   <li>A body that is not a JSON object counts as empty.
- *   <li>A field of the wrong type counts as absent. Only {@code to}, which Docker Scaler does not
- *       have, is checked.
+ *   <li>A field of the wrong type counts as absent. Only {@code to} and {@code force}, which Docker
+ *       Scaler does not have, are checked.
  *   <li>Letter case of the body's keys is ignored.
  * </ul>
  */
@@ -85,13 +85,14 @@ public final class HttpRequestReader {
             throw new InvalidRequestException("to is only possible for services: use by for nodes");
           }
           return new ScaleRequest.Nodes(
-              reader.origin,
-              Node.Role.of(type),
-              direction,
-              reader.number("by"),
-              reader.text("group"),
-              reader.text("service"),
-              reader.text("node_id"));
+                  reader.origin,
+                  Node.Role.of(type),
+                  direction,
+                  reader.number("by"),
+                  reader.text("group"),
+                  reader.text("service"),
+                  reader.text("node_id"))
+              .withForce(reader.force());
         });
   }
 
@@ -162,8 +163,9 @@ public final class HttpRequestReader {
   }
 
   private ScaleRequest addAlertLabels(ScaleRequest request) {
-    // A step of 0 in the URL asks for the default.
-    boolean isDefaultStep = IntegerParser.parse(query.get("by").strip()).equals(OptionalLong.of(0));
+    String by = query.get("by").strip();
+    // A step of 0 in the URL asks for the default. One that is no number is reported.
+    boolean replacesStep = !by.isEmpty() && IntegerParser.parse(by).orElse(0) == 0;
     boolean hasGroup = !query.get("group").isEmpty() || !query.get("node_id").isEmpty();
     return new AlertNotification(body)
         .addLabels(
@@ -171,7 +173,18 @@ public final class HttpRequestReader {
             alert ->
                 new AlertLabels(
                     hasGroup ? "" : alert.group(),
-                    isDefaultStep ? OptionalLong.empty() : alert.by()));
+                    replacesStep ? by : alert.by(),
+                    alert.ifPending()));
+  }
+
+  /** A bare {@code force} in the URL counts as true. The labels of alerts do not count. */
+  private boolean force() {
+    if (query.has("force")) {
+      return RequestFields.force(
+          origin, query.get("force").isEmpty() ? "true" : query.get("force"));
+    }
+    return !isNotification()
+        && RequestFields.force(origin, Objects.toString(labels.get("force"), ""));
   }
 
   /** Tells Alertmanager's notifications from requests that only have {@code groupLabels}. */

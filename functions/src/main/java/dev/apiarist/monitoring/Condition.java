@@ -58,7 +58,9 @@ record Condition(
                 right.expression),
         Optional.of(
             left.summary.orElseThrow() + " " + operator + " " + right.summary.orElseThrow()),
-        Map.of(),
+        needsPendingTask(left, operator, right)
+            ? Map.of(Shortcut.IF_PENDING, service.name())
+            : Map.of(),
         switch (operator) {
           case "and" -> left.obstacle.or(right::obstacle);
           case "or" -> left.obstacle.filter(_ -> right.obstacle.isPresent());
@@ -68,6 +70,17 @@ record Condition(
         operator.equals("unless")
             ? left.minimumWait
             : Collections.max(List.of(left.minimumWait, right.minimumWait)));
+  }
+
+  /** Whether the joined condition holds only while the number of replicas is wrong. */
+  private static boolean needsPendingTask(Condition left, String operator, Condition right) {
+    boolean isLeft = left.labels.containsKey(Shortcut.IF_PENDING);
+    boolean isRight = right.labels.containsKey(Shortcut.IF_PENDING);
+    return switch (operator) {
+      case "and" -> isLeft || isRight;
+      case "or" -> isLeft && isRight;
+      default -> isLeft;
+    };
   }
 
   private static Condition single(String text, Service service) {

@@ -86,6 +86,12 @@ public enum Shortcut {
       "The number of running replicas of the service SERVICE is more than REPLICAS",
       "scale=down,type=node");
 
+  /**
+   * The label of an alert that adds nodes only while a task of the named service lacks room.
+   * Replicas are also missing if their image does not start, and no node helps then.
+   */
+  public static final String IF_PENDING = "if_pending";
+
   /** Selects the containers of a service in the metrics of cAdvisor. */
   static final String CONTAINERS = "{container_label_com_docker_swarm_service_name=\"SERVICE\"}";
 
@@ -155,6 +161,9 @@ public enum Shortcut {
   }
 
   Map<String, String> labels(Service service) {
+    if (needsReplicas()) {
+      return AlertRule.pairs(word(), labels + "," + IF_PENDING + "=" + service.name());
+    }
     return ONLY_SCALE_WITH_MAXIMUM.contains(this) && service.label("scaleMax").isEmpty()
         ? Map.of()
         : AlertRule.pairs(word(), labels);

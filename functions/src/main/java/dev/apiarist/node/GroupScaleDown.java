@@ -41,6 +41,19 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
   public static final Kind<Instant> SHRINKING =
       Kind.since("SHRINKING", Duration.ofHours(2)).in("unneeded");
 
+  /** Who asks for fewer nodes. */
+  public enum Requester {
+    /**
+     * An alarm or an alert. It repeats its request, so it removes only nodes whose tasks fit
+     * elsewhere, and that Apiarist would not buy again.
+     */
+    ALARM,
+    /** A person or a program. It removes only nodes whose tasks fit elsewhere. */
+    CALL,
+    /** A call with {@code force}, which may leave tasks pending. */
+    FORCED_CALL
+  }
+
   /** The instances that leave, and why they are fewer than requested, if they are. */
   public record Result(List<InstanceId> leaving, Optional<String> shortfall) {}
 
@@ -48,13 +61,12 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
    * Removes {@code count} workers for a request, but not below the group's minimum. The desired
    * capacity falls with each termination.
    *
-   * @param isAlarm whether an alarm or an alert asks. It repeats its request, so it removes only
-   *     nodes whose tasks fit elsewhere, and that Apiarist would not buy again
    * @throws dev.apiarist.cluster.DependencyException when the swarm or AWS fails; removals that
    *     have started continue
    */
-  public Result removeWorkers(GroupCapacity.LockedPool locked, int count, boolean isAlarm) {
+  public Result removeWorkers(GroupCapacity.LockedPool locked, int count, Requester requester) {
     Pool pool = locked.pool();
+    boolean isAlarm = requester == Requester.ALARM;
     Optional<String> obstacle = obstacle(clients, pool.sizes());
     if (obstacle.isPresent() || pool.desired() <= pool.min()) {
       return refuse(
@@ -70,8 +82,7 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
     if (kept.isPresent()) {
       return refuse(pool, count, kept.get(), List.of());
     }
-    RemovalPurpose purpose = isAlarm ? RemovalPurpose.ALARM : RemovalPurpose.REQUEST;
-    Choice choice = choose(pool, swarm, count, purpose, buyback);
+    Choice choice = choose(pool, swarm, count, requester, buyback);
     List<Candidate> chosen = choice.chosen();
     if (chosen.isEmpty()) {
       return refuse(pool, count, choice.limit(), choice.concerns());
@@ -87,13 +98,15 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
   private record Choice(List<Candidate> chosen, String limit, List<Subject> concerns) {}
 
   private Choice choose(
-      Pool pool, SwarmState read, int count, RemovalPurpose purpose, Optional<Buyback> buyback) {
+      Pool pool, SwarmState read, int count, Requester requester, Optional<Buyback> buyback) {
+    RemovalPurpose purpose =
+        requester == Requester.ALARM ? RemovalPurpose.ALARM : RemovalPurpose.REQUEST;
     Instant now = clients.now();
     ControllerMemory memory = clients.memory();
     SwarmState swarm = SwarmMemory.complete(read, memory, now);
     RemovalRules rules =
         new RemovalRules(swarm, new NodeFaults(memory, pool.sizes(), swarm.nodes()), now);
-    RequestChooser chooser = new RequestChooser(pool, swarm.nodes(), buyback);
+    RequestChooser chooser = new RequestChooser(pool, swarm.nodes(), requester, buyback);
     int allowed = Math.min(count, chooser.aboveMinimum());
     UsageStore store = clients.usageStore();
     UsePolicy use = snapshots.usePolicy();
@@ -106,7 +119,7 @@ public record GroupScaleDown(ClusterClients clients, Snapshots snapshots) {
     String limit =
         choice.chosen().size() >= allowed
             ? "the group's minimum is " + pool.min()
-            : choice.whyFewer().or(() -> chooser.whyFewer(order)).orElse("it has no other worker");
+            : chooser.whyFewer(order, choice);
     return new Choice(choice.chosen(), limit, choice.concerns());
   }
 

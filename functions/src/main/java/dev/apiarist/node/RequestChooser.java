@@ -7,6 +7,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Fleet;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Pool;
+import dev.apiarist.node.GroupScaleDown.Requester;
 import dev.apiarist.node.RemovalOrder.Candidate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,20 +22,20 @@ final class RequestChooser implements RemovalOrder.Chooser {
 
   private final Pool pool;
   private final List<Node> nodes;
-  private final boolean mustFit;
+  private final Requester requester;
   private final Optional<Buyback> buyback;
   private final Set<InstanceId> taken = new HashSet<>();
   private final List<String> buybacks = new ArrayList<>();
+  private boolean hasSparedOne;
 
   /**
    * @param buyback present if only unneeded instances may leave
    */
-  RequestChooser(Pool pool, List<Node> nodes, Optional<Buyback> buyback) {
+  RequestChooser(Pool pool, List<Node> nodes, Requester requester, Optional<Buyback> buyback) {
     this.pool = pool;
     this.nodes = nodes;
     this.buyback = buyback;
-    // With several sizes, a node may be the only one that is large enough.
-    this.mustFit = buyback.isPresent() || pool.hasSizes();
+    this.requester = requester;
   }
 
   /** Returns how many more instances the pool's minimum allows to leave. */
@@ -80,7 +81,11 @@ final class RequestChooser implements RemovalOrder.Chooser {
 
   @Override
   public boolean takes(Candidate candidate, RemovalCheck check) {
-    if ((mustFit && !candidate.fitting()) || buybacks.size() == MAX_BUYBACKS) {
+    if (requester != Requester.FORCED_CALL && !candidate.fitting()) {
+      hasSparedOne = true;
+      return false;
+    }
+    if (buybacks.size() == MAX_BUYBACKS) {
       return false;
     }
     taken.add(candidate.instance());
@@ -92,8 +97,17 @@ final class RequestChooser implements RemovalOrder.Chooser {
     return why.isEmpty();
   }
 
-  /** Returns why it has not taken more of the instances that it was offered. */
-  Optional<String> whyFewer(RemovalOrder order) {
-    return buybacks.stream().findFirst().or(() -> mustFit ? order.obstacle() : Optional.empty());
+  /** Returns why no more instances were chosen. */
+  String whyFewer(RemovalOrder order, RemovalOrder.Choice choice) {
+    if (requester == Requester.CALL && hasSparedOne) {
+      return choice.whyFewer().map(it -> it + "; ").orElse("")
+          + order.obstacle().orElse("the tasks of its nodes do not fit elsewhere")
+          + ". To remove a node anyway, add force=true";
+    }
+    return choice
+        .whyFewer()
+        .or(() -> buybacks.stream().findFirst())
+        .or(() -> requester == Requester.ALARM ? order.obstacle() : Optional.empty())
+        .orElse("it has no other worker");
   }
 }

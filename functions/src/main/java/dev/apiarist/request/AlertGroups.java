@@ -11,6 +11,7 @@ import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.request.ScaleRequest.Nodes;
 import dev.apiarist.request.ScaleResult.Kind;
+import dev.apiarist.settings.KeySuggestion;
 import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.IgnoredAlertLabels;
 import dev.apiarist.store.Subject;
@@ -28,8 +29,9 @@ import java.util.stream.Stream;
  * Sends a notification's request for nodes to the group that its alerts name.
  *
  * <ul>
- *   <li>A label {@code group} that names no group of the cluster is ignored, and reported. If
- *       Alertmanager groups by it, it is the request's own group, and so is refused.
+ *   <li>An alert whose {@code group} is unknown shrinks no group. If the name resembles a group's,
+ *       it grows none either. Any other name may have another purpose, so it is ignored, and
+ *       reported. If Alertmanager groups by it, it is the request's own group, and so is refused.
  *   <li>Alerts that name different groups are refused.
  *   <li>Alerts that name no group ask for the default one, also beside an alert that names one.
  * </ul>
@@ -58,12 +60,36 @@ record AlertGroups(String defaultGroup, ClusterClients clients, RequestJournal j
     if (named.size() > 1) {
       return write(request, differentGroups(named));
     }
-    ScaleResult result = combine(split(request, known).stream().map(scaler).toList());
-    Stream<String> unknown =
-        labels.stream().filter(it -> !known.contains(it) && !it.equals(request.group()));
-    String ignored = findIgnored(request, unknown);
+    List<String> unknown =
+        labels.stream().filter(it -> !known.contains(it) && !it.equals(request.group())).toList();
+    List<String> refused =
+        unknown.stream()
+            .filter(
+                it ->
+                    request.direction() == ScaleRequest.Direction.DOWN
+                        || KeySuggestion.nearest(it, known).isPresent())
+            .toList();
+    Nodes valid =
+        request.withAlerts(
+            request.alerts().stream().filter(it -> !refused.contains(it.group())).toList());
+    String ignored = findIgnored(valid, unknown.stream().filter(it -> !refused.contains(it)));
+    if (valid.alerts().isEmpty()) {
+      remember(request.origin().sender(), ignored);
+      return write(request, ScaleResult.of(Kind.INVALID, unknownGroup(refused.getFirst(), known)));
+    }
+    ScaleResult result = combine(split(valid, known).stream().map(scaler).toList());
     remember(request.origin().sender(), ignored);
+    if (!refused.isEmpty()) {
+      result = result.withMistake(unknownGroup(refused.getFirst(), known));
+    }
     return ignored.isEmpty() ? result : result.and("The label " + ignored + " had no effect");
+  }
+
+  private static String unknownGroup(String name, Set<String> known) {
+    return "The label group=%s names no group, so its alert changes nothing. %s the label has another purpose, add group= to the webhook's URL"
+        .formatted(
+            Excerpt.of(Excerpt.printable(name), MAX_LABELS),
+            KeySuggestion.nearest(name, known).map("Did you mean %s? If"::formatted).orElse("If"));
   }
 
   private Set<String> groupNames() {
@@ -106,7 +132,9 @@ record AlertGroups(String defaultGroup, ClusterClients clients, RequestJournal j
         request.by().isPresent() ? request.by() : AlertLabels.step(alerts, request.direction()),
         group,
         request.service(),
-        request.node());
+        request.node(),
+        alerts,
+        request.force());
   }
 
   /**

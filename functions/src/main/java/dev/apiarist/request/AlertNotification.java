@@ -1,6 +1,7 @@
 package dev.apiarist.request;
 
 import dev.apiarist.json.Json;
+import dev.apiarist.monitoring.Shortcut;
 import dev.apiarist.request.ScaleRequest.Nodes;
 import dev.apiarist.request.ScaleRequest.Replicas;
 import java.util.List;
@@ -23,6 +24,11 @@ public record AlertNotification(Map<String, @Nullable Object> body) {
 
   /** The labels of the alerts that notify.alertmanager sends. */
   private static final Set<String> DECISION = Set.of("alertname", "service", "status");
+
+  private static final Set<String> SCALING_TYPES = Set.of("node", "service");
+
+  /** Docker Flow Monitor's users switch a shortcut's scaling off with {@code scale=no}. */
+  private static final Set<String> NO_SCALING = Set.of("", "no", "none", "off", "false");
 
   /** The default subject of SNS messages: {@code __subject} in Alertmanager's default.tmpl. */
   private static final Pattern SUBJECT = Pattern.compile("\\[FIRING:\\d+] +(\\S.*)");
@@ -53,6 +59,10 @@ public record AlertNotification(Map<String, @Nullable Object> body) {
     return new Sender(phrase(), isOwn ? "" : RequestFingerprint.of(groupKey()), "");
   }
 
+  boolean isResolved() {
+    return Json.textAt(body, "", "status").equals("resolved");
+  }
+
   /** Identifies Alertmanager's group of alerts. An SNS message has only the group's labels. */
   String groupKey() {
     Map<String, String> labels = Json.texts(Json.objectAt(body, "groupLabels"));
@@ -68,21 +78,44 @@ public record AlertNotification(Map<String, @Nullable Object> body) {
   public ScaleRequest addLabels(ScaleRequest request, UnaryOperator<AlertLabels> counted) {
     List<AlertLabels> alerts =
         firing()
-            .map(it -> AlertLabels.read(label(it, "group"), label(it, "by")))
+            .map(
+                it ->
+                    new AlertLabels(
+                        label(it, "group"), label(it, "by"), label(it, Shortcut.IF_PENDING)))
             .map(counted)
             .distinct()
             .toList();
     return switch (request) {
       case Nodes nodes -> nodes.withAlerts(alerts);
-      case Replicas it when it.by().isEmpty() ->
+      case Replicas it ->
           new Replicas(
               it.origin(),
               it.service(),
               it.direction(),
-              AlertLabels.step(alerts, it.direction()),
-              it.to());
+              it.by().isPresent() ? it.by() : AlertLabels.step(alerts, it.direction()),
+              it.to(),
+              alerts);
       default -> request;
     };
+  }
+
+  /**
+   * Describes the first alert that is meant to scale, but has no direction. Alertmanager sends such
+   * an alert to people.
+   */
+  Optional<String> findWrongDirection() {
+    return firing()
+        .filter(it -> SCALING_TYPES.contains(label(it, "type")))
+        .map(it -> label(it, "scale"))
+        .filter(it -> !NO_SCALING.contains(it) && ScaleRequest.Direction.of(it).isEmpty())
+        .findFirst()
+        .map("scale is up, down or no, not \"%s\""::formatted);
+  }
+
+  /** Whether it is about scaling, also if its alerts are resolved. */
+  boolean hasScalingType() {
+    return Json.listAt(body, "alerts").stream()
+        .anyMatch(it -> SCALING_TYPES.contains(label(Json.objectAt(it), "type")));
   }
 
   private String phrase() {

@@ -148,12 +148,16 @@ public final class EventRequestReader {
     Map<String, String> fields = new LinkedHashMap<>();
     for (Map.Entry<String, @Nullable Object> entry : message.entrySet()) {
       Object value = entry.getValue();
-      if (!(value instanceof String || value instanceof Number)) {
+      if (!(value instanceof String || value instanceof Number) && !isForce(entry)) {
         throw new InvalidRequestException(entry.getKey() + " is neither text nor a number");
       }
-      fields.put(entry.getKey(), value.toString());
+      fields.put(entry.getKey(), String.valueOf(value));
     }
     return fields;
+  }
+
+  private static boolean isForce(Map.Entry<String, @Nullable Object> field) {
+    return field.getKey().equals("force") && field.getValue() instanceof Boolean;
   }
 
   /** Converts an {@link InvalidRequestException} to an invalid request with this origin. */

@@ -34,7 +34,7 @@ record FailedRequest(Sender sender, String reason, Instant at, Instant due, bool
   /** Stores or removes the failure of a request's sender. A failure to do so is only logged. */
   static void remember(Origin origin, ScaleResult result, RequestJournal journal) {
     Sender sender = origin.from();
-    boolean isPermanent = isPermanent(result);
+    boolean isPermanent = isPermanent(result) || result.mistake().isPresent();
     // An outage says nothing about the request.
     if (sender.id().isEmpty() || (!isPermanent && result.failure().isPresent())) {
       return;
@@ -53,6 +53,30 @@ record FailedRequest(Sender sender, String reason, Instant at, Instant due, bool
     }
   }
 
+  /** Whether the sender's last request failed in the same way. In doubt it did not. */
+  static boolean isRepeated(Sender sender, ScaleResult result, RequestJournal journal) {
+    if (sender.id().isEmpty() || !isPermanent(result)) {
+      return false;
+    }
+    try {
+      return journal
+          .clients()
+          .memory()
+          .fetch(FAILED_REQUEST, key(sender))
+          .filter(it -> it.reason.startsWith(reasonOf(result)))
+          .isPresent();
+    } catch (DependencyException failed) {
+      journal.warn("unable to read the last result of " + sender.phrase(), failed);
+      return false;
+    }
+  }
+
+  private static String reasonOf(ScaleResult result) {
+    String reason =
+        isPermanent(result) ? result.message() : result.mistake().orElse(result.message());
+    return Excerpt.of(Excerpt.printable(reason), MAX_REASON);
+  }
+
   private static boolean isPermanent(ScaleResult result) {
     return switch (result.kind()) {
       case INVALID, FORBIDDEN, UNKNOWN, IMPOSSIBLE, UNSUPPORTED -> true;
@@ -65,10 +89,11 @@ record FailedRequest(Sender sender, String reason, Instant at, Instant due, bool
       Optional<FailedRequest> earlier, Origin origin, ScaleResult result, Instant now) {
     boolean mayPass =
         origin.source() == ScaleRequest.Source.ALERTMANAGER
-            && result.kind() != ScaleResult.Kind.INVALID;
+            && result.kind() != ScaleResult.Kind.INVALID
+            && result.mistake().isEmpty();
     return new FailedRequest(
         origin.from(),
-        Excerpt.of(Excerpt.printable(result.message()), MAX_REASON),
+        reasonOf(result),
         now,
         mayPass ? earlier.map(FailedRequest::due).orElse(now.plus(ALERT_GRACE)) : now,
         earlier.filter(FailedRequest::hadAction).isPresent());

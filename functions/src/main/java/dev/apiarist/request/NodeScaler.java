@@ -1,11 +1,13 @@
 package dev.apiarist.request;
 
+import dev.apiarist.autoscaling.LackOfRoom;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.node.GroupScaleDown;
+import dev.apiarist.node.GroupScaleDown.Requester;
 import dev.apiarist.node.Snapshots;
 import dev.apiarist.node.removal.UnneededNodes;
 import dev.apiarist.pass.ClusterClients;
@@ -152,8 +154,8 @@ record NodeScaler(
     int reached = change.to();
     if (change.direction() == ScaleRequest.Direction.DOWN && desired > change.to()) {
       // The sender of another request's change is unknown, and may have been an alarm.
-      boolean isAlarm = request.origin().isAlarm() || !history.isForThisRequest(change);
-      ScaleResult remaining = apply(locked, desired, change.to(), isAlarm);
+      Requester requester = history.isForThisRequest(change) ? requester(request) : Requester.ALARM;
+      ScaleResult remaining = apply(locked, desired, change.to(), requester);
       reached = remaining.size().map(ScaleResult.Size::to).orElse(desired);
       if (reached != change.to()) {
         notes.add(remaining.message());
@@ -190,6 +192,11 @@ record NodeScaler(
     ControllerMemory memory = clients.memory();
     UnneededNodes leaving = UnneededNodes.of(clients, memory, pool);
     int from = pool.desired() - leaving.nodes().size();
+    Optional<String> useless = whyUseless(pool, request);
+    if (useless.isPresent()) {
+      return ScaleResult.of(
+          Kind.UNCHANGED, "worker nodes stay at %d: %s".formatted(from, useless.get()));
+    }
     ScaleResult decided = policy.decide(pool.min(), from, pool.max(), request);
     if (!isDown(request) && decided.kind() != Kind.INVALID) {
       LastingRequest.store(
@@ -223,7 +230,7 @@ record NodeScaler(
       return refused(pool, to, obstacle.get());
     }
     ScalingHistory.Change change = history.begin(from, to);
-    ScaleResult result = apply(locked, from, to, request.origin().isAlarm());
+    ScaleResult result = apply(locked, from, to, requester(request));
     // Cancel removals after the increase, because a retry recognises this change by the increase.
     leaving.takeBack(Math.max(0, to - from));
     if (result.changed()) {
@@ -234,6 +241,29 @@ record NodeScaler(
     return result.changed() && !notes.isEmpty()
         ? ScalingPolicy.nodesChanged(from, to, notes)
         : result;
+  }
+
+  /** Returns why no node helps, if all alerts ask for nodes only while a task lacks room. */
+  private Optional<String> whyUseless(Pool pool, Nodes request) {
+    List<String> services =
+        request.alerts().stream().map(AlertLabels::ifPending).distinct().sorted().toList();
+    if (isDown(request)
+        || services.isEmpty()
+        || services.contains("")
+        || LackOfRoom.exists(
+            snapshots.snapshotOf(clients.swarm().state()), services, pool.name())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "no task of %s lacks room that a node of group %s would provide"
+            .formatted(String.join(" or ", services), pool.name()));
+  }
+
+  private static Requester requester(Nodes request) {
+    if (request.origin().isAlarm()) {
+      return Requester.ALARM;
+    }
+    return request.force() ? Requester.FORCED_CALL : Requester.CALL;
   }
 
   private Optional<String> whyNotGrow(
@@ -258,7 +288,7 @@ record NodeScaler(
   }
 
   /** Raises the desired capacity, or begins to remove workers. */
-  private ScaleResult apply(LockedPool locked, int from, int to, boolean isAlarm) {
+  private ScaleResult apply(LockedPool locked, int from, int to, Requester requester) {
     try {
       if (to > from) {
         // Nodes that came back are still in the desired capacity.
@@ -268,7 +298,7 @@ record NodeScaler(
         return ScalingPolicy.nodesChanged(from, to, List.of());
       }
       GroupScaleDown.Result removal =
-          new GroupScaleDown(clients, snapshots).removeWorkers(locked, from - to, isAlarm);
+          new GroupScaleDown(clients, snapshots).removeWorkers(locked, from - to, requester);
       int leaving = removal.leaving().size();
       return leaving == 0
           ? refused(locked.pool(), to, removal.shortfall().orElse(""))

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fields of a scale request. They are the same in Alertmanager's group labels, in an alarm's
  * description and in an SNS message: {@code scale}, {@code type}, {@code group}, {@code service},
- * {@code by} and {@code node_id}; or, with {@code type=replicate}, the ID of a {@code container} or
- * of a {@code task}.
+ * {@code by}, {@code node_id} and {@code force}; or, with {@code type=replicate}, the ID of a
+ * {@code container} or of a {@code task}.
  */
 public final class RequestFields {
   private static final Set<String> KNOWN =
-      Set.of("scale", "type", "group", "service", "by", "node_id", "container", "task");
+      Set.of("scale", "type", "group", "service", "by", "node_id", "force", "container", "task");
 
   private static final String REPLICATE = "replicate";
   private static final List<ResourceIdKind> ID_KINDS =
@@ -48,7 +48,7 @@ public final class RequestFields {
             "\""
                 + field
                 + "\" is unknown; known are scale, type, group, service, by, node_id,"
-                + " container and task");
+                + " force, container and task");
       }
     }
     boolean replicate = REPLICATE.equals(fields.get("type"));
@@ -71,12 +71,13 @@ public final class RequestFields {
 
   /**
    * Reads a notification's group labels. Its labels {@code group} and {@code by} may have another
-   * purpose, so they are never invalid.
+   * purpose, so they are never invalid. An alert cannot force.
    */
   static ScaleRequest request(
       ScaleRequest.Origin origin, Map<String, String> labels, AlertNotification notification) {
     Map<String, String> fields = new LinkedHashMap<>(labels);
     fields.remove("by");
+    fields.remove("force");
     if ("service".equals(fields.get("type"))) {
       fields.remove("group");
     }
@@ -97,7 +98,8 @@ public final class RequestFields {
     Node.Role role = type.equals("manager") ? Node.Role.MANAGER : Node.Role.WORKER;
     return switch (type) {
       case "node", "worker", "manager" ->
-          new ScaleRequest.Nodes(origin, role, direction, by, group, service, node);
+          new ScaleRequest.Nodes(origin, role, direction, by, group, service, node)
+              .withForce(force(origin, fields.getOrDefault("force", "")));
       case "service" -> {
         if (service.isEmpty()) {
           throw new InvalidRequestException("type=service needs a service");
@@ -139,6 +141,22 @@ public final class RequestFields {
     return ScaleRequest.Direction.of(field)
         .orElseThrow(
             () -> new InvalidRequestException("scale is up or down, not \"" + field + "\""));
+  }
+
+  /** Reads whether a call may remove nodes whose tasks fit nowhere else. */
+  public static boolean force(ScaleRequest.Origin origin, String field) {
+    boolean isForced =
+        switch (field) {
+          case "true", "1" -> true;
+          case "false", "0", "" -> false;
+          default ->
+              throw new InvalidRequestException("force is true or false, not \"" + field + "\"");
+        };
+    if (isForced && origin.isAlarm()) {
+      throw new InvalidRequestException(
+          "force is only possible in a plain call, because alarms and alerts repeat their requests");
+    }
+    return isForced;
   }
 
   /** Reads the necessary number of replicas; empty if the field is. */

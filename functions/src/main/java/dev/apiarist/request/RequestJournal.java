@@ -17,23 +17,37 @@ import java.util.function.Consumer;
 /**
  * Writes decisions to the journal. If that fails, the failure is only logged: an error response
  * would make Alertmanager retry a request that succeeded.
+ *
+ * @param sender a result is left out if this sender's last request failed in the same way
  */
 public record RequestJournal(
-    String cluster, ClusterClients clients, Consumer<String> log, Set<Subject> concerns) {
+    String cluster,
+    ClusterClients clients,
+    Consumer<String> log,
+    Set<Subject> concerns,
+    Sender sender) {
   private static final int MAX_REASON = 1000;
   private static final int MAX_VALUE = 200;
 
   public RequestJournal(String cluster, ClusterClients clients, Consumer<String> log) {
-    this(cluster, clients, log, Set.of());
+    this(cluster, clients, log, Set.of(), Sender.named(""));
   }
 
   /** Returns a journal whose decisions are also found under these subjects. */
   public RequestJournal concerning(Set<Subject> others) {
-    return new RequestJournal(cluster, clients, log, others);
+    return new RequestJournal(cluster, clients, log, others, sender);
+  }
+
+  /** Returns a journal for the results of one sender's request. */
+  RequestJournal of(Sender other) {
+    return new RequestJournal(cluster, clients, log, concerns, other);
   }
 
   public ScaleResult write(
       DecisionKind kind, Subject subject, ScaleResult result, Map<String, String> inputs) {
+    if (isRepeated(result)) {
+      return result;
+    }
     Map<String, String> all = new LinkedHashMap<>(inputs);
     result.failure().ifPresent(code -> all.put("code", code.name()));
     if (result.changed()) {
@@ -48,6 +62,11 @@ public record RequestJournal(
           record(kind, subject, Outcome.REFUSED, result.message(), all);
     }
     return result;
+  }
+
+  /** Whether the sender's last request failed in the same way. */
+  boolean isRepeated(ScaleResult result) {
+    return FailedRequest.isRepeated(sender, result, this);
   }
 
   /** Writes a decision. Long texts are cut to the size of an entry. */

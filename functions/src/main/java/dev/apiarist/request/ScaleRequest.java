@@ -26,6 +26,11 @@ public sealed interface ScaleRequest {
 
   Map<String, String> inputs();
 
+  /** Returns the labels of a notification's alerts; empty for other requests. */
+  default List<AlertLabels> alerts() {
+    return List.of();
+  }
+
   /**
    * Adds or removes nodes.
    *
@@ -35,6 +40,8 @@ public sealed interface ScaleRequest {
    * @param node the ID of a node, which selects its group if none is named; empty text for none
    * @param alerts the labels of a notification's alerts, which {@link AlertGroups} turns into the
    *     group and the step; empty for other requests
+   * @param force whether nodes leave even if their tasks fit nowhere else. Alarms and alerts cannot
+   *     force
    */
   record Nodes(
       Origin origin,
@@ -44,7 +51,8 @@ public sealed interface ScaleRequest {
       String group,
       String service,
       String node,
-      List<AlertLabels> alerts)
+      List<AlertLabels> alerts,
+      boolean force)
       implements ScaleRequest {
 
     public Nodes {
@@ -60,11 +68,15 @@ public sealed interface ScaleRequest {
         String group,
         String service,
         String node) {
-      this(origin, role, direction, by, group, service, node, List.of());
+      this(origin, role, direction, by, group, service, node, List.of(), false);
     }
 
     public Nodes withAlerts(List<AlertLabels> labels) {
-      return new Nodes(origin, role, direction, by, group, service, node, labels);
+      return new Nodes(origin, role, direction, by, group, service, node, labels, force);
+    }
+
+    public Nodes withForce(boolean isForced) {
+      return new Nodes(origin, role, direction, by, group, service, node, alerts, isForced);
     }
 
     @Override
@@ -74,6 +86,9 @@ public sealed interface ScaleRequest {
       addIfPresent(inputs, "service", service);
       addIfPresent(inputs, "group", group);
       addIfPresent(inputs, "node", node);
+      if (force) {
+        inputs.put("force", "true");
+      }
       return origin.addTo(inputs);
     }
   }
@@ -87,11 +102,22 @@ public sealed interface ScaleRequest {
    * @param to the necessary number of replicas, which takes precedence; empty if unknown
    */
   record Replicas(
-      Origin origin, String service, Direction direction, OptionalLong by, OptionalLong to)
+      Origin origin,
+      String service,
+      Direction direction,
+      OptionalLong by,
+      OptionalLong to,
+      List<AlertLabels> alerts)
       implements ScaleRequest {
 
     public Replicas {
       requireStep(by);
+      alerts = List.copyOf(alerts);
+    }
+
+    public Replicas(
+        Origin origin, String service, Direction direction, OptionalLong by, OptionalLong to) {
+      this(origin, service, direction, by, to, List.of());
     }
 
     @Override

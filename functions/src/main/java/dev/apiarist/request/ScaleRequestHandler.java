@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,12 +69,31 @@ public record ScaleRequestHandler(
       return journal.write(
           kind, Subject.other(origin.name()), ScaleResult.of(Kind.IGNORED, why), inputs);
     }
-    ScaleResult result = carryOut(request, kind, inputs);
+    ScaleResult done = carryOut(request, kind, inputs, journal.of(origin.from()));
+    ScaleResult result =
+        AlertLabels.findWrongStep(request.alerts()).map(done::withMistake).orElse(done);
     FailedRequest.remember(origin, result, journal);
     if (origin.isAlarm()) {
       followAlarm(request, result);
     }
     return result;
+  }
+
+  /** Notes whether the alerts that were sent to people were meant to scale. */
+  public void review(AlertNotification notification) {
+    if (!notification.hasScalingType()) {
+      return;
+    }
+    // Another receiver may scale by the same alerts, and has problems of its own.
+    Sender alerts = notification.sender();
+    Sender sender = new Sender(alerts.phrase(), "people " + alerts.id(), "");
+    Optional<String> why =
+        notification.isResolved() ? Optional.empty() : notification.findWrongDirection();
+    FailedRequest.remember(
+        new Origin(
+            ScaleRequest.Source.ALERTMANAGER, "", Optional.empty(), "", Optional.empty(), sender),
+        ScaleResult.of(why.isPresent() ? Kind.INVALID : Kind.IGNORED, why.orElse("")),
+        journal);
   }
 
   /**
@@ -104,7 +124,7 @@ public record ScaleRequestHandler(
   }
 
   private ScaleResult carryOut(
-      ScaleRequest request, DecisionKind kind, Map<String, String> inputs) {
+      ScaleRequest request, DecisionKind kind, Map<String, String> inputs, RequestJournal journal) {
     Origin origin = request.origin();
     Subject sender = Subject.other(origin.name());
     ServiceScaler services = new ServiceScaler(defaults, clients, journal);

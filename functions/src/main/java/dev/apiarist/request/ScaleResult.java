@@ -11,9 +11,20 @@ import java.util.OptionalInt;
  * @param message one sentence for people; the same as Docker Scaler's where it has one
  * @param size nodes or replicas before and after; empty if unknown
  * @param failure the error code of AWS or Docker, if it failed
+ * @param mistake what the sender must correct, although some of its request was carried out
  */
 public record ScaleResult(
-    Kind kind, String message, Optional<Size> size, Optional<ErrorCode> failure, String service) {
+    Kind kind,
+    String message,
+    Optional<Size> size,
+    Optional<ErrorCode> failure,
+    String service,
+    Optional<String> mistake) {
+  public ScaleResult(
+      Kind kind, String message, Optional<Size> size, Optional<ErrorCode> failure, String service) {
+    this(kind, message, size, failure, service, Optional.empty());
+  }
+
   public record Size(int from, int to) {}
 
   /** The kinds of results, each with the HTTP status of the response. */
@@ -64,12 +75,23 @@ public record ScaleResult(
         replicas.isPresent()
             ? Optional.of(new Size(replicas.getAsInt(), replicas.getAsInt()))
             : Optional.empty();
-    return new ScaleResult(kind, message, size.or(() -> unchanged), failure, scaled);
+    return new ScaleResult(kind, message, size.or(() -> unchanged), failure, scaled, mistake);
   }
 
   /** Adds a sentence to the message. */
   ScaleResult and(String sentence) {
-    return new ScaleResult(kind, message + ". " + sentence, size, failure, service);
+    return new ScaleResult(kind, message + ". " + sentence, size, failure, service, mistake);
+  }
+
+  /** Adds a sentence that says what the sender must correct. */
+  ScaleResult withMistake(String sentence) {
+    return new ScaleResult(
+        kind,
+        and(sentence).message,
+        size,
+        failure,
+        service,
+        mistake.or(() -> Optional.of(sentence)));
   }
 
   public boolean changed() {

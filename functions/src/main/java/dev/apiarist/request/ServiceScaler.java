@@ -150,14 +150,13 @@ public record ServiceScaler(
         boolean isGone =
             failed.code() == ErrorCode.NOT_FOUND
                 && request.origin().source() == ScaleRequest.Source.ALERTMANAGER;
-        journal.write(
-            kind,
-            Subject.service(request.service()),
-            isGone
-                ? ScaleResult.of(
-                    ScaleResult.Kind.IGNORED, "it does not exist, so its alert is ignored")
-                : failure,
-            inputs);
+        Subject subject = Subject.service(request.service());
+        if (!isGone) {
+          journal.write(kind, subject, failure, inputs);
+        } else if (!journal.isRepeated(failure)) {
+          journal.recordNoChange(
+              kind, subject, "it does not exist, so its alert is ignored", inputs);
+        }
         return failure.withService(request.service(), OptionalInt.empty());
       }
       if (byLabels.isPresent() && !Objects.requireNonNull(result).changed()) {

@@ -15,6 +15,7 @@ import dev.apiarist.fake.FakeLoadBalancer;
 import dev.apiarist.fake.FunctionKilledError;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.node.GroupScaleDown;
+import dev.apiarist.node.GroupScaleDown.Requester;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.GroupCapacity;
@@ -139,9 +140,9 @@ public final class LifecycleTestCluster extends ControllerTestCluster {
         new ClusterObserver(clients, snapshot().capacity(), new TagLabelMapping(List.of(), false)));
   }
 
-  /** Removes workers like a scale request. */
+  /** Removes workers like a scale request with {@code force}. */
   public GroupScaleDown.Result shrink(int workers) {
-    return request(group -> scaleDown().removeWorkers(group, workers, false));
+    return request(group -> scaleDown().removeWorkers(group, workers, Requester.FORCED_CALL));
   }
 
   /** Changes the group of workers like a scale request. */

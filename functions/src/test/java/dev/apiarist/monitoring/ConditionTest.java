@@ -81,6 +81,20 @@ class ConditionTest {
     assertThat(scaling(condition)).isEqualTo(labels);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "@replicas_less_than, true",
+    "@replicas_running, true",
+    "@node_mem_limit_total_above:0.8, false",
+    "@node_mem_limit:0.8_and_@replicas_running, true",
+    "@node_mem_limit:0.8_or_@replicas_running, false",
+    "@node_mem_limit:0.8_unless_@replicas_running, false"
+  })
+  void asksForNodesOnlyWhileATaskLacksRoomIfItCountsReplicas(String text, boolean expected) {
+    assertThat(Condition.of(text, SERVICE).labels().get("if_pending"))
+        .isEqualTo(expected ? "shop_web" : null);
+  }
+
   @Test
   void readsPercentages() {
     assertThat(Condition.of("@resp_time_above:0.1,5m,99%", SERVICE))

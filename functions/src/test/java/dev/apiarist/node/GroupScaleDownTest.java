@@ -18,6 +18,7 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.fake.FakeAutoScalingGroups;
+import dev.apiarist.node.GroupScaleDown.Requester;
 import dev.apiarist.node.removal.WorkerChooser;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.store.Decision;
@@ -57,11 +58,19 @@ class GroupScaleDownTest {
     }
 
     @Test
-    void alwaysHoldsForAGroupWithSeveralSizes() {
-      cluster.addSize(8, 0);
-      service("web", 3, ONE_PER_NODE);
+    void holdsForACallWithoutForce() {
+      service("web", 2, ONE_PER_NODE);
+      service("api", 3, TaskTemplate.PLAIN);
 
-      assertThat(shrink(1).leaving()).isEmpty();
+      GroupScaleDown.Result removal =
+          cluster.request(group -> cluster.scaleDown().removeWorkers(group, 2, Requester.CALL));
+
+      assertThat(cluster.asg.terminations()).hasSize(1);
+      assertThat(removal.shortfall())
+          .get()
+          .asString()
+          .startsWith("1 of 2 leave: web would lack room for 1 task")
+          .endsWith("To remove a node anyway, add force=true");
     }
 
     @Test
@@ -124,7 +133,8 @@ class GroupScaleDownTest {
     }
 
     private GroupScaleDown.Result shrinkWhereTasksFit(int count) {
-      return cluster.request(group -> cluster.scaleDown().removeWorkers(group, count, true));
+      return cluster.request(
+          group -> cluster.scaleDown().removeWorkers(group, count, Requester.ALARM));
     }
   }
 

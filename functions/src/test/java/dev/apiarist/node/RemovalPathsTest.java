@@ -12,6 +12,7 @@ import dev.apiarist.cluster.UpdateConfig;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.node.GroupScaleDown.Requester;
 import dev.apiarist.node.removal.WorkerChooser;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.scheduler.SimulationRuns;
@@ -74,7 +75,8 @@ class RemovalPathsTest {
         return isDueInPlan(cluster);
       }
       case CALL -> cluster.shrink(1);
-      case ALARM -> cluster.request(pool -> cluster.scaleDown().removeWorkers(pool, 1, true));
+      case ALARM ->
+          cluster.request(pool -> cluster.scaleDown().removeWorkers(pool, 1, Requester.ALARM));
       case ABOVE_MAXIMUM -> chooser.removeAboveMaximum(state, state.pool(group), 1);
       case UPGRADE -> chooser.removeOutOfDate(state, group, _ -> true, 1);
       case REPAIR -> chooser.removeFailing(state, group, node);

@@ -14,6 +14,7 @@ import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.change.Removal;
 import dev.apiarist.cluster.change.RouterUpdate;
 import dev.apiarist.controller.LifecycleTestCluster;
+import dev.apiarist.node.GroupScaleDown.Requester;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -121,7 +122,7 @@ class RouterUpdateTest {
   }
 
   private GroupScaleDown.Result removeForAlarm() {
-    return cluster.request(group -> cluster.scaleDown().removeWorkers(group, 1, true));
+    return cluster.request(group -> cluster.scaleDown().removeWorkers(group, 1, Requester.ALARM));
   }
 
   @Test

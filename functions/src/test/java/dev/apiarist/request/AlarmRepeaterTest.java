@@ -133,7 +133,7 @@ class AlarmRepeaterTest {
     assertThat(bench.journal.decisions(DecisionKind.SCALE_NODES).getLast().inputs())
         .as("no notification each time")
         .containsEntry("effect", "none");
-    assertThat(bench.post("/v1/scale-nodes?scale=down&type=worker").summary())
+    assertThat(bench.post("/v1/scale-nodes?scale=down&type=worker&force=true").summary())
         .endsWith("from 2 to 1");
   }
 

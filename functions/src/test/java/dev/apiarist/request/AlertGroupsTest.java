@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Resources;
+import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.fake.TaskTemplates;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.fake.TestWebhook.Answer;
 import dev.apiarist.json.Json;
@@ -56,6 +59,8 @@ class AlertGroupsTest {
           ''               | group=front; group=team     | 2 | 1
           ''               | group=front; group=web      | 1 | 0
           ''               | group=managers              | 1 | 0
+          ''               | group=fornt                 | 1 | 0
+          ''               | group=fornt; group=front    | 1 | 1
           """)
   void scalesTheSameOverHttpAndThroughSns(String grouped, String alerts, int web, int front) {
     for (Path path : Path.values()) {
@@ -145,6 +150,74 @@ class AlertGroupsTest {
     assertThat(bench.desired("web")).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"HTTP, fornt", "HTTP, team", "SNS, team"})
+  void shrinksNoGroupForAnUnknownOne(Path path, String group) {
+    bench.desired("web", 3);
+    bench.joinWorkers("web");
+    Map<String, @Nullable Object> alert = firing("scale=down type=node", "group=" + group);
+
+    assertThat(send(path, URL, alert).summary()).contains("group=" + group + " names no group");
+    assertThat(bench.desired("web")).isEqualTo(3);
+
+    assertThat(send(Path.HTTP, URL + "&group=web", alert).summary()).endsWith("from 3 to 2");
+  }
+
+  @ParameterizedTest(name = "{0} tasks with {1} CPUs, alerts [{2}] -> {3} nodes")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1 | 0    | if_pending=app      | 1
+          1 | 0    | if_pending=app; a=1 | 2
+          2 | 0    | if_pending=app      | 2
+          2 | 0    | if_pending=other    | 1
+          2 | 1000 | if_pending=app      | 1
+          """)
+  void buysForMissingReplicasOnlyIfANodeHelps(int replicas, int cpus, String alerts, int nodes) {
+    bench.joinWorkers("web");
+    ServiceId app = bench.swarm.createService("app", 0, Map.of(), List.of());
+    bench.swarm.change(
+        app,
+        it ->
+            it.template(
+                    TaskTemplates.withMaxReplicas(1)
+                        .withReservation(new Resources(cpus * 1_000_000_000L, 0)))
+                .constraints(List.of("node.role==worker"))
+                .replicas(replicas));
+    bench.swarm.settle();
+
+    assertThat(send(Path.HTTP, URL, firing(NODES, alerts.split(";", -1))).status()).isEqualTo(200);
+
+    assertThat(bench.desired("web")).isEqualTo(nodes);
+    assertThat(Notifications.status(bench).containsKey("requestedNodes")).isEqualTo(nodes > 1);
+  }
+
+  @Test
+  void removesANodeWhoseTaskFitsNowhereOnlyForACallWithForce() {
+    bench.desired("web", 2);
+    bench.joinWorkers("web");
+    ServiceId app = bench.swarm.createService("app", 0, Map.of(), List.of());
+    bench.swarm.change(
+        app,
+        it ->
+            it.template(TaskTemplates.withMaxReplicas(1))
+                .constraints(List.of("node.role==worker"))
+                .replicas(2));
+    bench.swarm.settle();
+
+    Answer spared = bench.post(URL + "&scale=down");
+    assertThat(spared.status()).isEqualTo(409);
+    assertThat(Json.parseObject(spared.body()))
+        .containsOnlyKeys("status", "message")
+        .containsEntry("status", "NOK");
+    assertThat(spared.summary()).contains("app would lack room", "add force=true");
+    assertThat(send(Path.HTTP, URL, firing("scale=down type=node force=true", "")).status())
+        .isEqualTo(409);
+
+    assertThat(bench.post(URL + "&scale=down&force=true").summary()).endsWith("from 2 to 1");
+  }
+
   @Test
   void saysWhyItRefusesDifferentGroups() {
     Answer answer = send(Path.HTTP, URL, firing(NODES, "group=web", "group=front"));
@@ -157,10 +230,10 @@ class AlertGroupsTest {
   @ParameterizedTest
   @EnumSource
   void reportsALabelWithoutEffectUntilItIsCorrected(Path path) {
-    assertThat(send(path, URL, firing(NODES, "group=fornt")).summary())
-        .endsWith("from 1 to 2. The label group=fornt (no such group) had no effect");
+    assertThat(send(path, URL, firing(NODES, "group=team")).summary())
+        .endsWith("from 1 to 2. The label group=team (no such group) had no effect");
     assertThat(Json.textsAt(Notifications.status(bench), "ignoredAlertLabels"))
-        .containsExactly("group=fornt (no such group) of alert busy");
+        .containsExactly("group=team (no such group) of alert busy");
 
     send(path, URL, firing(NODES, "group=front"));
 

@@ -218,6 +218,53 @@ class RequestProblemsTest {
       assertThat(problems()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+        delimiter = '|',
+        textBlock =
+            """
+            scale-nodes?type=worker       | scale=up type=node                | by=3x           | by=3x
+            scale-nodes?type=worker&by=2x | scale=up type=node                | a=1             | by=2x
+            scale-service                 | scale=up type=service service=app | by=-1           | by=-1
+            scale-service                 | scale=up type=service             | a=1             | No service name
+            scale-nodes?type=worker       | scale=up type=node                | group=wbe       | Did you mean web?
+            scale-nodes?type=worker       | scale=up type=node                | group=wbe; a=1  | Did you mean web?
+            scale-nodes?type=worker       | scale=down type=node              | group=team      | names no group
+            alerts                        | scale=Up type=node                | a=1             | not "Up"
+            """)
+    void isAProblemIfALabelIsWrong(String path, String grouped, String alerts, String reason) {
+      bench.service("app", Map.of());
+      Map<String, @Nullable Object> notification = firing(grouped, alerts.split(";", -1));
+      bench.post("/v1/" + path, Json.write(notification));
+      pass(1);
+      assertThat(problems()).singleElement().asString().contains("alert busy: ", reason);
+
+      notification.put("status", "resolved");
+      bench.post("/v1/" + path, Json.write(notification));
+      pass(1);
+      assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void isNoProblemIfItsScalingIsSwitchedOff() {
+      bench.post("/v1/alerts", Json.write(firing("scale=no type=node", "")));
+      pass(1);
+
+      assertThat(problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"scale=up service=gone", "scale=sideways service=app", "scale=up"})
+    void hasOneEntryInTheJournalWhileItFailsInTheSameWay(String labels) {
+      for (int i = 0; i < 12; i++) {
+        bench.post("/v1/scale-service", Json.write(firing(labels, "")));
+        pass(1);
+      }
+
+      assertThat(bench.journal.decisions(DecisionKind.SCALE_SERVICE)).hasSize(1);
+      assertThat(problems()).hasSize(1);
+    }
+
     @Test
     void endsWhenItIsResolved() {
       Map<String, @Nullable Object> notification = firing("scale=sideways type=node", "");

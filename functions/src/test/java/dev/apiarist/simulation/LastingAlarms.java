@@ -1,6 +1,7 @@
 package dev.apiarist.simulation;
 
 import dev.apiarist.cluster.Node;
+import dev.apiarist.request.AlertLabels;
 import dev.apiarist.request.ScaleRequest;
 import dev.apiarist.request.Sender;
 import java.time.Duration;
@@ -111,6 +112,10 @@ final class LastingAlarms {
             Optional.empty(),
             Sender.named(alarm.event.kind().word() + " " + name));
     return new ScaleRequest.Nodes(
-        origin, Node.Role.WORKER, direction, Events.by(alarm.event), alarm.pool.name(), "", "");
+            origin, Node.Role.WORKER, direction, Events.by(alarm.event), alarm.pool.name(), "", "")
+        .withAlerts(
+            alarm.event.has("about")
+                ? List.of(new AlertLabels("", "", alarm.event.text("about")))
+                : List.of());
   }
 }

@@ -6,6 +6,7 @@ import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.controller.CapacityTestCluster;
 import dev.apiarist.fake.TestCluster;
 import dev.apiarist.node.GroupScaleDown;
+import dev.apiarist.node.GroupScaleDown.Requester;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.snapshot.SnapshotPolicy;
 import java.time.Duration;
@@ -68,7 +69,10 @@ class DoubtTest {
     return cluster
         .clients()
         .capacity()
-        .request("web", true, locked -> request.removeWorkers(locked, 1, isAlarm))
+        .request(
+            "web",
+            true,
+            locked -> request.removeWorkers(locked, 1, isAlarm ? Requester.ALARM : Requester.CALL))
         .orElseThrow();
   }
 
