@@ -21,7 +21,7 @@ public sealed interface NetworkConfig {
   static NetworkConfig read(Section section) {
     Ipv4Block cidr = section.value("cidr", "172.30.0.0/16", Ipv4Block::parse);
     int natGateways = section.integer("natGateways", 1, 1, 3);
-    String flowLogs = section.choice("flowLogs", "true", List.of("true", "false", "rejected"));
+    String flowLogs = section.choice("flowLogs", "rejected", List.of("true", "false", "rejected"));
     boolean _ = readZonalShift(section);
     Optional<String> vpcId = section.text("vpcId");
     List<String> subnets = section.texts("subnets", List.of());
@@ -84,7 +84,7 @@ public sealed interface NetworkConfig {
       implements NetworkConfig {
     /** Logs all traffic or none. */
     public NewVpc(Ipv4Block cidr, Zones zones, int natGateways, boolean flowLogs) {
-      this(cidr, zones, natGateways, flowLogs, flowLogs);
+      this(cidr, zones, natGateways, flowLogs, false);
     }
 
     public NewVpc {

@@ -52,9 +52,12 @@ class NetworkTest {
     }
 
     @Test
-    void logsAllTrafficByDefaultAndRejectedTrafficInTheExample() {
-      assertThat(Stacks.rich().only("AWS::EC2::FlowLog").at("TrafficType")).isEqualTo("ALL");
+    void logsOnlyRejectedTrafficUnlessAllIsAskedFor() {
+      StackView all =
+          Stacks.of("{cluster: demo, network: {flowLogs: true}, groups: {web: {max: 1}}}");
+
       assertThat(stack.only("AWS::EC2::FlowLog").at("TrafficType")).isEqualTo("REJECT");
+      assertThat(all.only("AWS::EC2::FlowLog").at("TrafficType")).isEqualTo("ALL");
     }
 
     @Test

@@ -65,6 +65,9 @@ class SavedFormatsTest {
                 return;
               }
               for (String property : Json.textsAt(saved, "fixedProperties", type)) {
+                if (property.equals("TrafficType")) {
+                  continue; // A new flow log writes to the same log group.
+                }
                 if (!Json.write(now.at(property))
                     .equals(Json.write(Json.at(resource, "Properties", property)))) {
                   replaced.add(id + " has another " + property);
