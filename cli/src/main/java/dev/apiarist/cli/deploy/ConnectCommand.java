@@ -27,7 +27,8 @@ public final class ConnectCommand implements Callable<Integer> {
   public Integer call() {
     if (remove) {
       options.requireName("--remove needs the cluster's name");
-      return ContextSetup.run(options.cluster().name(), "remove");
+      // The cluster may be gone, and the context is on this machine.
+      return ContextSetup.run(options.name(), "remove");
     }
     Cluster cluster = options.cluster();
     int status = ContextSetup.connect(cluster);

@@ -5,11 +5,13 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ConfigurationFile;
 import dev.apiarist.cli.access.Endpoints;
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.infra.config.IngressConfig;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -53,11 +55,16 @@ public final class UpCommand implements Callable<Integer> {
                 Advice.err().println("\nInterrupted. To remove what has started: ./apiarist down"));
     Runtime.getRuntime().addShutdownHook(interrupted);
     EndpointsFile local;
+    Optional<IngressConfig> ingress = Optional.empty();
     try {
-      local =
-          existing
-              ? starter.runBesideExistingSwarm()
-              : starter.run(ConfigurationFile.choose(Optional.ofNullable(config), here, checkout));
+      if (existing) {
+        local = starter.runBesideExistingSwarm();
+      } else {
+        ConfigurationFile chosen =
+            ConfigurationFile.choose(Optional.ofNullable(config), here, checkout);
+        ingress = chosen.config().ingress();
+        local = starter.run(chosen);
+      }
     } finally {
       removeHook(interrupted);
     }
@@ -70,14 +77,29 @@ public final class UpCommand implements Callable<Integer> {
     terminal.plain(
         "  . " + (file.startsWith(here) ? here.relativize(file) : file) + " && docker node ls");
     terminal.plain("  console   " + Endpoints.read(checkout).console() + " (in your browser)");
-    if (!local.loadBalancer().isEmpty()) {
-      terminal.plain("  port 80   " + local.loadBalancer() + " (through the load balancer)");
-    }
+    site(ingress, local.loadBalancerPorts()).ifPresent(terminal::plain);
     terminal.plain("  webhook   " + local.webhookUrl());
     terminal.plain("  AWS       " + local.awsEndpoint());
     terminal.plain("  registry  " + local.registry());
     terminal.plain("To remove it: ./apiarist down");
     return 0;
+  }
+
+  /**
+   * Returns the line with the load balancer's address. With a certificate, port 80 redirects to an
+   * address that does not exist on this machine.
+   */
+  static Optional<String> site(Optional<IngressConfig> ingress, Map<Integer, Integer> ports) {
+    if (ingress.filter(it -> it.terminatesTls(IngressConfig.HTTPS)).isPresent()) {
+      return Optional.ofNullable(ports.get(IngressConfig.HTTPS.number()))
+          .map(
+              it ->
+                  "  port 443  http://127.0.0.1:"
+                      + it
+                      + " (through the load balancer, without TLS)");
+    }
+    return Optional.ofNullable(ports.get(IngressConfig.HTTP.number()))
+        .map(it -> "  port 80   http://127.0.0.1:" + it + " (through the load balancer)");
   }
 
   private static void removeHook(Thread hook) {

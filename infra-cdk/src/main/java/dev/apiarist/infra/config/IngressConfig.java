@@ -37,7 +37,7 @@ public record IngressConfig(
   /** The port whose service is checked by HTTP. */
   public static final Port HTTP = new Port(80, Protocol.TCP);
 
-  private static final Port HTTPS = new Port(443, Protocol.TCP);
+  public static final Port HTTPS = new Port(443, Protocol.TCP);
 
   /**
    * A load balancer has at most 50 listeners
