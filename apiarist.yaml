@@ -19,10 +19,6 @@ groups:
       docker.role: front-end
       example.db.host: db.internal
 
-# By default the VPC logs accepted traffic too, which costs more (docs/costs.md).
-network:
-  flowLogs: rejected
-
 # A load balancer from the internet to ports 80 and 443 of the services. It costs about $30 a month.
 ingress:
   group: web
@@ -33,7 +29,7 @@ capacity:
   # Restart tasks of overloaded nodes on other nodes, and add nodes for them. By default Apiarist only advises this.
   relieve: on
 
-# Where the cluster's alarms go.
+# Where the cluster's alarms go. On AWS, a new cluster needs a target, or notify: none.
 # notify:
 #   email: you@example.com
 

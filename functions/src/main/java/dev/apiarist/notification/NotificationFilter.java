@@ -39,6 +39,11 @@ public record NotificationFilter(Set<NotificationResult> results, Set<String> ki
     return kindMatches && results.contains(NotificationResult.of(decision));
   }
 
+  boolean passesAlarms() {
+    return (kinds.isEmpty() || kinds.contains(DecisionKind.ALARM.word()))
+        && results.contains(NotificationResult.FAILED);
+  }
+
   private static boolean isOrdinaryRun(Decision decision) {
     return decision.is(DecisionKind.JOB)
         && Set.of(Outcome.WAITING, Outcome.DONE).contains(decision.outcome());

@@ -96,6 +96,11 @@ public record NotifySettings(
     return isEnabled() || email.isPresent();
   }
 
+  /** Whether the cluster's alarms reach a target. Mail ignores the filter. */
+  public boolean sendsAlarms() {
+    return email.isPresent() || (isEnabled() && filter.passesAlarms());
+  }
+
   /** Some messages do not contain the value, which may be secret. */
   private static URI requireAddress(String address) {
     String notAnAddress =

@@ -125,6 +125,7 @@ public final class AdoptedConfiguration {
       line("labels:");
       line("  stripPrefix: true # the tag docker.KEY becomes the node and engine label KEY");
     }
+    line("# notify: {email: ops@example.com} # gets the alarms; deploy needs this line");
     line("capacity:");
     line("  scaleDown: advise # only reports unneeded nodes; delete this line after the takeover");
     line("groups:");

@@ -135,6 +135,9 @@ public final class CdkCommand implements Callable<Integer> {
     }
     AwsAccess aws = arguments.applyTo(cdk.aws());
     Account account = new Account(aws, unknown -> say(unknown.describe().strip()));
+    if (name.equals("deploy")) {
+      refuseUnheardAlarms(file, account);
+    }
     if (name.equals("deploy") && !skipsPreflight) {
       new BootstrapOffer(cdk, arguments, qualifier()).ask(Prompt.standard());
       preflight(file, aws);
@@ -161,6 +164,26 @@ public final class CdkCommand implements Callable<Integer> {
           "%s describes the cluster %s, not %s\n  Name that cluster's file: --config FILE"
               .formatted(file.path(), cluster, other.get()));
     }
+  }
+
+  /** Refuses only a new cluster, so that an urgent update still deploys. */
+  private static void refuseUnheardAlarms(ConfigurationFile file, Account account) {
+    if (file.config().decidesAboutAlarms()
+        || StackUpdate.hasCluster(account.resources(file.config().cluster().value()))) {
+      return;
+    }
+    String remedy =
+        file.config().notifications().hasTarget()
+            ? "In %s, add notify.email. Or let notify.kinds include alarm, and notify.results failed"
+            : """
+              Add this line to %s, with your address:
+                  notify: {email: ops@example.com}
+                If nobody should hear of a full volume or of stopped scaling, add:
+                  notify: none\
+              """;
+    throw new CommandException(
+        "nothing was created, because the cluster's alarms would reach nobody\n  "
+            + remedy.formatted(file.path()));
   }
 
   /** The stack's ID in the app, unless the stack was created from the release's template. */
@@ -229,8 +252,8 @@ public final class CdkCommand implements Callable<Integer> {
     if (run.config().existingSwarm().isPresent()) {
       OwnManagers.require(Cluster.onAws(run.cluster(), account.aws().clients()));
     }
+    refuseDeployRoles(account.deployRoles(run.deployed()));
     say(run.withRemedies(new KeptDisks(run.cluster(), reader(run)).announce()));
-    account.deployRoles(run.deployed()).forEach(this::warnOfDeployRole);
     int status = run.command().getAsInt();
     if (status == 0) {
       account.requireDeleted(run.cluster());
@@ -243,12 +266,18 @@ public final class CdkCommand implements Callable<Integer> {
     return status;
   }
 
-  private void warnOfDeployRole(String role) {
-    say(
-        "Warning: the removal will fail while the role %s has the cluster's deploy policy. First detach it%s"
+  /** CloudFormation would fail at the policy, and leave half of a cluster. */
+  private static void refuseDeployRoles(List<String> roles) {
+    if (roles.isEmpty()) {
+      return;
+    }
+    throw new CommandException(
+        "nothing was removed, because these roles have the cluster's deploy policy: %s\n  First detach it%s"
             .formatted(
-                role,
-                role.startsWith("github.") ? ": ./apiarist github DESTINATION --remove" : "."));
+                String.join(", ", roles),
+                roles.stream().anyMatch(it -> it.startsWith("github."))
+                    ? ": ./apiarist github DESTINATION --remove"
+                    : ""));
   }
 
   private void keepCopy(Path assembly) {
@@ -285,7 +314,10 @@ public final class CdkCommand implements Callable<Integer> {
     if (refusal.isPresent()) {
       throw new CommandException("nothing was changed, because " + refusal.get());
     }
-    if (!update.warnings().isEmpty() && cdk.mayAsk(run.arguments())) {
+    if (!update.warnings().isEmpty() && !run.arguments().hasYes()) {
+      CommandException.require(
+          cdk.programs().hasTerminal(),
+          "nothing was changed, because there is no terminal to ask\n  To agree, add --yes");
       Prompt.standard().requireYes("Deploy this update?");
     }
     String earlierVersion = reader.version(run.cluster());

@@ -32,17 +32,8 @@ record Defaults(Path folder, Map<String, String> shell) {
           Optional.of(ifValid(question, Dockerfile.exposedPort(read("Dockerfile"))).orElse("8080"));
       case GITHUB -> Optional.of(ifValid(question, origin()).orElse("none"));
       case BRANCH -> Optional.of(branch());
-      case CLUSTER,
-          SIZE,
-          DOMAIN,
-          ZONE,
-          MAIL,
-          POSTGRES,
-          MIGRATE,
-          WORKER,
-          WORKER_COMMAND,
-          SECRETS,
-          CHECK ->
+      case MAIL -> Optional.empty();
+      case CLUSTER, SIZE, DOMAIN, ZONE, POSTGRES, MIGRATE, WORKER, WORKER_COMMAND, SECRETS, CHECK ->
           Optional.of(question.byDefault);
     };
   }

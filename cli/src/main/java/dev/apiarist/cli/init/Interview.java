@@ -25,7 +25,8 @@ final class Interview {
 
   /**
    * @throws CommandException for a wrong flag, before the first question. Without a terminal, also
-   *     for a question that has neither a flag nor a default
+   *     for a question that has neither a flag nor a default. Only the mail address may stay open,
+   *     because the local cloud needs none
    */
   Map<Question, String> run() {
     flags.forEach(this::accept);
@@ -38,7 +39,7 @@ final class Interview {
       }
       if (user.isPresent() && applies(question)) {
         ask(question, user.get());
-      } else {
+      } else if (question != Question.MAIL) {
         accept(question, defaults.of(question).orElseThrow(() -> missingFlag(question)));
       }
     }
@@ -103,6 +104,10 @@ final class Interview {
     if (question == Question.ZONE && typed.isEmpty()) {
       return Optional.of(
           "HTTPS needs it. To list your zones: aws route53 list-hosted-zones\n  To go on without the domain, type none");
+    }
+    if (question == Question.MAIL && typed.isEmpty()) {
+      return Optional.of(
+          "Only an alarm tells you of a full volume, or that scaling has stopped.\n  To get no alarms, type none");
     }
     try {
       answers.put(question, question.read(typed));

@@ -113,8 +113,10 @@ record NextSteps(
     if (!project.has(Question.DOMAIN)) {
       notes.add("Without a domain, the site has no HTTPS. apiarist.yaml says how to add one.");
     }
-    if (!project.has(Question.MAIL)) {
+    if (project.declinesMail()) {
       notes.add("Without a mail address, no alarm reaches you. You can add one in apiarist.yaml.");
+    } else if (!project.has(Question.MAIL)) {
+      notes.add("Before you deploy to AWS, write the address for alarms into apiarist.yaml.");
     }
     return notes;
   }

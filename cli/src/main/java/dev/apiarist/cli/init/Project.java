@@ -39,6 +39,11 @@ record Project(Map<Question, String> answers) {
     return !get(question).isEmpty();
   }
 
+  /** Whether the user wants no alarms. An open question is not declined. */
+  boolean declinesMail() {
+    return "".equals(answers.get(Question.MAIL));
+  }
+
   boolean isForProduction() {
     return get(Question.SIZE).equals("production");
   }
@@ -159,6 +164,7 @@ record Project(Map<Question, String> answers) {
     values.putAll(maximums());
     values.putAll(secrets());
     values.put("cluster", clusterName());
+    values.put("noMail", declinesMail());
     values.put("production", isForProduction());
     values.put("nodes", isForProduction() ? 2 : 1);
     values.put("arm", isArm);

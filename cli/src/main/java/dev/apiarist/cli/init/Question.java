@@ -27,7 +27,7 @@ enum Question {
       "The port on which the image listens", "EXPOSE in the Dockerfile's last stage, or else 8080"),
   DOMAIN("The domain, for HTTPS", "none"),
   ZONE("The ID of the domain's zone in Route 53, or the ARN of its certificate", "none"),
-  MAIL("The address that gets the alarms", "none"),
+  MAIL("The address that gets the alarms", "no answer, so `deploy` asks for one"),
   GITHUB("The GitHub repository that deploys, as OWNER/NAME", "Git's origin, or else none"),
   BRANCH("The branch that deploys", "the default branch of Git's origin, or else main"),
   POSTGRES("Whether to add PostgreSQL: yes or no", "yes"),

@@ -71,8 +71,8 @@ record LaunchChecks(Target target) {
         .filter(device -> !device.equals(wanted.rootDevice()))
         .map(
             device ->
-                Finding.warning(
-                        "The root device of %s is %s, so diskSize would apply to a second disk."
+                Finding.problem(
+                        "The root device of %s is %s, so diskSize and the encryption would apply to a second disk."
                             .formatted(source, device))
                     .fix(Finding.set("image.rootDevice", device)));
   }

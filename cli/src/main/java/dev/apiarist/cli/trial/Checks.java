@@ -83,6 +83,7 @@ final class Checks {
     timeouts: {watch: 10s, downGrace: %5$s}
     services: {queues: [%1$s, %1$s-jobs], cloudWatch: true}
     storage: {volumes: true}
+    notify: none
     roles: {trial: {groups: [front]}, %1$s-worker: {groups: [web]}}
     """
         .formatted(
@@ -104,7 +105,7 @@ final class Checks {
     %3$s
     capacity: {scaleDown: on, consolidateAfter: 10s}
     timeouts: {watch: 10s}
-    network: {flowLogs: rejected}
+    notify: none
     logs: {containers: cloudwatch}
     services: {queues: [%1$s-jobs]}
     storage: {volumes: true}

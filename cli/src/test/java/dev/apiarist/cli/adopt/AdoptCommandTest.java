@@ -176,6 +176,7 @@ class AdoptCommandTest {
               securityGroups: [sg-1]
             labels:
               stripPrefix: true # the tag docker.KEY becomes the node and engine label KEY
+            # notify: {email: ops@example.com} # gets the alarms; deploy needs this line
             capacity:
               scaleDown: advise # only reports unneeded nodes; delete this line after the takeover
             groups:

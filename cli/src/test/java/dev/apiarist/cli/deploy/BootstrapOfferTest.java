@@ -85,7 +85,8 @@ class BootstrapOfferTest {
   @Test
   @ResourceLock("System.in")
   void deployAsksBeforeItsPreflight(@TempDir Path folder) throws IOException {
-    Files.writeString(folder.resolve("apiarist.yaml"), "{cluster: bees, groups: {web: {max: 1}}}");
+    Files.writeString(
+        folder.resolve("apiarist.yaml"), "{cluster: bees, notify: none, groups: {web: {max: 1}}}");
     CdkCommand deploy = new CdkCommand("deploy", new Checkout(folder), folder, cdk);
     new CommandLine(deploy).setErr(new PrintWriter(new StringWriter())).parseArgs();
     InputStream keyboard = System.in;

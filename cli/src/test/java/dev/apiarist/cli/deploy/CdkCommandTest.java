@@ -40,7 +40,7 @@ import picocli.CommandLine;
 
 /** Runs the commands with programs that only record how they were started. */
 class CdkCommandTest {
-  private static final String BEES = "{cluster: bees, groups: {web: {max: 1}}}";
+  private static final String BEES = "{cluster: bees, notify: none, groups: {web: {max: 1}}}";
 
   @TempDir private Path folder;
   @TempDir private Path release;
@@ -137,6 +137,23 @@ class CdkCommandTest {
     assertThat(started.getLast()).containsSequence("--no-notices", "Apiarist");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                                           | notify: {email: ops@example.com}
+          notify: {eventBus: default, kinds: [join]},  | let notify.kinds include alarm
+          """)
+  void createsNoClusterWhoseAlarmsReachNobody(String notify, String line) throws Exception {
+    Files.writeString(Path.of(config), BEES.replace("notify: none,", notify));
+
+    assertThatExceptionOfType(CommandException.class)
+        .isThrownBy(() -> run("eu-west-1", "deploy", "--config", config, "--skip-preflight"))
+        .withMessageContainingAll("alarms would reach nobody", line);
+    assertThat(started).isEmpty();
+  }
+
   @Test
   void asksTheCdkForLinesInPlaceOfItsBarUnlessTheUserChooses() throws Exception {
     run("eu-west-1", "deploy", "--config", config);
@@ -160,15 +177,16 @@ class CdkCommandTest {
   }
 
   @Test
-  void warnsOfARoleThatWouldMakeTheRemovalFail() throws Exception {
+  void removesNothingWhileARoleHasTheDeployPolicy() throws Exception {
     account.add("AWS::IAM::ManagedPolicy", "DeployPolicy1", "arn:deploy", "CREATE_COMPLETE");
     String roles =
         "<R><ListEntitiesForPolicyResult><PolicyRoles><member><RoleName>github.bees.shop</RoleName></member></PolicyRoles></ListEntitiesForPolicyResult></R>";
     account.server.on("ListEntitiesForPolicy", _ -> HttpAnswer.text(200, "text/xml", roles));
 
-    run("eu-west-1", "destroy", "--config", config);
-
-    assertThat(errors.toString()).contains("the role github.bees.shop", "DESTINATION --remove");
+    assertThatExceptionOfType(CommandException.class)
+        .isThrownBy(() -> run("eu-west-1", "destroy", "--config", config))
+        .withMessageContainingAll("github.bees.shop", "DESTINATION --remove");
+    assertThat(started).noneMatch(it -> it.contains("destroy"));
   }
 
   @Test
@@ -262,7 +280,7 @@ class CdkCommandTest {
     app = _ -> writeAssembly();
     started.clear();
 
-    run("eu-west-1", "deploy", "--config", config);
+    run("eu-west-1", "deploy", "--config", config, "--yes");
 
     assertThat(started.getFirst()).doesNotContain("--concurrency");
     assertThat(Json.objectAt(Json.parse(started.getFirst().getLast()), "web"))

@@ -81,7 +81,7 @@ class RealCdkTest {
 
     assertThat(
             runAtOnce(
-                DEPLOY + "prod --config prod.yaml --skip-preflight --allow-unchecked-nodes",
+                DEPLOY + "prod --config prod.yaml --skip-preflight --allow-unchecked-nodes --yes",
                 DEPLOY + "--config staging.yaml"))
         .allSatisfy(it -> assertThat(it.succeeds()).contains(PLACE));
 
@@ -194,7 +194,7 @@ class RealCdkTest {
   private void configure(String cluster, String group) throws IOException {
     administrator.write(
         cluster + ".yaml",
-        "cluster: %s\ngroups: {%s: {min: 1, max: 2}}\n".formatted(cluster, group));
+        "cluster: %s\nnotify: none\ngroups: {%s: {min: 1, max: 2}}\n".formatted(cluster, group));
   }
 
   /** Creates what the checks of a trial create outside of its stack. */

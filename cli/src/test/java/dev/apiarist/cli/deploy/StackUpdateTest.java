@@ -23,11 +23,15 @@ class StackUpdateTest extends UpdateScenario {
           "state"             | "other"      | replaces the table state with other
           "Backups"           | "Other"      | removes the bucket Backups
           """)
-  void warnsAndGoesOnWithoutATerminal(String part, String replacement, String warning)
+  void needsAYesWithoutATerminal(String part, String replacement, String warning)
       throws IOException {
     update(part, replacement);
 
-    assertThat(run(BEES, "deploy")).containsOnlyOnce("Warning: this").contains(warning);
+    assertThatThrownBy(() -> run(BEES, "deploy", "--require-approval=never"))
+        .hasMessageContaining("add --yes");
+    assertThat(hasRunTheCdk).isFalse();
+
+    assertThat(run(BEES, "deploy", "--yes")).containsOnlyOnce("Warning: this").contains(warning);
     assertThat(hasRunTheCdk).isTrue();
   }
 
@@ -72,7 +76,7 @@ class StackUpdateTest extends UpdateScenario {
     update("\"Web\"", "\"Other\"");
     account.server.fail("GetTemplate", "AccessDenied", "no");
 
-    assertThat(run(BEES, "deploy"))
+    assertThat(run(BEES, "deploy", "--yes"))
         .contains(
             "whether the subnets and swarm.dataPort stay", "removes the group apiarist-bees-web")
         .doesNotContain("the subnet Subnet");

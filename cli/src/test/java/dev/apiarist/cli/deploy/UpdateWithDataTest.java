@@ -8,6 +8,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.local.aws.HttpAnswer;
 import java.io.IOException;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +69,7 @@ class UpdateWithDataTest extends UpdateScenario {
   }
 
   private void assertDeployment(String... flags) throws IOException {
-    run(BEES, "deploy", flags);
+    run(BEES, "deploy", Stream.concat(Stream.of("--yes"), Stream.of(flags)).toArray(String[]::new));
     assertThat(hasRunTheCdk).isTrue();
   }
 

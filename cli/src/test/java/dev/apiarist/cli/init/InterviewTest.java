@@ -28,6 +28,7 @@ class InterviewTest {
   InterviewTest(@TempDir Path home) {
     this.home = home;
     folder = home.resolve("My Blog");
+    type(Question.MAIL, "ops@example.com");
   }
 
   @Test
@@ -73,6 +74,23 @@ class InterviewTest {
     assertThat(run().values()).contains("my-blog", "blog.example.com", "Z1");
     assertThat(String.join("", prompts))
         .contains("reserves this name", "list-hosted-zones", "must be in the region us-east-1");
+  }
+
+  @Test
+  void asksForAnAddressUntilItIsGivenOrDeclined() {
+    type(Question.MAIL, "", "none");
+
+    assertThat(new Project(run()).cluster().decidesAboutAlarms()).isTrue();
+    assertThat(asked).containsSequence(Question.MAIL, Question.MAIL);
+    assertThat(prompts).contains(Question.MAIL.text + ": ");
+  }
+
+  @Test
+  void leavesTheAddressOpenWithoutATerminal() {
+    Defaults defaults = new Defaults(folder, Map.of("HOME", home.toString()));
+    Project project = new Project(new Interview(flags, defaults, Optional.empty()).run());
+
+    assertThat(project.cluster().decidesAboutAlarms()).isFalse();
   }
 
   @Test

@@ -72,7 +72,7 @@ class PreflightTest {
           image: {pipeline: use}, groups: {web: {max: 1}} | Problem: There is no machine image /imagebuilder/ | {pipeline: build}
           image: {from: ami-cccccccc, rootDevice: /dev/xvda}, groups: {web: {max: 1}} | Problem: There is no machine image ami-cccccccc | {from: amazon-linux-2023}
           image: {from: ami-bbbbbbbb, rootDevice: /dev/xvda}, groups: {web: {max: 1}} | Problem: The machine image ami-bbbbbbbb is for x86_64 | {from: amazon-linux-2023}
-          image: {from: ami-aaaaaaaa, rootDevice: /dev/sda1}, groups: {web: {max: 1}} | Warning: The root device | {rootDevice: /dev/xvda}
+          image: {from: ami-aaaaaaaa, rootDevice: /dev/sda1}, groups: {web: {max: 1}} | Problem: The root device | {rootDevice: /dev/xvda}
           network: {vpcId: vpc-0123456789abcdef0, subnets: [subnet-0eeeeeeeeeeeeeeee]}, groups: {web: {max: 1}} | Problem: vpc-0123456789abcdef0 in us-east-1 has no subnet-0eee | describe-subnets
           network: {vpcId: vpc-0123456789abcdef0, subnets: [subnet-0cccccccccccccccc]}, groups: {web: {max: 1}} | Problem: subnet-0cccccccccccccccc is a public subnet | network.newSubnets
           network: {vpcId: vpc-0123456789abcdef0, subnets: [subnet-0aaaaaaaaaaaaaaaa], zones: [us-east-1b]}, groups: {web: {max: 1}} | Warning: network.zones is [us-east-1b] | {zones: [us-east-1a]}
@@ -187,8 +187,8 @@ class PreflightTest {
     @Test
     void includesTheFlowLogsOfAcceptedTraffic() {
       String large = "groups: {web: {min: 10, max: 200}}";
-      MonthlyCost all = run(large).cost().orElseThrow();
-      MonthlyCost rejected = run("network: {flowLogs: rejected}, " + large).cost().orElseThrow();
+      MonthlyCost all = run("network: {flowLogs: true}, " + large).cost().orElseThrow();
+      MonthlyCost rejected = run(large).cost().orElseThrow();
 
       assertThat(all.minimum() - rejected.minimum()).isCloseTo(1.6, within(0.1));
       assertThat(all.maximum() - rejected.maximum()).isCloseTo(120, within(2.0));

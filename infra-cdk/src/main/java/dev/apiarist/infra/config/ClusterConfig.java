@@ -134,13 +134,13 @@ public record ClusterConfig(
           ScalingPolicy.ServiceDefaults.read(services);
           return LoadPermissions.read(services);
         });
-    NotifySettings notifications = root.section("notify", NotifySettings::read);
-    Section notify = root.section("notify");
+    Section notify = declinesAlarms(settings) ? noNotifications(root) : root.section("notify");
+    NotifySettings notifications = notify.read(NotifySettings::read);
     if (!notify.names().isEmpty() && !notifications.hasTarget()) {
       throw notify
           .refusal(
-              "has no target: add alertmanager, slack, topic, eventBus or email, or remove the"
-                  + " section")
+              "has no target: add alertmanager, slack, topic, eventBus or email, or write"
+                  + " notify: none")
           .dependingOn(List.of("notify.*"));
     }
     Section storage = root.section("storage");
@@ -177,6 +177,20 @@ public record ClusterConfig(
     }
     nodes.roles().forEach(config::requireGroupsOf);
     return config;
+  }
+
+  /** Whether an alarm reaches somebody, or the file says that none should. */
+  public boolean decidesAboutAlarms() {
+    return notifications.sendsAlarms() || declinesAlarms(settings);
+  }
+
+  private static boolean declinesAlarms(Map<String, @Nullable Object> settings) {
+    return settings.get("notify") instanceof String word && word.equalsIgnoreCase("none");
+  }
+
+  private static Section noNotifications(Section root) {
+    boolean _ = root.has("notify");
+    return Section.of("notify", Map.of());
   }
 
   private void requireGroupsOf(ServiceRole role) {

@@ -38,6 +38,10 @@ final class Schema {
     // The short form of a variable is its name.
     Json.objectAt(root, "properties", "environment", "additionalProperties")
         .put("type", List.of("object", "string", "boolean"));
+    Json.objectAt(root, "properties", "notify")
+        .putAll(
+            Json.object(
+                "type", List.of("object", "string", "null"), "pattern", "^[nN][oO][nN][eE]$"));
     // A file has at least one group, which is not empty.
     root.putAll(Json.object("type", "object", "required", List.of("groups")));
     Map<String, @Nullable Object> filled = Json.object("type", "object", "minProperties", 1);
