@@ -148,7 +148,10 @@ class LocalDatabaseTest {
             () -> shell.run("./apiarist upgrade --local small 2>&1"), Thread::startVirtualThread);
     cloud.await("the end of the upgrade", command::isDone);
 
-    assertThat(command.join().output()).containsPattern("must stay: .*shop_db");
+    assertThat(command.join().output())
+        .containsPattern("must stay: .*shop_db")
+        .contains("--instance-id " + instance(home));
+    assertThat(command.join().succeeded()).isFalse();
     cloud.await("two workers", () -> cloud.workers().size() == 2);
     assertThat(cloud.workers()).contains(instance(home)).doesNotContain(replaced);
     assertThat(watched.runningTasks(DATABASE)).isEqualTo(task);

@@ -21,6 +21,7 @@ import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.controller.volume.VolumeRequests;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.NodeLabels;
+import dev.apiarist.node.NodeSettings;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ControllerTrigger;
 import dev.apiarist.pass.LoadWakes;
@@ -349,6 +350,7 @@ public final class EnrollHandler {
     }
     Map<String, String> labels = new TreeMap<>(labelling.labels());
     labels.putAll(NodeLabels.facts(instance.group(), instance.instance()));
+    labels.putAll(NodeSettings.label(instance.group()));
     boolean hasRoles = ServiceRole.hasProgram(settings.roles(), instance.group().pool());
     if (hasRoles) {
       labels.put(LabelKeys.ROLES, "true");

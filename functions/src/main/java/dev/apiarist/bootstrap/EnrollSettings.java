@@ -1,15 +1,19 @@
 package dev.apiarist.bootstrap;
 
+import dev.apiarist.cluster.Hash;
 import dev.apiarist.cluster.group.TagLabelMapping;
+import dev.apiarist.json.Json;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.node.NodeLifecyclePolicy;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
 import dev.apiarist.settings.ServiceRole;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -143,6 +147,28 @@ public record EnrollSettings(
           }
         });
     return registries;
+  }
+
+  /**
+   * Returns a hash of the settings that a node gets only when it boots. Another text for the same
+   * settings would make all nodes out of date.
+   *
+   * @param tags the group's tags from the configuration
+   * @param hasVolumes whether nodes mount block volumes
+   */
+  public String hash(Map<String, String> tags, boolean hasVolumes) {
+    String text =
+        Json.write(
+            List.of(
+                registryMirror.orElse(""),
+                new TreeMap<>(registries),
+                engineMetrics,
+                usageInterval.map(Duration::toSeconds).orElse(0L),
+                dockerVersion,
+                new TreeMap<>(labels.apply(tags).labels()),
+                environment.resolve(tags).values(),
+                hasVolumes));
+    return HexFormat.of().formatHex(Hash.sha256(text), 0, 8);
   }
 
   List<String> insecureRegistries() {

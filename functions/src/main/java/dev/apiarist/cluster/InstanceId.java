@@ -5,6 +5,11 @@ import java.util.stream.Stream;
 
 /** The ID of an EC2 instance, such as {@code i-0123456789abcdef0}. AWS never reuses an ID. */
 public record InstanceId(String value) {
+  /** Precedes an ID in the command that drains and replaces the instance. */
+  public static final String REPLACE_COMMAND =
+      "aws autoscaling terminate-instance-in-auto-scaling-group"
+          + " --no-should-decrement-desired-capacity --instance-id ";
+
   public InstanceId {
     if (!isWellFormed(value)) {
       throw new IllegalArgumentException(

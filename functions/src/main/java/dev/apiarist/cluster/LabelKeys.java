@@ -35,6 +35,9 @@ public final class LabelKeys {
   /** Engine label: the version of the node script that has configured the node. */
   public static final String NODE_SCRIPT = "apiarist.node-script";
 
+  /** Engine label, or else node label: the hash of the settings with which the node has booted. */
+  public static final String SETTINGS = "apiarist.settings";
+
   /** Node label: the keys of the node labels that Apiarist manages, separated by commas. */
   public static final String MANAGED = "apiarist.managed-labels";
 

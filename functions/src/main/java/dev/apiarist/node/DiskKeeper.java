@@ -122,6 +122,12 @@ public final class DiskKeeper {
     }
   }
 
+  /** Keeps the disk of an instance that the swarm does not know, and returns whether it is kept. */
+  public boolean keepUnknown(InstanceId instance) {
+    apply(instance, DiskMark.unknown(instance));
+    return !memory.get(MARKED, instance.value()).orElse("").isEmpty();
+  }
+
   private Optional<DiskMark> markOrUnknown(Group group, InstanceId instance) {
     try {
       return Optional.of(markOf(group, instance));
@@ -152,7 +158,7 @@ public final class DiskKeeper {
 
   private DiskMark markOf(Group group, InstanceId instance) {
     NodeData data = new NodeData(state.swarmState(), clients.now());
-    return DiskMark.of(instance, group.role(), nodesOf(instance), data);
+    return DiskMark.of(instance, group, nodesOf(instance), data);
   }
 
   private List<Node> nodesOf(InstanceId instance) {
@@ -248,7 +254,7 @@ public final class DiskKeeper {
       return "it has data of " + String.join(", ", contents.services().list());
     }
     return contents.node().isEmpty()
-        ? "the managers do not answer, so it is unknown whether it has data"
+        ? "the managers do not answer or do not know it, so it may have data"
         : "it may have data that Apiarist has not noted";
   }
 

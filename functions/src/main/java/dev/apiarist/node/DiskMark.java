@@ -1,13 +1,16 @@
 package dev.apiarist.node;
 
 import dev.apiarist.cluster.InstanceId;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate.Mount;
+import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.KeptDisk.Contents;
 import dev.apiarist.cluster.group.KeptDisk.Names;
 import dev.apiarist.data.DataNote;
 import dev.apiarist.data.NodeData;
+import dev.apiarist.settings.Quantities;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
  * @param services all services, which may declare the disk's files a cache
  */
 record DiskMark(List<String> nodes, Optional<Contents> wanted, List<Service> services) {
-  /** Returns the mark for an instance that leaves while the managers do not answer. */
+  /** Returns the mark for an instance that leaves while no manager can tell what it has. */
   static DiskMark unknown(InstanceId instance) {
     return new DiskMark(
         List.of(),
@@ -31,13 +34,15 @@ record DiskMark(List<String> nodes, Optional<Contents> wanted, List<Service> ser
   /**
    * Returns the mark that the nodes of an instance call for.
    *
-   * @param role that of the instance's group, because a manager leaves as a worker
+   * @param group the instance's group. Its role counts, because a manager leaves as a worker
    */
-  static DiskMark of(InstanceId instance, Node.Role role, List<Node> nodes, NodeData data) {
+  static DiskMark of(InstanceId instance, Group group, List<Node> nodes, NodeData data) {
     List<String> ids = nodes.stream().map(node -> node.id().value()).toList();
     List<Node> holding = nodes.stream().filter(data::holdsData).toList();
-    boolean isOld = role == Node.Role.WORKER && nodes.stream().anyMatch(NodeData::isOlderThanNotes);
-    if (holding.isEmpty() && !isOld) {
+    boolean isUnnoted =
+        (group.role() == Node.Role.WORKER && nodes.stream().anyMatch(NodeData::isOlderThanNotes))
+            || (isReplaced(instance, group) && nodes.stream().anyMatch(DiskMark::isProtected));
+    if (holding.isEmpty() && !isUnnoted) {
       return new DiskMark(ids, Optional.empty(), data.swarm().services());
     }
     List<DataNote> notes = holding.stream().flatMap(node -> data.on(node).stream()).toList();
@@ -55,8 +60,19 @@ record DiskMark(List<String> nodes, Optional<Contents> wanted, List<Service> ser
                         notes.stream().map(DataNote::service),
                         writers.stream().map(Service::name))),
                 Names.of(Stream.concat(notes.stream().map(DataNote::source), mounted)),
-                isOld)),
+                isUnnoted)),
         data.swarm().services());
+  }
+
+  private static boolean isReplaced(InstanceId instance, Group group) {
+    return group.max() > 0
+        && group.member(instance).filter(Group.Member::isTerminating).isPresent();
+  }
+
+  /** Users protect a node for files that no service mounts. */
+  private static boolean isProtected(Node node) {
+    return Quantities.readSwitch(node.nodeLabels().getOrDefault(LabelKeys.PROTECT, "false"))
+        .orElse(true);
   }
 
   boolean hasNotedData() {

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The instances in service that the swarm lacks, as after a restore. Apiarist does not remove them:
- * one may run the only current database.
+ * The instances in service that the swarm lacks. No scale-down chooses them, because one may run
+ * the only current database. After a restore, Apiarist replaces such workers and keeps their disks.
  */
 public record MissingNodes(ControllerMemory memory) {
   public static final String WHY_STAY =
@@ -22,6 +22,10 @@ public record MissingNodes(ControllerMemory memory) {
 
   /** When an instance in service was first seen without a node. */
   public static final Kind<Instant> SINCE = Kind.since("MISSING_NODE", Duration.ofDays(2));
+
+  /** The swarm has lacked the instance since it was restored. */
+  public static final Kind<Boolean> LEFT_BY_RESTORE =
+      Kind.present("LEFT_BY_RESTORE", Duration.ofDays(30));
 
   public static List<InstanceId> find(List<Group> groups, List<Node> nodes) {
     Set<InstanceId> known =
@@ -33,9 +37,22 @@ public record MissingNodes(ControllerMemory memory) {
         .toList();
   }
 
-  /** Protects them before the controller trusts the new leader, and notes them itself. */
+  /** Notes the instances that a restored swarm lacks, before the controller trusts its leader. */
   public void noteAll(List<Group> groups, List<Node> nodes) {
-    find(groups, nodes).forEach(it -> memory.restart(SINCE, it.value()));
+    for (InstanceId instance : find(groups, nodes)) {
+      memory.restart(SINCE, instance.value());
+      memory.put(LEFT_BY_RESTORE, instance.value(), true);
+    }
+  }
+
+  public boolean isLeftByRestore(InstanceId instance) {
+    return memory.has(LEFT_BY_RESTORE, instance.value());
+  }
+
+  /** Notes that an instance has a node. */
+  public void forget(InstanceId instance) {
+    memory.forget(SINCE, instance.value());
+    memory.forget(LEFT_BY_RESTORE, instance.value());
   }
 
   /** Returns why an instance without a node must stay. One that is still joining need not. */

@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /**
  * Decides which instances an upgrade replaces: those with another launch template than their group,
- * those with an earlier node script, and those that should report their use but lack the program.
- * An upgrade also replaces those with a scheduled event.
+ * those with an earlier node script or other {@link NodeSettings}, and those that should report
+ * their use but lack the program. An upgrade also replaces those with a scheduled event.
  *
  * <p>An instance runs the node script of the current functions at each boot, whatever its launch
  * template is. So the script's version comes from the node. An instance without a node is not out
@@ -44,6 +44,21 @@ public record OutOfDateNodes(
     for (Node node : nodes) {
       boundInstance(node)
           .ifPresent(id -> whyOutdated(node, measuresUsage).ifPresent(why -> reasons.put(id, why)));
+    }
+    return new OutOfDateNodes(reasons, Map.of());
+  }
+
+  /** Also finds the nodes whose settings have changed. */
+  public static OutOfDateNodes of(List<Group> groups, List<Node> nodes, boolean measuresUsage) {
+    Map<InstanceId, Group> groupOf = new HashMap<>();
+    groups.forEach(group -> group.members().forEach(it -> groupOf.put(it.instance(), group)));
+    Map<InstanceId, String> reasons = new HashMap<>(of(nodes, measuresUsage).outdatedScripts());
+    for (Node node : nodes) {
+      InstanceId instance = boundInstance(node).orElse(null);
+      Group group = instance == null ? null : groupOf.get(instance);
+      if (instance != null && group != null && NodeSettings.haveChanged(group, node)) {
+        reasons.putIfAbsent(instance, "new nodes get other settings, such as registries or tags");
+      }
     }
     return new OutOfDateNodes(reasons, Map.of());
   }

@@ -60,6 +60,7 @@ class SavedFactsTest {
       Json.parseObject(
           """
           {
+            "LEFT_BY_RESTORE": {},
             "DISK_MARKED": {"for": ""}, "WITHOUT_DATA": {}, "DISKS_REVIEWED": {}, "NO_KEPT_DISKS": {},
             "KEPT_DISK": {"id": "vol-1", "zone": "us-east-1a", "gibibytes": 30, "tags": {"apiarist:node": "n1"},
               "deletedAt": "2027-01-22T12:00:00Z", "reason": ""}

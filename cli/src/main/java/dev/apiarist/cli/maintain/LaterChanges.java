@@ -88,7 +88,7 @@ record LaterChanges(
           "The journal has no change since then. It may lack those of the managers' last two minutes.");
     }
     lines.addAll(warnings());
-    lines.addAll(warningsOfRunningTwice());
+    lines.addAll(warningsOfNewWorkers());
     return lines;
   }
 
@@ -129,23 +129,19 @@ record LaterChanges(
     return lines;
   }
 
-  private List<String> warningsOfRunningTwice() {
+  private List<String> warningsOfNewWorkers() {
     List<String> lines = new ArrayList<>();
     Workers newer = newerWorkers();
     if (!newer.isEmpty()) {
-      lines.add(
-          "warning: these workers cannot return. Their containers keep running, so each service on them may run twice:");
+      lines.add("warning: these workers cannot return, so their containers will stop:");
       lines.add(newer.describe());
-      lines.add("To prevent that, terminate them before you restore.");
-      lines.add(newer.howToReplace());
+      lines.add(Workers.REPLACEMENT);
     }
     Workers uncertain = startedWorkers().only(it -> !newer.instances().contains(it));
     if (doubt.isPresent() && !uncertain.isEmpty()) {
-      lines.add(
-          "warning: unless they have only restarted, these workers cannot return, and each service on them may run twice:");
+      lines.add("warning: unless they have only restarted, these workers cannot return:");
       lines.add(uncertain.describe());
-      lines.add(
-          "If one has come from a warm pool since then, replace it before you restore: see docs/runbook.md#workers-do-not-return");
+      lines.add(Workers.REPLACEMENT);
     }
     return lines;
   }

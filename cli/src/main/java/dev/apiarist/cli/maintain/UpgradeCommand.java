@@ -20,6 +20,7 @@ import dev.apiarist.store.Upgrade;
 import java.io.PrintStream;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,12 +46,17 @@ import picocli.CommandLine.Option;
           + " new node does not join.",
       "If a node's tasks do not run elsewhere, the node returns to service. The"
           + " upgrade then continues with the other nodes, and exits with status 1.",
+      "If nodes must stay, for example for their data, the command exits with status 3. It prints"
+          + " the command that replaces each of them, and keeps its disk.",
       "If you interrupt the command, the controller continues. Run the command again"
           + " to see the progress.",
       "The command ignores windows, and waits during a pause.",
       "See docs/upgrade.md."
     })
 public final class UpgradeCommand implements Callable<Integer> {
+  /** The exit status if out-of-date nodes have stayed. */
+  public static final int NODES_SKIPPED = 3;
+
   @Mixin private ClusterOptions.RequiredName options = new ClusterOptions.RequiredName();
 
   @Option(names = "--back", description = "Roll back the last upgrade.")
@@ -73,23 +79,22 @@ public final class UpgradeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Cluster cluster = options.unambiguousCluster();
-    run(
+    return run(
         cluster.groups(),
         cluster.leases(),
         cluster::status,
         InstantSource.system(),
         Terminal::pause,
         Advice.out());
-    return 0;
   }
 
   /**
-   * Starts an upgrade unless one is running, and returns when it is done.
+   * Starts an upgrade unless one is running, and returns the exit status when it is done.
    *
    * @param status reads the cluster's status. Only the functions know which node script they need
    * @throws CommandException with the reason if the upgrade has stopped
    */
-  public void run(
+  public int run(
       AutoScalingGroups groups,
       LeaseStore leases,
       Supplier<Map<String, @Nullable Object>> status,
@@ -112,7 +117,7 @@ public final class UpgradeCommand implements Callable<Integer> {
         previous = Upgrade.read(memory).map(it -> it.request().previous()).orElse(previous);
       } else if (previous.isEmpty() && reasons.orElseThrow().isEmpty()) {
         out.println("All nodes are up to date.");
-        return;
+        return 0;
       }
       reasons.ifPresent(out::print);
       new Upgrade.Request(clock.instant().toString(), maxUnavailable, force, !back, previous)
@@ -136,14 +141,60 @@ public final class UpgradeCommand implements Callable<Integer> {
         out.println(hostnames.in(describe(upgrade)));
       }
       if (upgrade.status() == Upgrade.Status.DONE) {
-        if (!upgrade.blocked().isEmpty()
-            && upgrade.blocked().containsAll(upgrade.skipped().keySet())
-            && upgrade.request().nodeScripts()) {
-          out.println("all nodes that may leave are up to date");
+        if (upgrade.skipped().isEmpty()) {
+          return 0;
         }
-        return;
+        out.println(howToReplace(upgrade, groups.groups(), status, hostnames));
+        return NODES_SKIPPED;
       }
       pause.run();
+    }
+  }
+
+  /** Returns a command for each node that the upgrade has skipped. */
+  private static String howToReplace(
+      Upgrade upgrade,
+      List<Group> groups,
+      Supplier<Map<String, @Nullable Object>> status,
+      Hostnames hostnames) {
+    Map<String, @Nullable Object> report = readOrEmpty(status);
+    Set<String> reported =
+        Json.listAt(report, "groups").stream()
+            .flatMap(it -> Json.listAt(it, "instances").stream())
+            .filter(it -> Boolean.TRUE.equals(Json.at(it, "outOfDate")))
+            .map(it -> Json.textAt(it, "", "instance"))
+            .collect(Collectors.toSet());
+    Map<String, String> names = new HashMap<>();
+    for (Object node : Json.listAt(report, "nodes")) {
+      names.put(Json.textAt(node, "", "instance"), Json.textAt(node, "", "hostname"));
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "These nodes are still out of date. Each command stops a node's tasks, and replaces the node.");
+    lines.add("A disk with data is kept: see docs/runbook.md#files-from-a-kept-disk");
+    groups.stream()
+        .filter(it -> upgrade.skipped().containsKey(it.shortName()))
+        .flatMap(it -> it.members().stream())
+        .filter(Group.Member::isInService)
+        .filter(it -> it.isOutOfDate() || reported.contains(it.instance().value()))
+        .map(it -> it.instance().value())
+        .forEach(
+            id ->
+                lines.add(
+                    "  # %s\n  %s%s"
+                        .formatted(
+                            Excerpt.printable(hostnames.in(names.getOrDefault(id, id))),
+                            InstanceId.REPLACE_COMMAND,
+                            id)));
+    return String.join("\n", lines);
+  }
+
+  private static Map<String, @Nullable Object> readOrEmpty(
+      Supplier<Map<String, @Nullable Object>> status) {
+    try {
+      return status.get();
+    } catch (CommandException | DependencyException unknown) {
+      return Map.of();
     }
   }
 
@@ -217,7 +268,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     if (previous.isEmpty()) {
       throw new CommandException(
           "the last upgrade changed only node scripts, which come from the functions: to roll back,"
-              + " deploy the earlier version of Apiarist. Each node gets its script when it boots");
+              + " deploy the earlier version of Apiarist or of your settings, and upgrade again");
     }
     for (Group group : groups.groups()) {
       String version = previous.get(group.pool());

@@ -88,10 +88,8 @@ record WorkerReturn(
       out.println("These have not, so Swarm starts their tasks elsewhere:\n" + absent.describe());
     }
     if (!unknown.isEmpty()) {
-      out.println(
-          "The swarm does not know these, and their containers keep running:\n"
-              + unknown.describe());
-      out.println("Terminate them before you deploy. " + unknown.howToReplace());
+      out.println("The swarm does not know these:\n" + unknown.describe());
+      out.println(Workers.REPLACEMENT);
     }
     if (returned.isEmpty() && !absent.isEmpty()) {
       throw new CommandException(

@@ -1,7 +1,6 @@
 package dev.apiarist.cli.maintain;
 
 import dev.apiarist.bootstrap.LastPlacement;
-import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
@@ -25,6 +24,10 @@ import java.util.stream.Collectors;
  */
 record Workers(
     List<Instance> instances, Map<String, VolumeNote> volumes, Map<String, String> services) {
+  /** What happens to the workers that a restored swarm does not know. */
+  static final String REPLACEMENT =
+      "Apiarist replaces them, unless it is paused. Their disks and block volumes stay: see docs/runbook.md#files-from-a-kept-disk";
+
   static Workers read(AutoScalingGroups groups, Instances ec2, ControllerMemory memory) {
     List<Group.Member> members =
         groups.groups().stream()
@@ -64,13 +67,5 @@ record Workers(
         + Optional.ofNullable(services.get(worker.id().value()))
             .map(", last seen running "::concat)
             .orElse("");
-  }
-
-  String howToReplace() {
-    return """
-        Their block volumes stay, but save any data in their local volumes first. Their groups replace them:
-          aws ec2 terminate-instances --instance-ids %s\
-        """
-        .formatted(InstanceId.join(instances.stream().map(Instance::id), " "));
   }
 }

@@ -91,7 +91,7 @@ class RestoreReportTest {
     @Test
     void withoutTheJournalALaterWorkerMayBeNew() {
       assertThat(String.join("\n", LaterChanges.read(journal, backup, workers).describe()))
-          .containsSubsequence("unless they have only restarted", "may run twice", "shop_db")
+          .containsSubsequence("unless they have only restarted", "shop_db", "Apiarist replaces")
           .doesNotContain(old.id().value());
     }
 
@@ -107,11 +107,7 @@ class RestoreReportTest {
       var changes =
           LaterChanges.read(journal, backup, new Workers(List.of(worker), Map.of(), Map.of()));
 
-      assertThat(
-              changes
-                  .describe()
-                  .toString()
-                  .contains("terminate-instances --instance-ids " + newer.id()))
+      assertThat(changes.describe().toString().contains("warning: these workers cannot return"))
           .isEqualTo(mustGo);
     }
 
@@ -119,7 +115,7 @@ class RestoreReportTest {
     void aWorkerThatHasOnlyRestartedMayStay() {
       assertThat(String.join("\n", LaterChanges.read(journal, backup, workers).describe()))
           .contains(newer.id() + ": it has launched or restarted")
-          .doesNotContain("terminate");
+          .doesNotContain("warning: these workers cannot return");
     }
 
     @Test
@@ -153,7 +149,11 @@ class RestoreReportTest {
               "none can return",
               "shop_db now uses")
           .containsSubsequence(
-              "may run twice", "shop_db", "shop_mailer", "--instance-ids " + newer.id())
+              "cannot return",
+              newer.id().value(),
+              "shop_db",
+              "shop_mailer",
+              "Apiarist replaces them")
           .doesNotContain(old.id().value());
     }
   }

@@ -13,6 +13,7 @@ import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
+import dev.apiarist.fake.FakeNodeDisks;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
@@ -36,6 +37,7 @@ class UpgradeCommandTest {
   private final LifecycleTestCluster cluster = LifecycleTestCluster.withThreeManagers();
   private final List<InstanceId> first = managers();
   private Supplier<Map<String, @Nullable Object>> status = this::readStatus;
+  private int exitStatus;
 
   @Test
   void showsTheProgressAndReturnsToTheVersionBeforeTheUpgrade() {
@@ -153,7 +155,14 @@ class UpgradeCommandTest {
         .containsPattern(
             "some nodes must stay:\n"
                 + "(  web: ip-[^ ]+ must stay: it has the label .*: remove the label.*\n){2}"
-                + "all nodes that may leave are up to date\n$");
+                + "These nodes are still out of date")
+        .containsPattern("# ip-.*\n  " + InstanceId.REPLACE_COMMAND + workers.getFirst())
+        .contains(InstanceId.REPLACE_COMMAND + workers.getLast());
+    assertThat(exitStatus).isEqualTo(3);
+
+    cluster.asg.terminate(workers.getFirst(), false);
+    cluster.runUntilIdle();
+    assertThat(cluster.disks.detached()).containsExactly(FakeNodeDisks.idOf(workers.getFirst()));
   }
 
   @Test
@@ -264,13 +273,14 @@ class UpgradeCommandTest {
     new CommandLine(command)
         .parseArgs(Stream.concat(Stream.of("demo"), Stream.of(options)).toArray(String[]::new));
     ByteArrayOutputStream output = new ByteArrayOutputStream();
-    command.run(
-        cluster.asg,
-        cluster.leases,
-        status,
-        cluster.clock,
-        cluster::step,
-        new PrintStream(output, true, StandardCharsets.UTF_8));
+    exitStatus =
+        command.run(
+            cluster.asg,
+            cluster.leases,
+            status,
+            cluster.clock,
+            cluster::step,
+            new PrintStream(output, true, StandardCharsets.UTF_8));
     return output.toString(StandardCharsets.UTF_8);
   }
 

@@ -5,6 +5,7 @@ import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker;
 import dev.apiarist.autoscaling.stay.RemovalCheck.Blocker.Kind;
 import dev.apiarist.cluster.Disposable;
+import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
@@ -133,8 +134,8 @@ final class DataBlockers {
   private static String remedy(Service service, Node node) {
     // The bundled stacks have no setting for another kind of volume.
     if (DataPin.startsEmptyWithoutNode(service) && node.instance().isPresent()) {
-      return "give up this data: if nothing else keeps the node, run aws autoscaling"
-          + " terminate-instance-in-auto-scaling-group --no-should-decrement-desired-capacity --instance-id "
+      return "give up this data: if nothing else keeps the node, run "
+          + InstanceId.REPLACE_COMMAND
           + node.instance().get().value();
     }
     String readOnly =

@@ -33,9 +33,6 @@ import java.util.Optional;
 public record ScheduledEventAlarm(ClusterClients clients, ClusterState state) {
   private static final String TOPIC = "scheduled-event";
   private static final String CLUSTER_TAG = "apiarist:cluster";
-  private static final String TERMINATE =
-      "aws autoscaling terminate-instance-in-auto-scaling-group"
-          + " --no-should-decrement-desired-capacity --instance-id ";
   private static final int MAX_NAMES = 10;
   private static final int MAX_REASONS_LENGTH = 600;
 
@@ -72,7 +69,7 @@ public record ScheduledEventAlarm(ClusterClients clients, ClusterState state) {
       return what + ". " + remedy;
     }
     return "%s, and its local data would be lost. %s. Or save the data, and run %s"
-        .formatted(what, remedy, TERMINATE + member.instance());
+        .formatted(what, remedy, InstanceId.REPLACE_COMMAND + member.instance());
   }
 
   private List<Blocker> reasonsToStay(Node node) {
@@ -111,7 +108,7 @@ public record ScheduledEventAlarm(ClusterClients clients, ClusterState state) {
 
   private boolean hasOtherOutOfDateNodes(Group.Member member) {
     OutOfDateNodes outOfDate =
-        OutOfDateNodes.of(state.nodes(), clients.usage().isPresent())
+        OutOfDateNodes.of(state.groups(), state.nodes(), clients.usage().isPresent())
             .withScheduledEvents(state.memory());
     return state.groups().stream()
         .flatMap(group -> group.members().stream())

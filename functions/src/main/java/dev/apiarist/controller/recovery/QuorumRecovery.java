@@ -5,6 +5,7 @@ import static dev.apiarist.store.ControllerMemory.CLUSTER;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.controller.recovery.SurvivorOrder.Answer;
+import dev.apiarist.node.MissingNodes;
 import dev.apiarist.node.lifecycle.TerminationHandler;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
@@ -98,6 +99,7 @@ public record QuorumRecovery(
     if (state.isTerminated(survivor.instance())) {
       restart(survivor).end();
     } else if (state.nodeOf(survivor.instance()).filter(Node::isReachableManager).isPresent()) {
+      new MissingNodes(state.memory()).noteAll(state.groups(), state.nodes());
       restart(survivor).finish();
     } else {
       String why =

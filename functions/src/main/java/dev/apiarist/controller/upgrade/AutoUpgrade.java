@@ -85,7 +85,7 @@ public final class AutoUpgrade {
     this(
         clients,
         state.groups(),
-        OutOfDateNodes.of(state.nodes(), clients.usage().isPresent())
+        OutOfDateNodes.of(state.groups(), state.nodes(), clients.usage().isPresent())
             .withEvents(new EventReplacements(clients, state).due()),
         state.memory(),
         state.gate());
@@ -98,7 +98,12 @@ public final class AutoUpgrade {
       List<Node> nodes,
       ControllerMemory memory,
       Gate gate) {
-    this(clients, groups, OutOfDateNodes.of(nodes, clients.usage().isPresent()), memory, gate);
+    this(
+        clients,
+        groups,
+        OutOfDateNodes.of(groups, nodes, clients.usage().isPresent()),
+        memory,
+        gate);
   }
 
   private AutoUpgrade(

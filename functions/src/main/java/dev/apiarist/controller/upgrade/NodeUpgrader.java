@@ -208,7 +208,7 @@ public record NodeUpgrader(ClusterClients clients) {
     }
 
     private OutOfDateNodes withNodeScripts() {
-      return OutOfDateNodes.of(state.nodes(), clients.usage().isPresent());
+      return OutOfDateNodes.of(state.groups(), state.nodes(), clients.usage().isPresent());
     }
 
     private String result(Upgrade done) {
@@ -220,7 +220,7 @@ public record NodeUpgrader(ClusterClients clients) {
       }
       return includesNodeScripts() || withNodeScripts().equals(OutOfDateNodes.BY_TEMPLATE)
           ? "all nodes are up to date"
-          : "all nodes have their group's launch template, but some have an older node script:"
+          : "all nodes have their group's launch template, but some have an older node script or other settings:"
               + " ./apiarist upgrade replaces them";
     }
 

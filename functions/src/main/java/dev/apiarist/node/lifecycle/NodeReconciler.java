@@ -9,16 +9,20 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.Instance;
+import dev.apiarist.node.DiskKeeper;
 import dev.apiarist.node.DownTimes;
 import dev.apiarist.node.GroupScaleDown;
 import dev.apiarist.node.MissingNodes;
 import dev.apiarist.node.NodeFaults;
 import dev.apiarist.node.NodeLabels;
 import dev.apiarist.node.NodeLifecyclePolicy;
+import dev.apiarist.node.NodeSettings;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.GroupCapacity;
 import dev.apiarist.pass.Guard;
 import dev.apiarist.pass.Quorum;
 import dev.apiarist.store.Decision.Outcome;
@@ -29,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Reconciles the nodes of instances in service.
@@ -37,7 +42,8 @@ import java.util.Optional;
  *   <li>It binds and labels nodes.
  *   <li>It uncordons a node when no scale-down followed the cordon.
  *   <li>It reports a node that is missing or Down.
- *   <li>It replaces a manager that was restored from a backup.
+ *   <li>It replaces a manager that was restored from a backup, and the workers that the restored
+ *       swarm does not know.
  *   <li>It hands nodes that are Down to {@link NodeRepair}.
  * </ul>
  */
@@ -77,12 +83,15 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
     if (!node.isReady()) {
       return;
     }
-    state.memory().forget(MissingNodes.SINCE, instance.id().value());
+    new MissingNodes(state.memory()).forget(instance.id());
     boolean bound = node.isBoundTo(instance.id());
+    Map<String, String> labels =
+        new TreeMap<>(NodeLabels.desired(group, instance, policy.tagLabels()));
+    labels.putAll(NodeSettings.missingLabel(group, node));
     Optional<NodeChange> change =
         NodeLabels.change(
             node,
-            NodeLabels.desired(group, instance, policy.tagLabels()),
+            labels,
             bound ? Optional.empty() : Optional.of(policy.availabilityAfterJoin(group.role())));
     change
         .filter(_ -> !bound || !state.mayStopTasks(node))
@@ -186,6 +195,9 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
         NodeRegistration.entries(state.nodesOf(instance.id()), instance.id()).stream()
             .filter(node -> node.state() == Node.State.DOWN)
             .findFirst();
+    if (down.isEmpty() && replaceUnknownWorker(state, group, instance)) {
+      return;
+    }
     Duration since =
         down.map(node -> DownTimes.observe(node, state.memory()))
             .orElseGet(() -> state.memory().age(MissingNodes.SINCE, instance.id().value()));
@@ -197,6 +209,37 @@ public record NodeReconciler(ClusterClients clients, NodeLifecyclePolicy policy)
               .orElse("in service, but the swarm has no node for it"));
     }
     down.ifPresent(node -> repair.replaceIfDue(group, instance.id(), node));
+  }
+
+  /**
+   * Replaces a worker that a restored swarm does not know, because its containers run beside their
+   * successors. It may have the only current data, so its disk is kept first.
+   *
+   * @return whether the instance is terminated
+   */
+  private boolean replaceUnknownWorker(ClusterState state, Group group, Instance instance) {
+    if (group.role() != Node.Role.WORKER
+        || !new MissingNodes(state.memory()).isLeftByRestore(instance.id())
+        || !state.nodesOf(instance.id()).isEmpty()) {
+      return false;
+    }
+    Optional<String> obstacle =
+        Pause.refusal(state.view().pause(), clients.now())
+            .or(() -> GroupCapacity.suspension(clients.groups(), group, "Terminate"));
+    if (obstacle.isEmpty() && !new DiskKeeper(clients, state).keepUnknown(instance.id())) {
+      obstacle = Optional.of("EC2 lists no disk that could be kept");
+    }
+    report(
+        instance,
+        obstacle.isPresent() ? Outcome.REFUSED : Outcome.DONE,
+        obstacle
+            .map(why -> "the restored swarm does not know it, but it is not replaced: " + why)
+            .orElse(
+                "it is replaced, because the restored swarm does not know it. Its disk is kept"));
+    if (obstacle.isEmpty()) {
+      clients.groups().terminate(instance.id());
+    }
+    return obstacle.isEmpty();
   }
 
   private void report(Instance instance, Outcome outcome, String reason) {

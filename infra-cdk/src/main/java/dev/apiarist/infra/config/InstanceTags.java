@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * otherwise EC2 refuses to launch the instance.
  */
 public record InstanceTags(Map<String, String> values) {
-  /** AWS allows 50 tags for a group, besides its own. Apiarist adds up to nine. */
+  /** AWS allows 50 tags for a group, besides its own. Apiarist adds up to ten. */
   private static final int MOST = 40;
 
   private static final int LONGEST_KEY = 128;

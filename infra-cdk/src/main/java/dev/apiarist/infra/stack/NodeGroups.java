@@ -1,5 +1,6 @@
 package dev.apiarist.infra.stack;
 
+import dev.apiarist.bootstrap.EnrollSettings;
 import dev.apiarist.bootstrap.MachineSettings;
 import dev.apiarist.bootstrap.setup.MaxSize;
 import dev.apiarist.bootstrap.setup.StackCheck;
@@ -13,6 +14,7 @@ import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.infra.config.InstanceType;
 import dev.apiarist.infra.config.NetworkConfig;
 import dev.apiarist.infra.config.NodeSize;
+import dev.apiarist.node.NodeSettings;
 import dev.apiarist.request.BoundKeys;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
 import dev.apiarist.settings.Section;
@@ -346,6 +348,7 @@ final class NodeGroups extends Construct {
       all.add(tag("apiarist:instance-type", group.instanceType().value(), false));
     }
     // Not propagated, because the instances would keep an earlier value.
+    all.add(tag(NodeSettings.TAG, settingsHash(group), false));
     if (group.role() == Node.Role.WORKER) {
       all.add(tag(Group.MAX_TAG, Integer.toString(group.max()), false));
       all.add(tag(DeployedMax.TAG, DeployedMax.value(group.max(), maxSize), false));
@@ -355,6 +358,11 @@ final class NodeGroups extends Construct {
     CostCeiling.read(settings.section("groups").section(group.name().value()))
         .ifPresent(dollars -> all.add(tag(CostCeiling.TAG, dollars.toString(), false)));
     return all;
+  }
+
+  private String settingsHash(GroupConfig group) {
+    return EnrollSettings.read(resourceNames.cluster().value(), settings)
+        .hash(group.tags().values(), settings.section("storage").isTrue("volumes", false));
   }
 
   private static TagPropertyProperty tag(String key, String value, boolean propagated) {

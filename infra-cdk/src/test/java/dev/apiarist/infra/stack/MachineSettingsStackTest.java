@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.infra.config.ConfigReader;
+import dev.apiarist.json.Json;
+import dev.apiarist.node.NodeSettings;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +28,27 @@ class MachineSettingsStackTest {
     assertThat(userData(stack, "web"))
         .contains("memory_reserve=off\\nsysctls='kernel.sem 1 2 3 4\\nvm.overcommit_memory 1\\n'");
     assertThat(userData(stack, "batch")).contains("#!/bin/bash\\n# Apiarist's loader");
+  }
+
+  /** An update from a version without the tag must not change the launch templates. */
+  @Test
+  void thoseInTheNodeScriptChangeATagOfTheGroupsButNoUserData() {
+    String plain = "cluster: hive\ngroups: {web: {max: 2}}\n";
+    StackView before = Stacks.of(plain);
+    StackView after = Stacks.of(plain + "registries: {\"example.test:5000\": insecure}");
+
+    for (String group : List.of("web", "managers")) {
+      assertThat(settingsTag(after, group)).isNotEqualTo(settingsTag(before, group));
+      assertThat(userData(after, group)).isEqualTo(userData(before, group));
+    }
+  }
+
+  private static String settingsTag(StackView stack, String group) {
+    return stack.group("apiarist-hive-" + group).list("Tags").stream()
+        .filter(it -> NodeSettings.TAG.equals(Json.at(it, "Key")))
+        .map(it -> Json.textAt(it, "", "Value"))
+        .findFirst()
+        .orElseThrow();
   }
 
   @ParameterizedTest

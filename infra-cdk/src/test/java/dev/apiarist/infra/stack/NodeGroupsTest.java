@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cluster.Version;
 import dev.apiarist.infra.stack.StackView.Resource;
 import dev.apiarist.json.Json;
+import dev.apiarist.node.NodeSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -248,6 +249,7 @@ class NodeGroupsTest {
     void includeTheInstanceTypeAndTheLimitsOnlyOnTheGroup() {
       assertThat(stack.group("apiarist-demo-web").list("Tags"))
           .filteredOn(tag -> Boolean.FALSE.equals(Json.at(tag, "PropagateAtLaunch")))
+          .filteredOn(tag -> !NodeSettings.TAG.equals(Json.at(tag, "Key")))
           .extracting(tag -> Json.textAt(tag, "", "Key") + " " + Json.textAt(tag, "", "Value"))
           .containsExactly(
               "apiarist:deployed ",
