@@ -315,10 +315,7 @@ public final class CdkCommand implements Callable<Integer> {
       throw new CommandException("nothing was changed, because " + refusal.get());
     }
     if (!update.warnings().isEmpty() && !run.arguments().hasYes()) {
-      CommandException.require(
-          cdk.programs().hasTerminal(),
-          "nothing was changed, because there is no terminal to ask\n  To agree, add --yes");
-      Prompt.standard().requireYes("Deploy this update?");
+      Prompt.standard().confirm("Deploy this update?", cdk.programs().hasTerminal());
     }
     String earlierVersion = reader.version(run.cluster());
     int status = deploy(run, reader);
