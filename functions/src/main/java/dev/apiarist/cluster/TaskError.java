@@ -97,6 +97,11 @@ public enum TaskError {
     return exit.lookingAt() ? OptionalInt.of(Integer.parseInt(exit.group(1))) : OptionalInt.empty();
   }
 
+  /** Returns the error of a task whose own program has failed with this status. */
+  public static String ofExit(long status) {
+    return "task: non-zero exit (" + status + ")";
+  }
+
   public static String withoutPreamble(String error) {
     return PREAMBLE.matcher(error).replaceFirst("");
   }

@@ -3,6 +3,7 @@ package dev.apiarist.snapshot;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.TaskError;
 import dev.apiarist.json.Json;
 import dev.apiarist.settings.Section;
 import java.io.InputStream;
@@ -44,6 +45,9 @@ public final class SnapshotReader {
           list,
           tree -> {
             SnapshotFormat.checkElement(list, count.getAndIncrement(), tree);
+            if (list.equals("tasks")) {
+              addOmittedError(Json.objectAt(tree, "Status"));
+            }
             swarm.accept(list, tree);
           });
     }
@@ -79,6 +83,14 @@ public final class SnapshotReader {
         policy.capacity(),
         policy.restrictions(),
         UsageJson.read(others.get("usage")));
+  }
+
+  /** Gives a failed task an error again. Snapshots omit errors, which may contain secrets. */
+  private static void addOmittedError(Map<String, @Nullable Object> status) {
+    if (Json.textAt(status, "", "State").matches("failed|rejected")) {
+      long code = Json.longAt(status, 0, "ContainerStatus", "ExitCode");
+      status.putIfAbsent("Err", code > 0 ? TaskError.ofExit(code) : "the snapshot omits the error");
+    }
   }
 
   private static void requireUniqueNodes(List<Node> nodes) {

@@ -370,7 +370,31 @@ public record ClusterStatus(
   public static ClusterStatus of(SwarmClient managers, ClusterSnapshot snapshot) {
     List<Problem> problems = new ArrayList<>();
     CapacityPlan plan = CapacityPlanner.plan(snapshot, SimulationRuns.DEFAULT);
-    new SwarmProblemDetector(managers, snapshot, plan, problems).detect();
+    new SwarmProblemDetector(Optional.of(managers), snapshot, plan, problems).detect();
+    return of(
+        snapshot,
+        problems,
+        RunningUpdates.read(managers, snapshot.swarm(), Optional.empty(), snapshot.takenAt()));
+  }
+
+  /** Returns the state of a saved cluster or swarm, as far as its snapshot shows it. */
+  public static ClusterStatus of(ClusterSnapshot saved, CapacityPlan plan) {
+    SwarmProblemDetector swarm =
+        new SwarmProblemDetector(Optional.empty(), saved, plan, new ArrayList<>());
+    if (saved.groups().stream().allMatch(Group::isForeign)) {
+      swarm.detect();
+    } else {
+      new ProblemDetector(swarm).detect();
+    }
+    return of(
+        saved,
+        swarm.problems(),
+        new RunningUpdates(
+            RunningUpdates.find(saved.swarm(), Optional.empty(), saved.takenAt()), List.of()));
+  }
+
+  private static ClusterStatus of(
+      ClusterSnapshot snapshot, List<Problem> problems, RunningUpdates updates) {
     return new ClusterStatus(
         List.of(),
         snapshot.swarm(),
@@ -392,9 +416,9 @@ public record ClusterStatus(
         Map.of(),
         Map.of(),
         Map.of(),
-        RunningUpdates.read(managers, snapshot.swarm(), Optional.empty(), snapshot.takenAt()),
+        updates,
         RequestReport.NONE,
-        Optional.empty(),
+        snapshot.restrictions().pause().filter(it -> it.isInForce(snapshot.takenAt())),
         Map.of());
   }
 

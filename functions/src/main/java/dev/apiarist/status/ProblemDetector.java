@@ -7,6 +7,7 @@ import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.autoscaling.plan.ReliefPlan;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.port.BackupStore;
 import dev.apiarist.cluster.port.SwarmClient;
@@ -84,7 +85,9 @@ final class ProblemDetector {
   /** The subject of the problem that the controller does not run. */
   static final String CONTROLLER = "controller";
 
-  private final ClusterClients clients;
+  /** Empty if the cluster is known only from a snapshot. */
+  private final Optional<ClusterClients> clients;
+
   private final List<Decision> journal;
   private final ClusterObserver.Observation observation;
   private final SwarmProblemDetector swarm;
@@ -101,9 +104,31 @@ final class ProblemDetector {
       CapacityPlan plan,
       List<Decision> journal,
       List<Problem> problems) {
+    this(
+        Optional.of(clients),
+        new SwarmProblemDetector(Optional.of(managers), observation.snapshot(), plan, problems),
+        observation,
+        journal);
+  }
+
+  /** Finds the problems that a snapshot shows. It lacks alarms, decisions and backups. */
+  ProblemDetector(SwarmProblemDetector saved) {
+    this(
+        Optional.empty(),
+        saved,
+        new ClusterObserver.Observation(
+            saved.snapshot(), ControllerMemory.empty(saved.now()), Optional.empty()),
+        List.of());
+  }
+
+  private ProblemDetector(
+      Optional<ClusterClients> clients,
+      SwarmProblemDetector swarm,
+      ClusterObserver.Observation observation,
+      List<Decision> journal) {
     this.clients = clients;
     this.observation = observation;
-    this.swarm = new SwarmProblemDetector(managers, observation.snapshot(), plan, problems);
+    this.swarm = swarm;
     this.nodes = new NodeProblemDetector(swarm);
     this.down = new DownNodes(observation.snapshot(), observation.memory());
     this.now = observation.snapshot().takenAt();
@@ -146,7 +171,7 @@ final class ProblemDetector {
     swarm.checkNetworks();
     swarm.checkEngineVersions();
     swarm.checkAutolock();
-    checkBackups();
+    clients.ifPresent(it -> checkBackups(it.backups()));
   }
 
   private void add(String subject, String what, String action) {
@@ -238,7 +263,8 @@ final class ProblemDetector {
   }
 
   private void checkController() {
-    if (!observation.memory().has(ClusterState.MINUTE_DONE, ControllerMemory.CLUSTER)) {
+    if (clients.isPresent()
+        && !observation.memory().has(ClusterState.MINUTE_DONE, ControllerMemory.CLUSTER)) {
       swarm.see(
           CONTROLLER,
           "it has completed no pass for 3 minutes, so nothing is repaired or scaled",
@@ -298,7 +324,7 @@ final class ProblemDetector {
       add(
           service,
           "without Prometheus it cannot follow its use, because not all of its nodes report",
-          clients.usage().isPresent()
+          clients.flatMap(ClusterClients::usage).isPresent()
               ? "./apiarist upgrade CLUSTER"
               : "./apiarist monitoring CLUSTER");
       return;
@@ -314,17 +340,14 @@ final class ProblemDetector {
   }
 
   /** Checks whether the swarm can be restored after the loss of all managers. */
-  private void checkBackups() {
+  private void checkBackups(BackupStore backups) {
     if (swarm.state().services().stream()
         .allMatch(service -> service.createdAt().plus(FIRST_BACKUP).isAfter(now))) {
       return;
     }
     for (Group group : observation.snapshot().groups()) {
       if (group.role() == Node.Role.MANAGER
-          && clients
-              .backups()
-              .list(BackupStore.bucket(group), now.minus(WITHOUT_BACKUP))
-              .isEmpty()) {
+          && backups.list(BackupStore.bucket(group), now.minus(WITHOUT_BACKUP)).isEmpty()) {
         add(
             "managers",
             "there is no backup from the last 26 hours",
@@ -414,8 +437,10 @@ final class ProblemDetector {
             .flatMap(group -> group.members().stream())
             .map(Group.Member::instance)
             .collect(Collectors.toSet());
+    // In a snapshot, only the group may know a node's instance.
+    Set<NodeId> known = down.nodesOf(_ -> true).stream().map(Node::id).collect(Collectors.toSet());
     for (Node node : swarm.state().nodes()) {
-      if (node.instance().filter(members::contains).isPresent()) {
+      if (known.contains(node.id()) || node.instance().filter(members::contains).isPresent()) {
         continue;
       }
       if (observation.memory().has(NodeGarbageCollector.FOREIGN, node.id().value())) {

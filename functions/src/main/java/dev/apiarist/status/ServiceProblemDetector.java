@@ -223,7 +223,7 @@ record ServiceProblemDetector(
     if (!isStarting && running >= desired) {
       return;
     }
-    List<Task> all = swarm.managers().tasksOf(service.id());
+    List<Task> all = swarm.history(service);
     if (service.isRepeatingJob(all)) {
       return;
     }
@@ -303,9 +303,7 @@ record ServiceProblemDetector(
       return List.of();
     }
     List<Task> failed =
-        swarm.managers().tasksOf(service.id()).stream()
-            .filter(task -> task.hasFailed() && !isOld(task))
-            .toList();
+        swarm.history(service).stream().filter(task -> task.hasFailed() && !isOld(task)).toList();
     return lacking.stream()
         .flatMap(node -> failed.stream().filter(it -> it.node().equals(Optional.of(node))).limit(1))
         .toList();
@@ -323,7 +321,7 @@ record ServiceProblemDetector(
   }
 
   private void reportPausedUpdate(Service service, String ps) {
-    List<Task> all = swarm.managers().tasksOf(service.id());
+    List<Task> all = swarm.history(service);
     String errors = RolloutMonitor.errors(all);
     DiskFailures disks = DiskFailures.of(service, all, swarm);
     String what =
@@ -366,7 +364,7 @@ record ServiceProblemDetector(
 
   /** Swarm shows its failed tasks until it runs again. */
   private void checkJob(Service service) {
-    List<Task> all = swarm.managers().tasksOf(service.id());
+    List<Task> all = swarm.history(service);
     List<Task> failed =
         all.stream()
             .filter(Task::hasFailed)

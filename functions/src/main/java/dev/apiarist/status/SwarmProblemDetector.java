@@ -4,7 +4,9 @@ import dev.apiarist.autoscaling.plan.CapacityPlan;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.OverlayNetwork;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.port.EngineCompatibility;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.pass.Quorum;
@@ -19,10 +21,14 @@ import java.util.Set;
 /**
  * Finds the problems that any swarm can have, also one that Apiarist does not run.
  *
+ * @param managers empty if the swarm is known only from a snapshot
  * @param problems receives the problems
  */
 record SwarmProblemDetector(
-    SwarmClient managers, ClusterSnapshot snapshot, CapacityPlan plan, List<Problem> problems) {
+    Optional<SwarmClient> managers,
+    ClusterSnapshot snapshot,
+    CapacityPlan plan,
+    List<Problem> problems) {
 
   /** Finds the problems of a swarm that Apiarist does not run, the most urgent ones first. */
   void detect() {
@@ -59,6 +65,13 @@ record SwarmProblemDetector(
 
   Optional<Node> node(NodeId id) {
     return state().node(id);
+  }
+
+  /** Returns all tasks of a service, also those that have ended. */
+  List<Task> history(Service service) {
+    return managers
+        .map(it -> it.tasksOf(service.id()))
+        .orElseGet(() -> state().tasksOf(service.id()));
   }
 
   void add(String subject, String what, String action) {
@@ -121,7 +134,7 @@ record SwarmProblemDetector(
   }
 
   void checkAutolock() {
-    if (managers.isAutolocked()) {
+    if (managers.filter(SwarmClient::isAutolocked).isPresent()) {
       add(
           "managers",
           "autolock is on: a manager that restarts waits for its key, and no backup can be"
@@ -141,7 +154,8 @@ record SwarmProblemDetector(
                     why,
                     "give all managers the newer version: ",
                     "docs/upgrade.md#docker-versions"));
-    EngineCompatibility.conflict(state().nodes(), managers::networks)
+    EngineCompatibility.conflict(
+            state().nodes(), () -> managers.map(SwarmClient::networks).orElse(List.of()))
         .ifPresent(
             why ->
                 see(

@@ -22,18 +22,28 @@ public final class ControllerMemory {
   /** The subject of facts about the whole cluster. */
   public static final String CLUSTER = "cluster";
 
-  private final LeaseStore leases;
+  private final Optional<LeaseStore> leases;
   private final Instant now;
   private final Map<String, Map<String, String>> lists = new HashMap<>();
 
   /** Creates the memory without reading anything. */
   public ControllerMemory(LeaseStore leases, Instant now) {
+    this(Optional.of(leases), now);
+  }
+
+  private ControllerMemory(Optional<LeaseStore> leases, Instant now) {
     this.leases = leases;
     this.now = now;
   }
 
+  /** Returns a memory without facts, for a cluster that is known only from a snapshot. */
+  public static ControllerMemory empty(Instant now) {
+    return new ControllerMemory(Optional.empty(), now);
+  }
+
   private Map<String, String> facts(Kind<?> kind) {
-    return lists.computeIfAbsent(kind.list, list -> new HashMap<>(leases.notes(list, now)));
+    return lists.computeIfAbsent(
+        kind.list, list -> new HashMap<>(leases.map(it -> it.notes(list, now)).orElse(Map.of())));
   }
 
   /** Returns the subjects that have a fact of this kind. */
@@ -62,7 +72,7 @@ public final class ControllerMemory {
 
   /** Reads a fact from the store at every call, without reading its list. */
   public <T> Optional<T> fetch(Kind<T> kind, String subject) {
-    return leases.note(kind.list, kind.prefix() + subject, now).map(kind::parse);
+    return leases.flatMap(it -> it.note(kind.list, kind.prefix() + subject, now)).map(kind::parse);
   }
 
   /** Stores a fact. An unchanged fact is not written again. */
@@ -70,14 +80,14 @@ public final class ControllerMemory {
     String key = kind.prefix() + subject;
     String text = Json.write(kind.writer.apply(value));
     if (!text.equals(facts(kind).put(key, text))) {
-      leases.putNote(kind.list, key, text, now, kind.lifetime);
+      leases.orElseThrow().putNote(kind.list, key, text, now, kind.lifetime);
     }
   }
 
   /** Stores a fact for its whole lifetime, even an unchanged one, without reading its list. */
   public <T> void renew(Kind<T> kind, String subject, T value) {
     String text = Json.write(kind.writer.apply(value));
-    leases.putNote(kind.list, kind.prefix() + subject, text, now, kind.lifetime);
+    leases.orElseThrow().putNote(kind.list, kind.prefix() + subject, text, now, kind.lifetime);
     lists.remove(kind.list);
   }
 
@@ -108,7 +118,7 @@ public final class ControllerMemory {
   public void forget(Kind<?> kind, String subject) {
     String key = kind.prefix() + subject;
     if (facts(kind).remove(key) != null) {
-      leases.removeNote(kind.list, key);
+      leases.orElseThrow().removeNote(kind.list, key);
     }
   }
 

@@ -459,7 +459,8 @@ class ServiceProblemDetectorTest {
   private List<Problem> detect() {
     List<Problem> problems = new ArrayList<>();
     SwarmProblemDetector swarm =
-        new SwarmProblemDetector(cluster.swarm, cluster.snapshot(), cluster.plan(), problems);
+        new SwarmProblemDetector(
+            Optional.of(cluster.swarm), cluster.snapshot(), cluster.plan(), problems);
     new ServiceProblemDetector(swarm, incompleteSince).detect();
     return problems;
   }

@@ -13,7 +13,6 @@ import dev.apiarist.snapshot.SnapshotReader;
 import dev.apiarist.snapshot.SnapshotWriter;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
-import dev.apiarist.status.UseReport;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -75,7 +74,11 @@ public interface ClusterReports {
                 .with(snapshot.usage()));
     return Json.object(
         "status", new StatusReport("", "", List.of()).write(status, now),
-        "plan", plan(snapshot, Json.parseObject(text)));
+        "plan",
+            answer(
+                CapacityPlanner.plan(snapshot, SimulationRuns.DEFAULT),
+                snapshot,
+                Json.parseObject(text)));
   }
 
   /** Reads a file of {@code ./apiarist snapshot}, or a saved {@code state.json} of the console. */
@@ -83,20 +86,20 @@ public interface ClusterReports {
     Map<String, @Nullable Object> saved = Snapshots.read(file, Json::parseObject);
     if (!saved.containsKey("plan")) {
       ClusterSnapshot snapshot = Snapshots.read(file, SnapshotReader::read);
-      saved =
-          Json.object(
-              "plan", plan(snapshot, saved),
-              "use",
-                  UseReport.write(snapshot.swarm(), snapshot.usage(), snapshot.takenAt())
-                      .orElse(null));
+      CapacityPlan plan = CapacityPlanner.plan(snapshot, SimulationRuns.DEFAULT);
+      Map<String, @Nullable Object> status =
+          new StatusReport("", "", List.of())
+              .write(ClusterStatus.of(snapshot, plan), snapshot.takenAt());
+      // The snapshot has its groups, but not the cluster's name. It cannot prove that all is well.
+      status.keySet().removeAll(List.of("cluster", "groups", "summary"));
+      saved = Json.object("status", status, "plan", answer(plan, snapshot, saved));
     }
     saved.put("saved", true);
     return saved;
   }
 
-  private static Map<String, @Nullable Object> plan(
-      ClusterSnapshot snapshot, Map<String, @Nullable Object> tree) {
-    CapacityPlan plan = CapacityPlanner.plan(snapshot, SimulationRuns.DEFAULT);
+  private static Map<String, @Nullable Object> answer(
+      CapacityPlan plan, ClusterSnapshot snapshot, Map<String, @Nullable Object> tree) {
     return Json.object(
         "plan",
         Json.parse(CapacityPlanJson.withAdvice(plan, AdviceJson.write(snapshot))),

@@ -95,7 +95,8 @@ public record Change(
             .collect(Collectors.toSet());
     Stream.concat(HotNodes.read(reports), increases(reports)).forEach(changes::add);
     changes.addAll(
-        together(
+        Departure.together(
+            reports,
             departures.stream()
                 .filter(it -> !it.adviceOnly())
                 .filter(it -> it.isReplacement() || !leaving.containsAll(it.nodes()))));
@@ -148,17 +149,5 @@ public record Change(
             .findFirst()
             .orElse("")
         : "step " + node.step() + ": " + NodeView.meaning(node.step());
-  }
-
-  /** Merges departures that differ only in their nodes. */
-  static List<Change> together(Stream<Departure> departures) {
-    return Format.alike(departures.map(Departure::change), it -> List.of(it.what, it.why))
-        .map(Change::merge)
-        .toList();
-  }
-
-  private static Change merge(List<Change> equal) {
-    List<String> about = equal.stream().flatMap(it -> it.about.stream()).toList();
-    return new Change(about, equal.getFirst().what, equal.getFirst().why, true, List.of());
   }
 }

@@ -23,13 +23,15 @@ import java.util.stream.Stream;
  *
  * @param nodes their IDs
  * @param isForeign whether Apiarist did not launch them
+ * @param entry its part of the plan
  */
 public record Departure(
     List<String> nodes,
     boolean isReplacement,
     boolean adviceOnly,
     boolean isForeign,
-    Change change) {
+    Change change,
+    JsonValue entry) {
 
   public static List<Departure> read(Reports reports) {
     Set<String> leaving =
@@ -53,10 +55,24 @@ public record Departure(
         new Change(
             nodes.stream().map(reports.names::of).toList(),
             adviceOnly ? when(!isForeign, "of " + group) : will,
-            why(reports, it) + prefixed("; this ", reports.plain(it.text("waits"))),
+            why(reports, it, 1),
             true,
             it.each("moves").map(move -> move(reports, move, leaving)).toList());
-    return new Departure(nodes, isReplacement, adviceOnly, isForeign, change);
+    return new Departure(nodes, isReplacement, adviceOnly, isForeign, change, it);
+  }
+
+  /** Merges departures that differ only in their nodes, and adds up their figures. */
+  static List<Change> together(Reports reports, Stream<Departure> departures) {
+    return Format.alike(departures, it -> List.of(it.change.what(), it.change.why()))
+        .map(equal -> merge(reports, equal))
+        .toList();
+  }
+
+  private static Change merge(Reports reports, List<Departure> equal) {
+    Departure first = equal.getFirst();
+    List<String> about = equal.stream().flatMap(it -> it.change.about().stream()).toList();
+    return new Change(
+        about, first.change.what(), why(reports, first.entry, equal.size()), true, List.of());
   }
 
   /** Returns what the details of one of its nodes say. */
@@ -64,28 +80,32 @@ public record Departure(
     return new Note(adviceOnly ? "It could go" : "It " + change.what(), change.why());
   }
 
-  private static String why(Reports reports, JsonValue it) {
+  /** Explains an entry of the plan that stands for a number of equal ones. */
+  private static String why(Reports reports, JsonValue it, int times) {
     List<String> unreserved = reports.plan.texts("unreserved", "services");
     boolean isEstimate =
         it.each("moves").anyMatch(move -> unreserved.contains(move.text("service")));
-    String saves =
-        prefixed(isEstimate ? "; may save " : "; saves ", monthly(it.number("dollarsPerMonth")));
+    String effect =
+        prefixed(
+                isEstimate ? "; may save " : "; saves ",
+                monthly(times * it.number("dollarsPerMonth")))
+            + prefixed("; this ", reports.plain(it.text("waits")));
     if (it.has("nodes")) {
-      int nodes = (int) Math.max(1, it.number("count"));
+      int nodes = times * (int) Math.max(1, it.number("count"));
       Optional<Group> by = reports.group(it.text("group"));
       return "the tasks fit with "
           + by.map(group -> CapacityPlan.nodesOf(group, nodes)).orElse(count(nodes, "new node"))
           + ResourceText.cost(
               " for ", by.flatMap(group -> CapacityPlan.dollarsPerMonth(group, nodes)))
           + " instead"
-          + saves;
+          + effect;
     }
-    long tasks = it.each("moves").mapToLong(move -> move.number("count")).sum();
+    long tasks = times * it.each("moves").mapToLong(move -> move.number("count")).sum();
     return (tasks == 0
             ? "no task would have to move"
             : count(tasks, "task") + " would move to other nodes")
         + when(isEstimate, ", based on an estimate of their needs")
-        + saves;
+        + effect;
   }
 
   /** Leaves out nodes that the plan removes too. Tasks go where those of such a node go. */

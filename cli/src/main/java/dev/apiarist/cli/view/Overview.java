@@ -56,14 +56,14 @@ public final class Overview {
     advice = AdviceView.read(reports.plan.at("advice").value());
     journal =
         tree.each("decisions", "decisions").map(it -> JournalEntry.read(reports, it)).toList();
-    Problems found = new Problems(reports, services);
+    Problems found = new Problems(reports);
     problems = found.merged();
     waiting = PendingTasks.read(reports, found::isShown);
     // A node that the plan replaces stays only until the cheaper one has joined.
     Set<String> leaving = departures.stream().flatMap(it -> it.nodes().stream()).collect(toSet());
     Stream<JsonValue> refusals = reports.plan.each("refused").filter(it -> !found.isShown(it));
     refused = Refusal.summary(reports, refusals.filter(it -> !leaving.contains(it.text("node"))));
-    unneeded = Change.together(departures.stream().filter(Departure::adviceOnly));
+    unneeded = Departure.together(reports, departures.stream().filter(Departure::adviceOnly));
     releases = Stream.concat(Releases.lockedStacks(reports), Releases.updates(reports)).toList();
     doing =
         Stream.of(
@@ -79,7 +79,7 @@ public final class Overview {
     summary = summary(reports.status, found.problems.size());
   }
 
-  /** A plain snapshot has no status. */
+  /** A snapshot has no summary. */
   private static Note summary(JsonValue status, int problems) {
     if (status.has("summary")) {
       return new Note(status.text("summary", "level"), status.text("summary", "text"));

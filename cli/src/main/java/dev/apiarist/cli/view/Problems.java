@@ -1,6 +1,5 @@
 package dev.apiarist.cli.view;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,36 +16,21 @@ final class Problems {
   /** One for each subject. */
   final List<Problem> problems;
 
-  Problems(Reports reports, List<ServiceView> services) {
+  Problems(Reports reports) {
     this.reports = reports;
-    problems =
-        reports.status.has("problems")
-            ? reports.status.each("problems").map(it -> problem(it, it.text("problem"))).toList()
-            : withoutStatus(services);
+    problems = reports.status.each("problems").map(this::problem).toList();
   }
 
-  private Problem problem(JsonValue source, String text) {
-    List<String> about = List.of(address(source));
+  private Problem problem(JsonValue it) {
     return new Problem(
-        about, reports.plain(text), reports.shorten(source.text("action")), source.text("docs"));
+        List.of(address(it)),
+        reports.plain(it.text("problem")),
+        reports.shorten(it.text("action")),
+        it.text("docs"));
   }
 
   private String address(JsonValue it) {
     return reports.address(it.text("subjectType"), it.text("subject"));
-  }
-
-  /** What the plan and the task history of a plain snapshot tell about services. */
-  private List<Problem> withoutStatus(List<ServiceView> services) {
-    List<Problem> found = new ArrayList<>();
-    for (JsonValue it : reports.plan.each("refused").filter(this::isAboutPendingTasks).toList()) {
-      found.add(problem(it, it.text("what") + " cannot run: " + it.text("why")));
-    }
-    for (ServiceView it : services) {
-      if (!it.failure().isEmpty()) {
-        found.add(new Problem(List.of(it.name()), "its tasks fail: " + it.failure(), "", ""));
-      }
-    }
-    return found;
   }
 
   private boolean isAboutPendingTasks(JsonValue refused) {

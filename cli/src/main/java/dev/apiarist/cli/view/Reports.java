@@ -84,8 +84,7 @@ public final class Reports {
     statusOfNode = status.index("nodes", "node");
     statusOfService = status.index("services", "service");
     refusalOfNode = plan.index("refused", "node");
-    // A saved snapshot has no status.
-    use = status.has("use") ? status.at("use") : json.at("use");
+    use = status.at("use");
     now = snapshot.map(ClusterSnapshot::takenAt).or(() -> status.time("at")).orElse(Instant.EPOCH);
     if (snapshot.isPresent()) {
       snapshot.get().swarm().nodes().forEach(it -> nodes.put(it.id().value(), it));
@@ -119,6 +118,13 @@ public final class Reports {
             known.hostnames());
     all.putAll(present.names());
     nodes.forEach((id, node) -> all.put(label(node, LabelKeys.INSTANCE), present.of(id)));
+    groups.values().stream()
+        .flatMap(it -> it.members().stream())
+        .forEach(
+            it ->
+                it.node()
+                    .ifPresent(
+                        id -> all.putIfAbsent(it.instance().value(), present.of(id.value()))));
     all.remove("");
     return new NodeNames(all, known.hostnames());
   }
@@ -295,7 +301,9 @@ public final class Reports {
 
   private boolean isGroup(String name) {
     return status.find("groups", "name", name).has()
-        || group(name).filter(it -> it.hasSizes() || !status.has("groups")).isPresent();
+        || group(name)
+            .filter(it -> it.hasSizes() || !(status.has("groups") || isForeign))
+            .isPresent();
   }
 
   boolean isService(String name) {

@@ -19,8 +19,6 @@ import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.UseTarget;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.MountReader;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +31,6 @@ import java.util.stream.Stream;
  *
  * @param tally such as {@code 3 of 4}
  * @param runs the same as a sentence
- * @param failure why its tasks fail, if there is no status to tell
  * @param errors its share of failed requests, if that is high
  * @param cpus what each task reserves, in billionths
  */
@@ -44,7 +41,6 @@ record ServiceView(
     boolean isFinished,
     String tally,
     String runs,
-    String failure,
     String errors,
     long cpus,
     long memory,
@@ -58,9 +54,6 @@ record ServiceView(
 
   /** The desired replicas of a global service or a job. */
   private static final int UNCOUNTED = -1;
-
-  /** Tasks that start now may have nothing to do with an older failure. */
-  private static final Duration RECENT_FAILURE = Duration.ofMinutes(5);
 
   /** Returns the services: first those with too few tasks, and last those that have finished. */
   static List<ServiceView> read(Reports reports) {
@@ -95,12 +88,7 @@ record ServiceView(
             ? service.get().replicas().orElse(UNCOUNTED)
             : Json.longAt(status.value(), UNCOUNTED, "desired");
     int starting = active.size() - started.size();
-    Optional<Task> last =
-        running < desired && !reports.status.has("problems") && !reports.isPending(name)
-            ? lastEnded(history)
-            : Optional.empty();
-    boolean isFinished =
-        status.is("finished") || (starting == 0 && last.filter(it -> !it.hasFailed()).isPresent());
+    boolean isFinished = status.is("finished");
     String tally = running + when(running < desired, " of " + desired);
     String rests = when(running == 0 && desired == 0, "It is scaled to 0.");
     if (isFinished) {
@@ -132,7 +120,6 @@ record ServiceView(
         isFinished,
         tally,
         or(rests, runs(running, desired, 0)),
-        last.filter(Task::hasFailed).map(it -> failure(reports, it, starting > 0)).orElse(""),
         errors(status.at("requests")),
         reserved.nanoCpus(),
         reserved.memoryBytes(),
@@ -190,21 +177,6 @@ record ServiceView(
     return requests.is("high") && requests.at("errorPercent").value() instanceof Number percent
         ? Math.round(percent.doubleValue()) + "% 5xx"
         : "";
-  }
-
-  private static Optional<Task> lastEnded(List<Task> history) {
-    return history.stream()
-        .filter(it -> it.hasFailed() || it.state() == Task.State.COMPLETE)
-        .max(comparing(it -> it.statusUpdatedAt().orElse(Instant.EPOCH)));
-  }
-
-  private static String failure(Reports reports, Task last, boolean isStarting) {
-    boolean isOld =
-        last.statusUpdatedAt().filter(reports.now.minus(RECENT_FAILURE)::isBefore).isEmpty();
-    // Snapshots leave out errors, which may contain secrets.
-    long code = reports.inspect("tasks", last.id()).number("Status", "ContainerStatus", "ExitCode");
-    String error = or(last.error(), code == 0 ? "they do not start" : "exit code " + code);
-    return when(!(isStarting && isOld), reports.plain(error));
   }
 
   private static String reservation(Resources it) {

@@ -275,45 +275,19 @@ class OverviewTest {
   }
 
   @Test
-  void findsFailedAndFinishedServicesInAPlainSnapshot() {
+  void addsUpTheFiguresOfNodesThatLeaveTogether() {
+    String leaves =
+        """
+        {"node": "%s", "group": "web", "dollarsPerMonth": 25, "moves": [{"service": "api", "count": 2}]}\
+        """;
     Overview cluster =
         read(
-            """
-            {"plan": {
-              "plan": {
-                "pending": [{"service": "gpu", "schedulability": "cannot", "reasons": ["no suitable node", "no group has GPUs"]}],
-                "refused": [{"what": "1 task of gpu", "why": "no group has GPUs", "subject": "gpu", "subjectType": "service"}]},
-              "snapshot": {"services": [%s, %s, %s], "tasks": [
-                {"ServiceID": "api", "Status": {"State": "complete", "Timestamp": "2026-12-24T10:00:00Z"}},
-                {"ServiceID": "api", "Status": {"State": "failed", "Timestamp": "2026-12-24T10:01:00Z", "Err": "exit (1)"}},
-                {"ServiceID": "migration", "Status": {"State": "failed", "Timestamp": "2026-12-24T10:00:00Z"}},
-                {"ServiceID": "migration", "Status": {"State": "complete", "Timestamp": "2026-12-24T10:01:00Z"}}]}}}
-            """
-                .formatted(API, API.replace("api", "migration"), API.replace("api", "gpu")));
+            "{\"plan\": {\"plan\": {\"scaleDown\": [%s, %s]}}}"
+                .formatted(leaves.formatted("n1"), leaves.formatted("n2")));
 
-    assertThat(cluster.summary.text()).isEqualTo("2 problems");
-    assertThat(cluster.problems)
-        .map(Problem::text)
-        .containsExactly("1 task of gpu cannot run: no group has GPUs", "its tasks fail: exit (1)");
-    assertThat(cluster.services)
-        .extracting(ServiceView::name, ServiceView::isFinished)
-        .containsExactly(tuple("api", false), tuple("gpu", false), tuple("migration", true));
-    assertThat(
-            read("{\"plan\": {\"snapshot\": {\"services\": [%s]}}}".formatted(API)).summary.text())
-        .isEqualTo("A saved swarm");
-  }
-
-  @Test
-  void namesTheExitCodeWhereASnapshotHasLeftOutTheError() {
-    Overview cluster =
-        read(
-            """
-            {"plan": {"snapshot": {"services": [%s],
-              "tasks": [{"ServiceID": "api", "Status": {"State": "failed", "ContainerStatus": {"ExitCode": 3}}}]}}}
-            """
-                .formatted(API));
-
-    assertThat(cluster.problems).map(Problem::text).containsExactly("its tasks fail: exit code 3");
+    assertThat(cluster.doing)
+        .map(Change::why)
+        .containsExactly("4 tasks would move to other nodes; saves $50 a month");
   }
 
   @Test
