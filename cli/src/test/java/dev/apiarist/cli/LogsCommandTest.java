@@ -37,11 +37,14 @@ class LogsCommandTest {
               */info) body='{"SystemTime": "2026-01-01T00:00:00Z"}' ;;
               */services/gone) status=404 body='{}' ;;
               */services/*) body='{"ID": "1", "Version": {"Index": 1}, "Spec": {"Name": "'${path##*/}'", "Mode": {"Global": {}},
-                "TaskTemplate": {"ContainerSpec": {"Image": "web"}, "LogDriver": {"Name": "'$(<~/driver)'"}}}}' ;;
+                "TaskTemplate": {"ContainerSpec": {"Image": "web", "TTY": '$([[ $path == */shell ]] && echo true || echo false)'}, "LogDriver": {"Name": "'$(<~/driver)'"}}}}' ;;
             esac
             printf 'HTTP/1.1 %s X\\r\\nContent-Length: %s\\r\\n\\r\\n%s' $status ${#body} "$body"
           done ;;
-        *) echo "$*" >>~/called; [[ ! -e ~/node-is-gone ]] ;;
+        *--raw*shell) printf '2026-01-01T00:00:01.000000000Z ready\\r\\n' ;;
+        *shell) echo 'tty service logs only supported with --raw' >&2; exit 1 ;;
+        *--timestamps*ticks) printf '2026-01-01T00:00:0%s.000000000Z ticks.%s | %s\\n' 3 1 c 4 1 d 1 2 a 2 2 b ;;
+        *) echo "$*" >>~/called; [[ ! -e ~/error ]] || ! cat ~/error >&2 ;;
       esac
       """;
 
@@ -89,12 +92,31 @@ class LogsCommandTest {
   @Test
   void explainsWhyDockerLacksLines() throws IOException {
     assertThat(assertAsksDocker("db")).contains("db has no task").doesNotContain("not available");
-    Files.createFile(folder.resolve("node-is-gone"));
+    Files.writeString(folder.resolve("error"), "incomplete log stream: node n1 is not available");
 
     Outcome outcome = shell.run("logs db");
 
-    assertThat(outcome.errors()).contains("if a node is not available");
+    assertThat(outcome.errors()).contains("node n1 is not available", "To keep such lines");
     assertThat(outcome.status()).isOne();
+
+    Files.writeString(folder.resolve("error"), "permission denied");
+    assertThat(shell.run("logs db").errors()).contains("denied").doesNotContain("not available");
+  }
+
+  @Test
+  void printsTheLinesOfAServiceWithATerminal() throws IOException {
+    Outcome outcome = shell.run("logs shell");
+
+    assertThat(outcome.output().lines()).containsExactly("ready");
+    assertThat(outcome.status()).isZero();
+  }
+
+  @Test
+  void printsTheLinesOfAllTasksInTheOrderOfTheirTimes() throws IOException {
+    assertThat(shell.run("logs ticks").output().lines())
+        .containsExactly("ticks.2 | a", "ticks.2 | b", "ticks.1 | c", "ticks.1 | d");
+    assertThat(shell.run("logs -t ticks").output())
+        .startsWith("2026-01-01T00:00:01.000000000Z ticks.2 | a");
   }
 
   @Test
@@ -136,7 +158,7 @@ class LogsCommandTest {
     assertThat(outcome.called())
         .as(outcome.errors())
         .containsExactly(
-            "--context shop service logs --follow --since=2026-01-01T00:00:00Z --tail=5 "
+            "--context shop service logs --timestamps --follow --since=2026-01-01T00:00:00Z --tail=5 "
                 + service);
     return outcome.errors();
   }

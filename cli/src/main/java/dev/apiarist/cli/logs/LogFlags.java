@@ -54,8 +54,12 @@ final class LogFlags {
     return lines.filter(it -> it >= 0);
   }
 
-  String[] dockerArguments(String service) {
-    List<String> words = new ArrayList<>(List.of("service", "logs"));
+  /** Always asks for times, to sort by them. Docker has only raw lines of a terminal. */
+  String[] dockerArguments(String service, boolean hasTerminal) {
+    List<String> words = new ArrayList<>(List.of("service", "logs", "--timestamps"));
+    if (hasTerminal) {
+      words.add("--raw");
+    }
     if (follows) {
       words.add("--follow");
     }
@@ -63,9 +67,6 @@ final class LogFlags {
       words.add("--since=" + since);
     }
     tail().ifPresent(it -> words.add("--tail=" + it));
-    if (showsTimestamps) {
-      words.add("--timestamps");
-    }
     words.add(service);
     return words.toArray(String[]::new);
   }

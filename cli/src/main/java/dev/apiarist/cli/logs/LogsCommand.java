@@ -42,7 +42,7 @@ public final class LogsCommand implements Callable<Integer> {
   @Mixin private ContextOptions context = new ContextOptions();
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
     try (DockerContext docker = context.open()) {
       ClusterContext target =
           new ClusterContext(
@@ -112,21 +112,33 @@ public final class LogsCommand implements Callable<Integer> {
         .map("the log option "::concat);
   }
 
-  private int askDocker(DockerContext docker) throws IOException {
+  private int askDocker(DockerContext docker) throws IOException, InterruptedException {
     LiveService live = TaskCommands.service(TaskCommands.connect(docker), service);
     say("using the Docker context " + docker.name());
     if (live.tasks().stream().allMatch(it -> it.node().isEmpty())) {
       say(service + " has no task on a node, so Docker has no lines of it");
     }
+    boolean hasTerminal =
+        Boolean.TRUE.equals(Json.at(live.spec().json(), "TaskTemplate", "ContainerSpec", "TTY"));
     Process client =
-        new ProcessBuilder(docker.command(flags.dockerArguments(service))).inheritIO().start();
+        new ProcessBuilder(docker.command(flags.dockerArguments(service, hasTerminal)))
+            .redirectInput(ProcessBuilder.Redirect.INHERIT)
+            .start();
     try (var _ = new ShutdownHook(client::destroy)) {
-      int status = client.onExit().join().exitValue();
-      if (status == 1) {
-        say(
-            "if a node is not available, only its own lines are missing. To keep such lines, see docs/monitoring.md#containers");
+      DockerLogPrinter printer = new DockerLogPrinter(flags, System.out, System.err);
+      printer.print(client.getInputStream(), client.getErrorStream());
+      if (System.out.checkError()) {
+        client.destroy();
+        return 0;
       }
-      return status;
+      if (!printer.isInOrder() && !flags.follows) {
+        say("some lines are out of order, because they came late or were too many to sort");
+      }
+      if (printer.lacksNode()) {
+        say(
+            "only the lines of a node that is not available are missing. To keep such lines, see docs/monitoring.md#containers");
+      }
+      return client.waitFor();
     }
   }
 }
