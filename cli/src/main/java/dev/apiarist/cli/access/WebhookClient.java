@@ -2,6 +2,7 @@ package dev.apiarist.cli.access;
 
 import dev.apiarist.cluster.Version;
 import dev.apiarist.json.Json;
+import dev.apiarist.json.JsonException;
 import dev.apiarist.snapshot.UnknownKeys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -18,6 +19,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -124,14 +129,13 @@ public final class WebhookClient implements AutoCloseable {
   private Map<String, @Nullable Object> call(String method, String pathAndQuery) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(url + pathAndQuery))
-            .timeout(TIMEOUT)
             .header("Authorization", "Bearer " + token)
             .header("User-Agent", "apiarist/" + Version.current())
             .header("Accept-Encoding", "gzip")
             .method(method, HttpRequest.BodyPublishers.noBody())
             .build();
     try {
-      HttpResponse<byte[]> answer = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+      HttpResponse<byte[]> answer = send(request);
       if (answer.statusCode() == 407) {
         throw new WebhookException(407, "the proxy needs a user and a password in HTTPS_PROXY");
       }
@@ -157,6 +161,12 @@ public final class WebhookClient implements AutoCloseable {
                         : ": " + message(body)));
       }
       return Json.parseObject(body);
+    } catch (JsonException e) {
+      throw new CommandException(
+          "the answer of "
+              + url
+              + " is not JSON: check that it is the URL of the webhook, and that no proxy or login page is in between",
+          e);
     } catch (IOException e) {
       throw new CommandException("the webhook at " + url + " does not answer", e);
     } catch (InterruptedException e) {
@@ -165,8 +175,24 @@ public final class WebhookClient implements AutoCloseable {
     }
   }
 
+  /** A request's own timeout ends with the headers, but a body can hang too. */
+  private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
+    Future<HttpResponse<byte[]>> answer =
+        http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
+    try {
+      return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException failed) {
+      throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed);
+    } finally {
+      answer.cancel(true);
+    }
+  }
+
   /** The response's own message, or the whole body if it has none. */
   private static String message(String body) {
+    if (body.stripLeading().startsWith("<")) {
+      return "a web page, so a proxy or another server has answered";
+    }
     return body.startsWith("{") ? Json.textAt(Json.parseObject(body), body, "message") : body;
   }
 

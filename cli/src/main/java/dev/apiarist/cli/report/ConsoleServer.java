@@ -66,8 +66,13 @@ public final class ConsoleServer implements AutoCloseable {
           "no-referrer",
           "Cross-Origin-Resource-Policy",
           "same-origin",
+          "Cross-Origin-Opener-Policy",
+          "same-origin",
           "Cache-Control",
           "no-store");
+
+  /** The cluster's answers that a page got last, as an overview and as its JSON. */
+  private record Shown(Map<String, @Nullable Object> answers, Overview overview, String json) {}
 
   /** Pages that ask within this time share an answer. */
   private static final Duration SHARED = Duration.ofSeconds(4);
@@ -77,7 +82,7 @@ public final class ConsoleServer implements AutoCloseable {
   private final ClusterReports reports;
   private CompletableFuture<Map<String, @Nullable Object>> state =
       CompletableFuture.completedFuture(Map.of());
-  private volatile Overview shown = new Overview(Map.of());
+  private volatile @Nullable Shown shown;
   private Instant asked = Instant.EPOCH;
 
   /**
@@ -121,14 +126,26 @@ public final class ConsoleServer implements AutoCloseable {
     try (exchange) {
       String name = exchange.getRequestURI().getPath().substring(1);
       name = name.isEmpty() ? "index.html" : name;
-      if (!isOwnPage(exchange)) {
-        send(exchange, 403, "text/plain", "Open " + url());
+      if (!isLocalHost(header(exchange, "Host", ""))) {
+        send(
+            exchange,
+            403,
+            "text/plain",
+            "The console answers only to the names 127.0.0.1 and localhost. Open "
+                + url()
+                + ", or reach it through an SSH tunnel.");
+      } else if (!isOwnPage(exchange) && !(name.equals("index.html") && isLink(exchange))) {
+        send(
+            exchange,
+            403,
+            "text/plain",
+            "Other sites may link only to the console's first page. Enter this address in the browser yourself.");
       } else if (!exchange.getRequestMethod().equals("GET")) {
         send(exchange, 405, "text/plain", "Only GET");
       } else if (name.equals("state.json")) {
         send(exchange, () -> Json.write(state().join()));
       } else if (name.equals("overview.json")) {
-        send(exchange, () -> show(state().join()));
+        send(exchange, () -> show(state().join()).json());
       } else if (name.equals("first.json")) {
         send(exchange, this::first);
       } else if (name.equals("details.json")) {
@@ -146,20 +163,24 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /**
-   * A page of another site could reach this server by a request across origins, or through a name
-   * that resolves to 127.0.0.1.
+   * Another site could reach this server through its own name that resolves to 127.0.0.1. The port
+   * proves nothing, and a tunnel may change it.
    */
-  private boolean isOwnPage(HttpExchange exchange) {
-    String host = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Host")).orElse("");
-    String site =
-        Optional.ofNullable(exchange.getRequestHeaders().getFirst("Sec-Fetch-Site")).orElse("none");
-    return isOwnHost(host, port()) && Set.of("same-origin", "none").contains(site);
+  private static boolean isLocalHost(String host) {
+    return host.matches("(127\\.0\\.0\\.1|localhost|\\[::1\\])(:\\d+)?");
   }
 
-  /** Browsers leave out port 80. */
-  static boolean isOwnHost(String host, int port) {
-    return Set.of("127.0.0.1:" + port, "localhost:" + port)
-        .contains(host.contains(":") ? host : host + ":80");
+  private static boolean isOwnPage(HttpExchange exchange) {
+    return Set.of("same-origin", "none").contains(header(exchange, "Sec-Fetch-Site", "none"));
+  }
+
+  /** The site with the link cannot read the page that it opens. */
+  private static boolean isLink(HttpExchange exchange) {
+    return header(exchange, "Sec-Fetch-Dest", "").equals("document");
+  }
+
+  private static String header(HttpExchange exchange, String name, String absent) {
+    return Optional.ofNullable(exchange.getRequestHeaders().getFirst(name)).orElse(absent);
   }
 
   private static void send(HttpExchange exchange, Supplier<String> answer) throws IOException {
@@ -184,19 +205,28 @@ public final class ConsoleServer implements AutoCloseable {
 
   private String first() {
     Map<String, @Nullable Object> known = reports.first();
-    return show(known.isEmpty() ? state().join() : known);
+    return show(known.isEmpty() ? state().join() : known).json();
   }
 
-  private String show(Map<String, @Nullable Object> answers) {
-    Overview overview = new Overview(answers);
-    shown = overview;
-    return PageJson.write(overview, answers.containsKey("saved"));
+  /** A snapshot never changes, and the overview of a large one takes seconds. */
+  private Shown show(Map<String, @Nullable Object> answers) {
+    Shown last = shown;
+    if (last == null || !last.answers().equals(answers)) {
+      Overview overview = new Overview(answers);
+      last = new Shown(answers, overview, PageJson.write(overview, answers.containsKey("saved")));
+      shown = last;
+    }
+    return last;
   }
 
-  /** Returns details at once, from the overview that a page got last. */
+  /**
+   * Returns details at once, from the overview that a page got last. A page can outlive a console.
+   */
   private String details(HttpExchange exchange, Function<String, List<@Nullable Object>> journal) {
+    Shown last = shown;
+    Overview cluster = (last == null ? show(state().join()) : last).overview();
     String query = String.valueOf(exchange.getRequestURI().getQuery());
-    return PageJson.write(Details.of(shown, query.replaceFirst("^subject=", ""), journal));
+    return PageJson.write(Details.of(cluster, query.replaceFirst("^subject=", ""), journal));
   }
 
   private synchronized CompletableFuture<Map<String, @Nullable Object>> state() {

@@ -26,6 +26,10 @@ public final class StatusWatch {
   /** So that a busy cluster is asked less. */
   private static final int PAUSE_PER_ANSWER = 10;
 
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+  private static final String NO_ANSWER = "No answer: ";
+
   /** So that the latest decision fits into a small terminal. */
   private static final int DETAILS_DECISIONS = 10;
 
@@ -49,19 +53,25 @@ public final class StatusWatch {
     while (!Thread.currentThread().isInterrupted()) {
       long started = System.nanoTime();
       String text = next.get();
-      long answer = System.nanoTime() - started;
+      Duration answer = Duration.ofNanos(System.nanoTime() - started);
       System.out.print(terminal ? CLEAR + fit(text) : text);
       System.out.flush();
       next = () -> orFailure(screen);
-      LockSupport.parkNanos(Math.max(PAUSE.toNanos(), PAUSE_PER_ANSWER * answer));
+      LockSupport.parkNanos(pauseAfter(text, answer).toNanos());
     }
+  }
+
+  /** Returns how long a screen stays, given how long the cluster took to answer or to fail. */
+  static Duration pauseAfter(String screen, Duration answer) {
+    long millis = screen.startsWith(NO_ANSWER) ? 0 : PAUSE_PER_ANSWER * answer.toMillis();
+    return Duration.ofMillis(Math.clamp(millis, PAUSE.toMillis(), LONGEST_PAUSE.toMillis()));
   }
 
   private static String orFailure(Supplier<String> screen) {
     try {
       return screen.get();
     } catch (CommandException | DependencyException failed) {
-      return Advice.adapt("No answer: " + failed.getMessage() + "\n");
+      return Advice.adapt(NO_ANSWER + failed.getMessage() + "\n");
     }
   }
 

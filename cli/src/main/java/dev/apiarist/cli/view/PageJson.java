@@ -36,6 +36,10 @@ public final class PageJson {
                 "prices", reports.status.text("prices"),
                 "problems", it.problems,
                 "unreserved", reports.plan.text("unreserved", "text"),
+                "unreservedServices",
+                    reports.plan.texts("unreserved", "services").stream()
+                        .map(reports::service)
+                        .toList(),
                 "unreservedAction", reports.plan.text("unreserved", "action"),
                 "hasUse", reports.use.has(),
                 "isMomentary", reports.use.is("momentary"),

@@ -43,6 +43,8 @@ class ConsolePageTest {
   private static final Path SNAPSHOT =
       Path.of("../functions/src/test/resources/dev/apiarist/autoscaling/saved.json");
 
+  private static final Path EXAMPLE = Path.of("../examples/snapshot.json");
+
   /** <a href="https://github.com/dequelabs/axe-core">axe</a>, which finds barriers. */
   private static final String AXE = read("/axe.min.js");
 
@@ -192,7 +194,8 @@ class ConsolePageTest {
 
     assertThat(browser.text("main"))
         .containsSubsequence(
-            "1 of 5 tasks reserves nothing", "1 more worker like apps1", "give another node");
+            ": 1 of 5 tasks reserves nothing", "1 more worker like apps1", "give another node");
+    assertThat(browser.text("#unreserved a")).isNotBlank();
     assertThat(browser.text("#unreserved .action"))
         .isEqualTo(
             "To fix this, set cpus and memory in deploy.resources.reservations. Tasks then restart.");
@@ -302,6 +305,71 @@ class ConsolePageTest {
     browser.press("Escape");
     assertThat(browser.evaluate("document.querySelector('#details').hidden")).isEqualTo(true);
     assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void findsAServiceWithoutANodeAndOpensIt() throws IOException {
+    open(() -> Json.write(ClusterReports.read(EXAMPLE)), "");
+
+    assertThat(search("word")).isEqualTo("0 found");
+    assertThat(search("shop_db")).isEqualTo("2 found");
+    assertThat(search("shop_search")).isEqualTo("1 found");
+    assertThat(browser.text("#services .few .found")).isEqualTo("shop_search");
+    browser.press("Enter");
+
+    browser.waitFor("document.querySelector('#details h2')");
+    assertThat(browser.text("#details h2")).contains("shop_search");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  private String search(String words) {
+    browser.press("Escape");
+    browser.evaluate("document.querySelector('#find').focus()");
+    browser.call("Input.insertText", "text", words);
+    return browser.text("#found");
+  }
+
+  @Test
+  void keepsThePlaceAndTheFocusWhenTheDetailsClose() throws IOException {
+    open(() -> BUSY, "");
+    browser.picture(1280, 500, "light");
+    browser.evaluate("window.tile = document.querySelectorAll('.node')[40]; tile.focus()");
+    Object place = browser.evaluate("scrollY");
+    assertThat(place).isNotEqualTo(0);
+
+    for (Runnable close :
+        List.<Runnable>of(
+            () -> browser.press("Escape"),
+            () -> browser.evaluate("document.querySelector('.close').click()"))) {
+      browser.press("Enter");
+      browser.waitFor("document.activeElement.id === 'details'");
+      close.run();
+
+      browser.waitFor("document.querySelector('#details').hidden");
+      assertThat(browser.evaluate("scrollY")).isEqualTo(place);
+      assertThat(browser.evaluate("document.activeElement === tile")).isEqualTo(true);
+    }
+    assertThat(
+            browser.evaluate(
+                "tile.dispatchEvent(new KeyboardEvent('keydown', {key: 'ArrowLeft', altKey: true, bubbles: true, cancelable: true}))"))
+        .as("the browser gets Alt+Left")
+        .isEqualTo(true);
+  }
+
+  @Test
+  void theDetailsCoverNoNodeOnAPhone() throws IOException {
+    open(() -> Json.write(ClusterReports.read(EXAMPLE)), "#shop_db");
+    browser.picture(390, 720, "light");
+
+    browser.evaluate("scrollTo(0, document.body.scrollHeight)");
+
+    assertThat(
+            browser.evaluate(
+                """
+                document.querySelector('#groups').getBoundingClientRect().bottom
+                  <= document.querySelector('#details').getBoundingClientRect().top\
+                """))
+        .isEqualTo(true);
   }
 
   @ParameterizedTest
@@ -530,7 +598,8 @@ class ConsolePageTest {
     assertThat(browser.text("#headline")).isEqualTo("1 problem");
     assertThat(browser.text("#problems")).contains("1 task of shop_pinned cannot run");
     assertThat(browser.text("#waiting")).contains("group workers grows from 3 to 4");
-    assertThat(browser.text("#unneeded")).contains("No others can be removed.");
+    assertThat(browser.text("#unneeded"))
+        .containsPattern("ip-\\S+ will go. No others can be removed.");
     assertThat(browser.errors()).isEmpty();
   }
 

@@ -106,7 +106,10 @@ class ConsoleServerTest {
     assertThat(get("/details.json?subject=shop%20%26%20web")).contains("\"name\":\"shop & web\"");
     assertThat(get("/history.json?subject=shop%20%26%20web")).contains("\"happened\":[]");
 
-    assertThat(calls).containsExactly("GET /v1/decisions?limit=100&subject=shop+%26+web");
+    assertThat(calls)
+        .as("after the three reports")
+        .hasSize(4)
+        .endsWith("GET /v1/decisions?limit=100&subject=shop+%26+web");
   }
 
   @Test
@@ -122,7 +125,12 @@ class ConsoleServerTest {
     String own = "Host: 127.0.0.1:" + port();
 
     assertThat(send("GET /state.json", "Host: evil.example:" + port())).startsWith("HTTP/1.1 403");
-    assertThat(send("GET /state.json", "Host: 127.0.0.1")).startsWith("HTTP/1.1 403");
+    assertThat(send("GET /", "Host: localhost.evil.example")).startsWith("HTTP/1.1 403");
+    assertThat(
+            send("GET /state.json", own, "Sec-Fetch-Site: cross-site", "Sec-Fetch-Dest: document"))
+        .startsWith("HTTP/1.1 403");
+    assertThat(send("GET /", own, "Sec-Fetch-Site: cross-site", "Sec-Fetch-Dest: iframe"))
+        .startsWith("HTTP/1.1 403");
     assertThat(send("GET /state.json", own, "Sec-Fetch-Site: cross-site"))
         .startsWith("HTTP/1.1 403");
     assertThat(send("GET /state.json", own, "Sec-Fetch-Site: same-site"))
@@ -185,10 +193,36 @@ class ConsoleServerTest {
   }
 
   @Test
-  void knowsItsAddressWithoutPort80() {
-    assertThat(ConsoleServer.isOwnHost("localhost", 80)).isTrue();
-    assertThat(ConsoleServer.isOwnHost("127.0.0.1:80", 80)).isTrue();
-    assertThat(ConsoleServer.isOwnHost("example.com", 80)).isFalse();
+  void opensFromALinkAndThroughATunnel() throws IOException {
+    assertThat(
+            send(
+                "GET /",
+                "Host: 127.0.0.1:" + port(),
+                "Sec-Fetch-Site: cross-site",
+                "Sec-Fetch-Dest: document"))
+        .startsWith("HTTP/1.1 200");
+    assertThat(send("GET /state.json", "Host: localhost:9000")).startsWith("HTTP/1.1 200");
+    assertThat(send("GET /state.json", "Host: localhost")).startsWith("HTTP/1.1 200");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 503})
+  void saysThatAWebPageHasAnswered(int code) throws IOException {
+    webhook.createContext(
+        "/v1/status",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(code, 0);
+            exchange
+                .getResponseBody()
+                .write("<html>Log in</html>".getBytes(StandardCharsets.UTF_8));
+          }
+        });
+
+    assertThat(get("/state.json"))
+        .startsWith("HTTP/1.1 502")
+        .contains("proxy")
+        .doesNotContain("<html>");
   }
 
   @Test

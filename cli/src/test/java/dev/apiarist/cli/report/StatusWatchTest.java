@@ -5,12 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.access.ClusterReports;
 import dev.apiarist.json.Json;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class StatusWatchTest {
+  @Test
+  void asksASlowClusterLessButRetriesSoonAfterAFailure() {
+    assertThat(StatusWatch.pauseAfter("No problems", Duration.ofSeconds(2))).hasSeconds(20);
+    assertThat(StatusWatch.pauseAfter("No problems", Duration.ofMinutes(1))).hasMinutes(1);
+    assertThat(StatusWatch.pauseAfter("No answer: it hangs", Duration.ofMinutes(1))).hasSeconds(5);
+  }
+
   @Test
   void showsProblemsThenChangesThenDecisionsThenNodes() {
     Path busy = Path.of("src/test/resources/dev/apiarist/cli/report/console/busy.json");
