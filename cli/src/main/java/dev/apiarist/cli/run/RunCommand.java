@@ -90,8 +90,9 @@ public final class RunCommand implements Callable<Integer> {
     if (timeout.toSeconds() == 0) {
       throw new CommandException("--timeout must be at least 1s: every task has a time limit");
     }
-    if (!hasSession() && hasInput()) {
-      say("warning: without -i, the command does not get your input");
+    if (!hasSession() && !Terminal.isAttached() && hasInput()) {
+      throw new CommandException(
+          "the command would not get your input. To pass it on, add -i. If the input is not for this command, add </dev/null");
     }
     try (DockerContext docker = context.open()) {
       say("using the Docker context %s (%s)".formatted(docker.name(), docker.host()));
@@ -112,7 +113,7 @@ public final class RunCommand implements Callable<Integer> {
     ServiceCopy copy = ServiceCopy.of(swarm, service);
     String login = sendsLogin ? new RegistryLogins(Map.of()).of(copy.original().image()) : "";
     Spec spec = spec(copy, words, swarm.now().plus(timeout).truncatedTo(ChronoUnit.SECONDS));
-    announce(spec);
+    say("starting %s from %s".formatted(spec.name(), spec.image().brief()));
     TemporaryService temporary = new TemporaryService(swarm, Time.REAL, spec, TaskCommands::say);
     Run run = new Run(temporary, login, Time.REAL, TaskCommands::say);
     try (TaskLog log = printedLog(docker);
@@ -170,13 +171,6 @@ public final class RunCommand implements Callable<Integer> {
     return Json.textsAt(
         Json.parse(container.docker("image", "inspect", "--format={{json .Config}}", image)),
         "Entrypoint");
-  }
-
-  private static void announce(Spec spec) {
-    say("starting %s from %s".formatted(spec.name(), spec.image().brief()));
-    for (String path : spec.service().writableBinds()) {
-      say("warning: " + path + " is a path on a node, and the task may run on another node");
-    }
   }
 
   /** Prints last, because a full pipe would block it. */

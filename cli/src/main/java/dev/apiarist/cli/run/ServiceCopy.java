@@ -1,11 +1,16 @@
 package dev.apiarist.cli.run;
 
+import static java.util.Comparator.comparing;
+
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.exec.TaskCommands;
 import dev.apiarist.cli.exec.UnsharedFiles;
+import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.LabelKeys;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.json.Json;
 import java.time.Instant;
@@ -41,8 +46,18 @@ record ServiceCopy(Spec original) {
     }
   }
 
+  /** A copy that writes to a path on its node runs on a node that has the service's files there. */
   static ServiceCopy of(Swarm swarm, String service) {
-    return new ServiceCopy(TaskCommands.service(swarm, service).spec());
+    LiveService live = TaskCommands.service(swarm, service);
+    List<String> constraints = new ArrayList<>(live.service().constraints());
+    if (!live.service().writableBinds().isEmpty() && DataPin.byAnyone(live.service()).isEmpty()) {
+      live.tasks().stream()
+          .filter(it -> it.container().isPresent())
+          .max(comparing(Task::isRunning).thenComparing(it -> it.createdAt().orElse(Instant.EPOCH)))
+          .flatMap(Task::node)
+          .ifPresent(it -> constraints.add("node.id==" + it));
+    }
+    return new ServiceCopy(live.spec().withConstraints(constraints));
   }
 
   /** Empty if the service uses that of its image. */

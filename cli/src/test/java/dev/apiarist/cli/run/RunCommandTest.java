@@ -84,6 +84,16 @@ class RunCommandTest {
   }
 
   @Test
+  void refusesInputThatTheCommandWouldNotGet() throws IOException {
+    Path dump = Files.writeString(folder.resolve("dump.sql"), "insert");
+    Process cli = apiarist(List.of("completes=0")).redirectInput(dump.toFile()).start();
+
+    assertThat(new String(cli.getErrorStream().readAllBytes(), UTF_8)).contains("add -i");
+    assertThat(cli.onExit().join().exitValue()).isEqualTo(125);
+    assertThat(created).isEqualTo("{}");
+  }
+
+  @Test
   void removesItsServiceAtCtrlC() throws IOException, InterruptedException {
     Process cli = apiarist(List.of("serves")).start();
     try {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.TestStack;
 import dev.apiarist.cli.stack.engine.Engine;
+import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.TaskLog;
@@ -57,6 +58,19 @@ class RunTest {
   void needsTheNameOfAService(String name) {
     assertThatThrownBy(() -> ServiceCopy.of(swarm(), name))
         .hasMessageContaining("no service is called");
+  }
+
+  @Test
+  void runsWhereTheServiceHasTheFilesOfItsBindMount() {
+    stack.deployByHand("files:1 folder=/srv/files");
+    stack.pass(30);
+    LiveService live = swarm().findWithTasks("shop_files").orElseThrow();
+
+    Spec copy =
+        ServiceCopy.of(swarm(), "shop_files").running(List.of(), List.of("ls"), swarm().now());
+
+    assertThat(copy.service().constraints())
+        .contains("node.id==" + live.tasks().getFirst().node().orElseThrow());
   }
 
   @Test
