@@ -1,6 +1,6 @@
 # All logs of the swarm in one place: VictoriaLogs, and Vector on every node, which reads them from the engine.
 # ./apiarist logging deploys it, keeps its settings and sets CONFIG_VERSION. docs/monitoring.md#logs says more.
-# docker stack deploy works too, but resets each missing variable, and may move VictoriaLogs away from its data.
+# docker stack deploy works too, but needs LOGS_PASSWORD, resets each other missing variable, and may move VictoriaLogs away from its data.
 version: "3.8"
 
 services:
@@ -15,8 +15,8 @@ services:
     labels:
       ports: ${ENDPOINT_MODE:-vip} ${PORT_MODE:-ingress}
     environment:
-      httpAuth_username: "${LOGS_USER:-}"
-      httpAuth_password: "${LOGS_PASSWORD:-}"
+      httpAuth_username: "${LOGS_USER:-apiarist}"
+      httpAuth_password: "${LOGS_PASSWORD:?set a password, or run apiarist logging}"
     networks: [logging]
     ports:
       - target: 9428
@@ -35,8 +35,8 @@ services:
   vector:
     image: ${VECTOR_IMAGE:-timberio/vector:0.57.0-alpine}
     environment:
-      LOGS_USER: "${LOGS_USER:-}"
-      LOGS_PASSWORD: "${LOGS_PASSWORD:-}"
+      LOGS_USER: "${LOGS_USER:-apiarist}"
+      LOGS_PASSWORD: "${LOGS_PASSWORD:?set a password, or run apiarist logging}"
       NODE_NAME: "{{.Node.Hostname}}" # unknown in templates of configurations, which can read variables
       VECTOR_SERVICE: "{{.Service.Name}}"
     networks: [logging]

@@ -34,7 +34,7 @@ sinks:
     type: http
     inputs: [lines]
     uri: http://victorialogs:9428/insert/jsonline?_stream_fields=node,service,container_name&_msg_field=message&_time_field=timestamp
-    auth: # ignored by VictoriaLogs without a user
+    auth:
       strategy: basic
       user: {{ env "LOGS_USER" | printf "%q" }}
       password: {{ env "LOGS_PASSWORD" | printf "%q" }}

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The steps of `./apiarist monitoring`, for the swarm that docker is connected to: deploy (the default), address or remove.
-# The command sets WEBHOOK_URL, ALERT_TOKEN and the variables of monitoring.yml, and waits for the tasks.
+# The command sets WEBHOOK_URL, ALERT_TOKEN, MONITORING_PASSWORD and the variables of monitoring.yml, and waits for the tasks.
 # On its own, this script resets each missing variable to its default.
 set -eu
 cd "$(dirname "$0")"
@@ -27,12 +27,12 @@ if [ "${1:-}" = address ]; then
   exit
 fi
 
-: "${WEBHOOK_URL:?}" "${ALERT_TOKEN:?}"
+: "${WEBHOOK_URL:?}" "${ALERT_TOKEN:?}" "${MONITORING_PASSWORD:?}" "${PASSWORD_HASH:?}"
 
 # Swarm cannot change configs and secrets, so their names end with a checksum of all contents.
 CONFIG_VERSION=$({
   find . ../alertmanager -type f | LC_ALL=C sort | xargs cat
-  printf %s "$ALERT_TOKEN"
+  printf %s "$ALERT_TOKEN$MONITORING_PASSWORD"
 } | cksum | cut -d ' ' -f 1)
 export CONFIG_VERSION
 
@@ -51,4 +51,6 @@ if [ -n "${KEPT_ALERTS:-}" ]; then
 fi
 # Since Docker 26 the command prints a notice without this option, which earlier versions refuse.
 detach=$(docker help stack deploy 2>/dev/null | grep -e --detach || :)
-printf %s "$ALERT_TOKEN" | docker stack deploy ${detach:+--detach} ${RESOLVE_IMAGE:+"--resolve-image=$RESOLVE_IMAGE"} --prune "$@" monitoring
+printf %s "$MONITORING_PASSWORD" | {
+  printf %s "$ALERT_TOKEN" | docker stack deploy ${detach:+--detach} ${RESOLVE_IMAGE:+"--resolve-image=$RESOLVE_IMAGE"} --prune "$@" monitoring
+} 3<&0

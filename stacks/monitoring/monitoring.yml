@@ -1,5 +1,6 @@
 # Prometheus, Alertmanager and Grafana, with node-exporter and cAdvisor on every node. ./apiarist monitoring deploys it and
-# sets WEBHOOK_URL, CONFIG_VERSION and the standard input, which is the alert token. The others have defaults.
+# sets WEBHOOK_URL, PASSWORD_HASH and CONFIG_VERSION. The standard input is the alert token, and file descriptor 3 is the password.
+# The other variables have defaults.
 version: "3.8"
 
 services:
@@ -8,6 +9,7 @@ services:
     entrypoint: [sh, /entrypoint.sh]
     command:
       - --config.file=/etc/prometheus/prometheus.yml
+      - --web.config.file=/etc/web.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-24h}
     working_dir: /prometheus
@@ -16,6 +18,7 @@ services:
       ports: ${ENDPOINT_MODE:-vip} ${PORT_MODE:-ingress}
     environment:
       WEBHOOK_URL: "${WEBHOOK_URL}"
+      PASSWORD_HASH: "${PASSWORD_HASH}"
     networks: [monitoring, alerting]
     ports:
       - target: 9090
@@ -30,7 +33,9 @@ services:
         target: /etc/prometheus/prometheus.yml
       - source: rules
         target: /etc/prometheus/rules/swarm.yml
-    secrets: [alert-token]
+      - source: web
+        target: /etc/web.yml
+    secrets: [alert-token, password]
     deploy:
       endpoint_mode: ${ENDPOINT_MODE:-vip}
       placement:
@@ -38,21 +43,24 @@ services:
       labels:
         # Apiarist points this constraint at the node with the volume, and lifts it when that node is gone.
         apiarist.dataPin: *prometheus-pin
-        com.df.scrapePort: "9090"
 
   alertmanager:
     image: ${ALERTMANAGER_IMAGE:-prom/alertmanager:v0.33.1}
     command:
       - --config.file=/etc/alertmanager/alertmanager.yml
+      - --web.config.file=/etc/web.yml
       - --storage.path=/alertmanager
       - --cluster.listen-address=
     environment:
       WEBHOOK_URL: "${WEBHOOK_URL}"
+      PASSWORD_HASH: "${PASSWORD_HASH}"
       WORKER_GROUPS: "${WORKER_GROUPS:-}"
     networks: [alerting]
     configs:
       - source: alertmanager
         target: /etc/alertmanager/alertmanager.yml
+      - source: web
+        target: /etc/web.yml
     secrets: [alert-token]
     deploy:
       endpoint_mode: ${ENDPOINT_MODE:-vip}
@@ -63,19 +71,20 @@ services:
 
   grafana:
     image: ${GRAFANA_IMAGE:-grafana/grafana:12.4.15}
+    entrypoint: [sh, /entrypoint.sh]
     labels: *ports
     environment:
-      # Like Prometheus, it is open to everybody who reaches its port: the cluster's nodes and containers, and you. An Editor
-      # may also send alerts to Alertmanager, which scale with the rights of the alert token.
-      GF_AUTH_ANONYMOUS_ENABLED: "true"
-      GF_AUTH_ANONYMOUS_ORG_ROLE: ${GRAFANA_ROLE:-Viewer}
-      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
+      GRAFANA_ROLE: ${GRAFANA_ROLE:-Viewer}
+      GF_METRICS_ENABLED: "false" # they would need no login
+    secrets: [password]
     networks: [monitoring, alerting]
     ports:
       - target: 3000
         published: 3000
         mode: ${PORT_MODE:-ingress}
     configs:
+      - source: grafana-entrypoint
+        target: /entrypoint.sh
       - source: grafana-datasources
         target: /etc/grafana/provisioning/datasources/prometheus.yml
       - source: grafana-provider
@@ -146,7 +155,6 @@ networks:
     driver: overlay
     ipam:
       config: [{subnet: 198.18.32.0/19}]
-  # Anyone who reaches Alertmanager can scale the cluster.
   alerting:
     driver: overlay
 
@@ -166,6 +174,10 @@ configs:
     name: monitoring-alertmanager-${CONFIG_VERSION}
     file: ../alertmanager/alertmanager.yml
     template_driver: golang
+  web:
+    name: monitoring-web-${CONFIG_VERSION}
+    file: ./web.yml
+    template_driver: golang
   node-meta:
     name: monitoring-node-meta-${CONFIG_VERSION}
     file: ./node-meta.prom
@@ -173,6 +185,9 @@ configs:
   rules:
     name: monitoring-rules-${CONFIG_VERSION}
     file: ./rules/swarm.yml
+  grafana-entrypoint:
+    name: monitoring-grafana-entrypoint-${CONFIG_VERSION}
+    file: ./grafana/entrypoint.sh
   grafana-datasources:
     name: monitoring-grafana-datasources-${CONFIG_VERSION}
     file: ./grafana/datasources.yml
@@ -193,3 +208,6 @@ secrets:
   alert-token:
     name: monitoring-alert-token-${CONFIG_VERSION}
     file: /dev/stdin
+  password:
+    name: monitoring-password-${CONFIG_VERSION}
+    file: /dev/fd/3

@@ -17,8 +17,18 @@ alerting:
           type: A
           port: 9093
           refresh_interval: 15s
+      basic_auth: &login
+        username: apiarist
+        password_file: /run/secrets/password
 
 scrape_configs:
+  # Prometheus itself. A job from a label would lack the login.
+  - job_name: apiarist.prometheus
+    basic_auth: *login
+    static_configs:
+      - targets: ["127.0.0.1:9090"]
+        labels:
+          job: monitoring_prometheus
   # Groups, nodes, services and decisions, as Apiarist sees them. No service can have this name, because it has a dot.
   - job_name: apiarist.webhook
     metrics_path: /v1/metrics

@@ -114,6 +114,14 @@ class MonitoringTest {
     }
   }
 
+  @Test
+  void prometheusNeedsALoginAndScrapesItselfWithIt() {
+    cloud.await("its own metrics", () -> hasData("up{job=\"monitoring_prometheus\"} == 1"));
+
+    String url = "http://" + cloud.address(cloud.workers().getFirst()) + ":9090/api/v1/alerts";
+    assertThat(cloud.engine().exec(cloud.manager(), "curl -si " + url)).startsWith("HTTP/1.1 401");
+  }
+
   /** Starts a command in the only container of a service. */
   private static void runIn(String service, String command) {
     cloud
@@ -160,8 +168,11 @@ class MonitoringTest {
             .engine()
             .exec(
                 cloud.manager(),
-                "curl -sG http://%s:9090/api/v1/query --data-urlencode 'query=%s'"
-                    .formatted(cloud.address(cloud.workers().getFirst()), query));
+                "curl -sG -u apiarist:%s http://%s:9090/api/v1/query --data-urlencode 'query=%s'"
+                    .formatted(
+                        cloud.parameter("monitoring-password"),
+                        cloud.address(cloud.workers().getFirst()),
+                        query));
     return !Json.listAt(Json.parse(answer), "data", "result").isEmpty();
   }
 }

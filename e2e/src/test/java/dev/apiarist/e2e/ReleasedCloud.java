@@ -9,6 +9,7 @@ import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.port.AutoScalingGroups;
+import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.cloudformation.CloudAssembly;
@@ -76,6 +77,11 @@ final class ReleasedCloud implements AutoCloseable {
     variables.put("APIARIST_LOCAL", checkout.state().toString());
     variables.put("DOCKER_CONFIG", folder.resolve("docker").toString());
     return new OperatorShell(folder, variables);
+  }
+
+  ParameterStore parameters() {
+    Endpoints endpoints = Endpoints.read(checkout);
+    return endpoints.aws().parameters("/apiarist/" + endpoints.cluster());
   }
 
   AutoScalingGroups groups() {

@@ -16,6 +16,7 @@ import dev.apiarist.local.engine.ImageRegistry;
 import dev.apiarist.local.engine.NodeImage;
 import dev.apiarist.local.engine.PostgresImage;
 import dev.apiarist.program.ShellWord;
+import dev.apiarist.store.StackLogin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -127,7 +128,11 @@ class UpdateIT {
     run("./apiarist connect --local small");
     checks
         .assertThat(run("./apiarist monitoring --local small"))
-        .contains("keeps PROMETHEUS_RETENTION=30d", "warning: with GRAFANA_ROLE=Editor", "is ready")
+        .contains(
+            "keeps PROMETHEUS_RETENTION=30d",
+            "keeps GRAFANA_ROLE=Editor",
+            "is ready",
+            "Log in as apiarist")
         .doesNotContain("changes ");
     checks
         .assertThat(updateRoutersWhileNodesChange())
@@ -223,8 +228,10 @@ class UpdateIT {
   }
 
   private boolean hasSamplesAt(Instant time) {
-    return run("curl -fsS 'http://%s:9090/api/v1/query?query=count(up)&time=%d'"
-            .formatted(nodeOf(PROMETHEUS).address(), time.getEpochSecond()))
+    // The last release has no password.
+    String password = StackLogin.MONITORING.password(cloud.parameters()).orElse("");
+    return run("curl -fsS -u apiarist:%s 'http://%s:9090/api/v1/query?query=count(up)&time=%d'"
+            .formatted(password, nodeOf(PROMETHEUS).address(), time.getEpochSecond()))
         .contains("\"value\"");
   }
 

@@ -13,6 +13,7 @@ import dev.apiarist.notification.RepeatLimiter;
 import dev.apiarist.notification.SlackTarget;
 import dev.apiarist.notification.SnsTopicTarget;
 import dev.apiarist.notification.UrlConnectionJsonClient;
+import dev.apiarist.store.StackLogin;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +51,13 @@ final class NotifyWiring {
                 .map(
                     base ->
                         new AlertmanagerTarget(
-                            http, base, settings.alertDuration(), wiring.clock())),
+                            http,
+                            base,
+                            () ->
+                                StackLogin.MONITORING.authorization(
+                                    wiring.parameters(Optional.empty())),
+                            settings.alertDuration(),
+                            wiring.clock())),
             settings
                 .slack()
                 .map(it -> address(wiring, it))

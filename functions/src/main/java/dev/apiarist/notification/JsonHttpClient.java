@@ -4,6 +4,7 @@ import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** Sends JSON to a URL that the cluster's owner has configured. */
@@ -16,7 +17,11 @@ public interface JsonHttpClient {
    * @throws DependencyException {@code CLOUD_UNAVAILABLE} when there is no response in time. The
    *     message contains only the host, because the rest of the URL may be secret
    */
-  Reply post(URI url, String json);
+  Reply post(URI url, String json, Map<String, String> headers);
+
+  default Reply post(URI url, String json) {
+    return post(url, json, Map.of());
+  }
 
   /**
    * An HTTP response.

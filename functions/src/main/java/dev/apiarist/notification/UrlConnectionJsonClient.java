@@ -10,6 +10,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,9 @@ public record UrlConnectionJsonClient(Duration connect, Duration read) implement
   private static final int LONGEST_BODY = 500;
 
   @Override
-  public Reply post(URI url, String json) {
+  public Reply post(URI url, String json, Map<String, String> headers) {
     try {
-      return send(url, json.getBytes(StandardCharsets.UTF_8));
+      return send(url, json.getBytes(StandardCharsets.UTF_8), headers);
     } catch (IOException | IllegalArgumentException broken) {
       // The JDK's messages may contain the secret URL, so the cause is dropped.
       throw new DependencyException(
@@ -29,7 +30,7 @@ public record UrlConnectionJsonClient(Duration connect, Duration read) implement
     }
   }
 
-  private Reply send(URI url, byte[] body) throws IOException {
+  private Reply send(URI url, byte[] body, Map<String, String> headers) throws IOException {
     HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
     connection.setConnectTimeout(Math.toIntExact(connect.toMillis()));
     connection.setReadTimeout(Math.toIntExact(read.toMillis()));
@@ -37,6 +38,7 @@ public record UrlConnectionJsonClient(Duration connect, Duration read) implement
     connection.setUseCaches(false);
     connection.setRequestMethod("POST");
     connection.setRequestProperty("Content-Type", "application/json");
+    headers.forEach(connection::setRequestProperty);
     connection.setDoOutput(true);
     // Without a fixed length, the JDK silently repeats a POST when the connection breaks.
     connection.setFixedLengthStreamingMode(body.length);

@@ -425,11 +425,14 @@ class SetupFunctionTest {
       send("create");
       send("update-rotating");
       parameters.put("managers", "[]");
+      parameters.putSecret("monitoring-password", "secret");
 
       assertThat(send("delete")).containsEntry("Status", "SUCCESS");
 
       assertThat(parameters.get(MADE)).isEmpty();
-      assertThat(parameters.get(List.of("managers", "webhook-token-previous"))).isEmpty();
+      assertThat(
+              parameters.get(List.of("managers", "webhook-token-previous", "monitoring-password")))
+          .isEmpty();
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,11 @@ class NotificationTargetsTest {
   class Alertmanager {
     private final AlertmanagerTarget target =
         new AlertmanagerTarget(
-            http, URI.create("http://am:9093/prefix/"), Duration.ofSeconds(10), clock);
+            http,
+            URI.create("http://am:9093/prefix/"),
+            Optional::empty,
+            Duration.ofSeconds(10),
+            clock);
 
     @Test
     void receivesDockerScalersAlertForTenSeconds() {

@@ -69,7 +69,7 @@ final class RecordedNotifications {
     Reply reply = new Reply(200, Optional.empty(), "ok");
 
     @Override
-    public Reply post(URI url, String json) {
+    public Reply post(URI url, String json, Map<String, String> headers) {
       urls.add(url);
       bodies.add(json);
       return reply;

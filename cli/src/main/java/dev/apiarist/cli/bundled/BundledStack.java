@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.local.engine.DemoImages;
+import dev.apiarist.store.StackLogin;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -17,6 +18,11 @@ public sealed interface BundledStack
   /** Returns the name of its folder, and of the stack file in it. */
   default String folder() {
     return name();
+  }
+
+  /** Returns the login of its published ports, if it has one. */
+  default Optional<StackLogin> login() {
+    return Optional.empty();
   }
 
   /** Publishes its images in the local cloud, and returns the defaults that differ there. */

@@ -10,7 +10,6 @@ import dev.apiarist.scheduler.Constraint;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Keeps a service on the node with its data during a deployment, which replaces all constraints.
@@ -18,10 +17,9 @@ import java.util.function.Consumer;
  * @param constraint where the user wants the service to run
  */
 record DataNodes(
-    StackState state,
-    Optional<ClusterTemplate> template,
-    String constraint,
-    Consumer<String> warn) {
+    StackState state, Optional<ClusterTemplate> template, String constraint, Settings settings) {
+  private static final String ABANDON = "ABANDON_DATA";
+
   DataPin pinFor(DeployedService service) {
     requireNode(service);
     return service
@@ -57,9 +55,14 @@ record DataNodes(
 
   private DataPin pin(String service, Node node) {
     if (!Constraint.areMet(node, List.of(constraint))) {
-      warn.accept(
-          "%s leaves its data behind on %s, which does not meet %s"
-              .formatted(service, node.name(), constraint));
+      String loss =
+          "its data behind on %s, which does not meet %s".formatted(node.name(), constraint);
+      if (!settings.fromCaller(ABANDON).equals(Optional.of("true"))) {
+        throw new CommandException(
+            "%s would leave %s. Correct the constraint. To start without the data, run the command with %s=true"
+                .formatted(service, loss, ABANDON));
+      }
+      settings.warn(service + " leaves " + loss);
       return DataPin.NONE;
     }
     if (!node.isSchedulable()) {

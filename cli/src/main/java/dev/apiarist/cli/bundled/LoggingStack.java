@@ -5,8 +5,7 @@ import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.StackDeployment.Bundled;
 import dev.apiarist.local.engine.DemoImages;
-import java.util.ArrayList;
-import java.util.List;
+import dev.apiarist.store.StackLogin;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,7 +18,7 @@ public record LoggingStack() implements BundledStack {
   private static final String STORE = Bundled.LOGGING.service();
   private static final String COLLECTOR = "logging_vector";
   private static final String CONSTRAINT = "LOGGING_CONSTRAINT";
-  private static final String USER = "LOGS_USER";
+  static final String USER = "LOGS_USER";
   private static final String PASSWORD = "LOGS_PASSWORD";
   private static final String NUMBER = "[-+]?[\\d._]++(e[-+]?\\d++)?";
 
@@ -33,6 +32,11 @@ public record LoggingStack() implements BundledStack {
   @Override
   public String name() {
     return Bundled.LOGGING.stack();
+  }
+
+  @Override
+  public Optional<StackLogin> login() {
+    return Optional.of(StackLogin.LOGGING);
   }
 
   /** The local cloud has no images for this stack, and its nodes may lack IPVS. */
@@ -74,7 +78,7 @@ public record LoggingStack() implements BundledStack {
     settings.keep("PORT_MODE", store.portMode());
     keepLogin(settings, store);
     String constraint = settings.keep(CONSTRAINT, store.constraints().stream().findFirst());
-    DataNodes data = new DataNodes(state, template, constraint, settings::warn);
+    DataNodes data = new DataNodes(state, template, constraint, settings);
     settings.setInternal("VICTORIALOGS_PIN", data.pinFor(store).constraint());
   }
 
@@ -91,19 +95,11 @@ public record LoggingStack() implements BundledStack {
     }
   }
 
-  /** Keeps the login, and warns unless it has both parts: VictoriaLogs ignores a password alone. */
+  /** Keeps the login, and completes it: VictoriaLogs ignores a password without a user. */
   private static void keepLogin(Settings settings, DeployedService store) {
-    List<String> missing = new ArrayList<>();
-    if (settings.keep(USER, store.variable("httpAuth_username")).isEmpty()) {
-      missing.add(USER);
-    }
-    if (settings.keepSecret(PASSWORD, store.variable("httpAuth_password")).isEmpty()) {
-      missing.add(PASSWORD);
-    }
-    if (!missing.isEmpty()) {
-      settings.warn(
-          "without %s, every container can read all logs and write false logs"
-              .formatted(String.join(" and ", missing)));
-    }
+    settings.keep(USER, store.variable("httpAuth_username").filter(it -> !it.isEmpty()));
+    Optional<String> deployed = store.variable("httpAuth_password").filter(it -> !it.isEmpty());
+    settings.password(
+        PASSWORD, StackLogin.LOGGING, settings.secretFromCaller(PASSWORD).or(() -> deployed));
   }
 }

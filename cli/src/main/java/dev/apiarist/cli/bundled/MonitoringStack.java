@@ -1,5 +1,6 @@
 package dev.apiarist.cli.bundled;
 
+import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cluster.LabelKeys;
@@ -8,6 +9,7 @@ import dev.apiarist.cluster.StackDeployment.Bundled;
 import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.local.engine.DemoImages;
 import dev.apiarist.scheduler.Constraint;
+import dev.apiarist.store.StackLogin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +23,16 @@ public record MonitoringStack() implements BundledStack {
   private static final String CONSTRAINT = "MONITORING_CONSTRAINT";
   private static final String GROUPS = "WORKER_GROUPS";
   private static final String ROLE = "GRAFANA_ROLE";
-  private static final String OPEN_ALERTMANAGER =
-      "every container can send alerts that scale the cluster";
+  private static final String HASH = "PASSWORD_HASH";
 
   @Override
   public String name() {
     return Bundled.MONITORING.stack();
+  }
+
+  @Override
+  public Optional<StackLogin> login() {
+    return Optional.of(StackLogin.MONITORING);
   }
 
   @Override
@@ -51,10 +57,7 @@ public record MonitoringStack() implements BundledStack {
     settings.keep("ENDPOINT_MODE", prometheus.endpointMode());
     settings.keep("PORT_MODE", prometheus.portMode());
     settings.keep("GRAFANA_REPLICAS", grafana.replicas());
-    if (Set.of("Editor", "Admin")
-        .contains(settings.keep(ROLE, grafana.variable("GF_AUTH_ANONYMOUS_ORG_ROLE")))) {
-      settings.warnIfKept(ROLE, OPEN_ALERTMANAGER);
-    }
+    keepLogin(settings, prometheus, grafana);
     choosePort(settings, alertmanager.publishedPort(), template);
     String constraint =
         state.services().isEmpty()
@@ -63,9 +66,29 @@ public record MonitoringStack() implements BundledStack {
             : settings.keep(CONSTRAINT, constraintOf(prometheus, alertmanager));
     KeptAlerts.keep(state, settings);
     settings.setInternal(GROUPS, groupPattern(template));
-    DataNodes data = new DataNodes(state, template, constraint, settings::warn);
+    DataNodes data = new DataNodes(state, template, constraint, settings);
     settings.setInternal("PROMETHEUS_PIN", data.pinFor(prometheus).constraint());
     settings.setInternal("GRAFANA_PIN", data.pinFor(grafana).constraint());
+  }
+
+  private static void keepLogin(
+      Settings settings, DeployedService prometheus, DeployedService grafana) {
+    String password =
+        settings.password("MONITORING_PASSWORD", StackLogin.MONITORING, Optional.empty());
+    // Grafana's script puts it into JSON, and bcrypt ignores further characters.
+    if (!password.matches("[\\w.+/=-]{12,72}")) {
+      throw new CommandException(
+          "the parameter %s must have 12 to 72 letters, digits or _.+/=-. Delete it to get a new password"
+              .formatted(StackLogin.MONITORING.parameter()));
+    }
+    settings.setInternal(HASH, StackLogin.hash(password, prometheus.variable(HASH)));
+    // Up to 0.7, visitors had the role without a login.
+    Optional<String> role =
+        grafana.variable(ROLE).or(() -> grafana.variable("GF_AUTH_ANONYMOUS_ORG_ROLE"));
+    settings.keep(ROLE, role);
+    if (!settings.fromCaller(ROLE).orElse("").matches("|Viewer|Editor|Admin")) {
+      throw new CommandException(ROLE + " must be Viewer, Editor or Admin");
+    }
   }
 
   /**
@@ -108,8 +131,6 @@ public record MonitoringStack() implements BundledStack {
       return;
     }
     // In doubt, a new stack gets the port, so that no notification is lost.
-    if (!settings.derive(ALERTMANAGER_PORT, deployed, deployed.orElse(USUAL_PORT)).isEmpty()) {
-      settings.warnIfKept(ALERTMANAGER_PORT, OPEN_ALERTMANAGER);
-    }
+    settings.derive(ALERTMANAGER_PORT, deployed, deployed.orElse(USUAL_PORT));
   }
 }

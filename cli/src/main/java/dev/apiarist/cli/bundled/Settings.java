@@ -2,6 +2,8 @@ package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.port.ParameterStore;
+import dev.apiarist.store.StackLogin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,8 @@ public final class Settings {
   private final Map<String, String> caller;
   private final Map<String, String> defaults;
   private final Map<String, String> webhook;
+  private final ParameterStore parameters;
+  private final Map<String, String> unstored = new TreeMap<>();
   private final Map<String, String> chosen = new TreeMap<>();
   private final List<String> lines = new ArrayList<>();
 
@@ -47,7 +51,12 @@ public final class Settings {
    * @param caller the variables of the caller's shell
    * @param webhook the variables with the cluster's URL and tokens
    */
-  Settings(Map<String, String> caller, Map<String, String> defaults, Map<String, String> webhook) {
+  Settings(
+      Map<String, String> caller,
+      Map<String, String> defaults,
+      Map<String, String> webhook,
+      ParameterStore parameters) {
+    this.parameters = parameters;
     this.caller = caller;
     this.defaults = defaults;
     this.webhook = webhook;
@@ -67,17 +76,24 @@ public final class Settings {
     return derive(name, deployed, deployed.orElse(defaultOf(name)));
   }
 
-  /** Like {@link #keep}, but never shows the value, and leaves its spaces alone. */
-  String keepSecret(String name, Optional<String> deployed) {
-    String before = deployed.orElse("");
-    String value = caller.getOrDefault(name, before);
+  /**
+   * Chooses a password, and never shows it: the given one, or else the stored one, or else a new
+   * one.
+   */
+  String password(String name, StackLogin login, Optional<String> given) {
+    Optional<String> stored = login.password(parameters);
+    String value = given.or(() -> stored).orElseGet(StackLogin::newPassword);
     chosen.put(name, value);
-    if (!value.equals(before)) {
-      lines.add((before.isEmpty() ? "sets " : "changes ") + name);
-    } else if (!value.isEmpty()) {
-      lines.add("keeps " + name);
+    if (!stored.equals(Optional.of(value))) {
+      unstored.put(login.parameter(), value);
+      lines.add(stored.isEmpty() ? "stores its password" : "changes its password");
     }
     return value;
+  }
+
+  /** Must precede the deployment, so that no task has a password that nobody knows. */
+  void storePasswords() {
+    unstored.forEach(parameters::putSecret);
   }
 
   /** Takes a derived value unless the caller sets one, and returns the result. */
@@ -120,6 +136,11 @@ public final class Settings {
 
   Optional<String> fromCaller(String name) {
     return Optional.ofNullable(caller.get(name)).map(String::strip);
+  }
+
+  /** Returns a value with its spaces, unless it is empty. */
+  Optional<String> secretFromCaller(String name) {
+    return Optional.ofNullable(caller.get(name)).filter(it -> !it.isEmpty());
   }
 
   String defaultOf(String name) {

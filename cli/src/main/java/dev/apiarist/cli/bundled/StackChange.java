@@ -66,6 +66,7 @@ record StackChange(BundledStack stack, Swarm swarm, Time time, Terminal out) {
     // A node may have begun to leave meanwhile.
     var _ = rollout.awaitTurn();
     lock.require(); // Docker's command does not write through the guarded swarm.
+    settings.storePasswords();
     write.run();
     printMovedTags(before);
     rollout.await(before);

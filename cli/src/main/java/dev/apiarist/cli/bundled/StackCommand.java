@@ -53,7 +53,7 @@ public abstract class StackCommand implements Callable<Integer> {
       description = {
         "These tools show metrics, and can scale services by your own alerts. The command creates a Docker context, as"
             + " `connect` does, and deploys `stacks/monitoring` with the webhook's URL and"
-            + " token. It then prints how to open Grafana. Run the command again after you"
+            + " token. It then prints how to open Grafana and log in. Run the command again after you"
             + " upgrade Apiarist.",
         SETTINGS,
         "See docs/monitoring.md."
@@ -70,7 +70,7 @@ public abstract class StackCommand implements Callable<Integer> {
       header = "Deploy VictoriaLogs, which searches the logs of all containers.",
       description = {
         "Creates a Docker context, as `connect` does, deploys `stacks/logging`, and prints how"
-            + " to open the search. Set `LOGS_USER` and `LOGS_PASSWORD` the first time. Run the"
+            + " to open the search and log in. Run the"
             + " command again after you upgrade Apiarist.",
         SETTINGS,
         "See docs/monitoring.md#search-all-logs."

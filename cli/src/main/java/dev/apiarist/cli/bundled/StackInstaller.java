@@ -14,6 +14,7 @@ import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.DemoImages;
 import dev.apiarist.local.engine.Docker;
 import dev.apiarist.local.engine.ImageRegistry;
+import dev.apiarist.store.StackLogin;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,8 @@ public record StackInstaller(Checkout checkout, Cluster cluster, Map<String, Str
     Optional<EndpointsFile> local = cluster.local();
     Map<String, String> defaults = new HashMap<>(script.defaults());
     local.ifPresent(it -> defaults.putAll(stack.prepareLocalCloud(images(it))));
-    Settings settings = new Settings(caller, defaults, cluster.webhookVariables());
+    Settings settings =
+        new Settings(caller, defaults, cluster.webhookVariables(), cluster.parameters());
     settings.setInternal("LOAD_BALANCER", local.map(EndpointsFile::loadBalancer).orElse(""));
     versionWarning(cluster.stack().version(), Version.current()).ifPresent(settings::warn);
 
@@ -46,6 +48,16 @@ public record StackInstaller(Checkout checkout, Cluster cluster, Map<String, Str
           .apply(settings, ClusterTemplate.read(cluster), () -> run(script, settings, "deploy"));
     }
     run(script, settings, "address");
+    stack.login().ifPresent(it -> out.line(describe(it, settings)));
+  }
+
+  /** Does not show the password, because the output may be in a pipeline's log. */
+  private String describe(StackLogin login, Settings settings) {
+    return "Log in as %s. For the password, run: aws ssm get-parameter --name %s/%s --with-decryption --query Parameter.Value --output text"
+        .formatted(
+            settings.variables().getOrDefault(LoggingStack.USER, StackLogin.USER),
+            cluster.names().parameters(),
+            login.parameter());
   }
 
   /** Removes a stack. Its volumes stay. */

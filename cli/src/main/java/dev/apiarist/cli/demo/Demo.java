@@ -1,10 +1,12 @@
 package dev.apiarist.cli.demo;
 
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.Alertmanager;
 import dev.apiarist.local.engine.Docker;
+import dev.apiarist.store.StackLogin;
 import java.time.InstantSource;
 
 /** Runs the demos on a started local cloud. */
@@ -39,9 +41,11 @@ public record Demo(Checkout checkout, Terminal terminal, Docker docker, InstantS
    */
   public void runMonitoring(EndpointsFile local, ClusterProbe cluster) {
     ClusterChecks checks = new ClusterChecks(cluster, terminal, clock);
-    MonitoringSteps steps =
-        new MonitoringSteps(
-            cluster, new DemoActions(checkout, local, docker), new Monitoring(cluster), checks);
+    DemoActions actions = new DemoActions(checkout, local, docker);
+    ParameterStore parameters = actions.cluster().parameters();
+    Monitoring monitoring =
+        new Monitoring(cluster, () -> StackLogin.MONITORING.authorization(parameters));
+    MonitoringSteps steps = new MonitoringSteps(cluster, actions, monitoring, checks);
     steps.deployMonitoring();
     steps.addSecondWorker();
     steps.scaleDownWithoutLoad();

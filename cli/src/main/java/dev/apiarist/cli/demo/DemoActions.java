@@ -47,9 +47,12 @@ record DemoActions(Checkout checkout, EndpointsFile local, Docker docker) {
         Map.of(MonitoringStack.ALERTMANAGER_PORT, Integer.toString(Monitoring.ALERTMANAGER_PORT)));
   }
 
+  Cluster cluster() {
+    return Cluster.inLocalCloud(Endpoints.read(checkout).cluster());
+  }
+
   private void install(BundledStack stack, Map<String, String> settings) {
-    Cluster cluster = Cluster.inLocalCloud(Endpoints.read(checkout).cluster());
-    new StackInstaller(checkout, cluster, local.managers().getFirst().environment())
+    new StackInstaller(checkout, cluster(), local.managers().getFirst().environment())
         .deploy(stack, settings);
   }
 

@@ -7,6 +7,7 @@ import dev.apiarist.json.Json;
 import dev.apiarist.local.engine.Http;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,11 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the APIs of Prometheus, Alertmanager and the demo queue on the nodes where they run. */
-record Monitoring(ClusterProbe cluster) {
+record Monitoring(ClusterProbe cluster, Supplier<Optional<String>> login) {
   static final String PROMETHEUS = BundledClient.PROMETHEUS.service();
   static final String ALERTMANAGER = "monitoring_alertmanager";
   private static final int PROMETHEUS_PORT = 9090;
@@ -76,7 +78,10 @@ record Monitoring(ClusterProbe cluster) {
    * @throws CommandException when the queue does not confirm the number
    */
   void setPendingJobs(int jobs) {
-    String answer = get("demo_queue", QUEUE_PORT, "/cgi-bin/jobs?" + jobs).orElse("no answer");
+    String answer =
+        request("demo_queue", QUEUE_PORT, "/cgi-bin/jobs?" + jobs)
+            .flatMap(Http::get)
+            .orElse("no answer");
     if (!answer.strip().equals(String.valueOf(jobs))) {
       throw new CommandException("cannot set the queue to " + jobs + " jobs: " + answer);
     }
@@ -97,14 +102,20 @@ record Monitoring(ClusterProbe cluster) {
   }
 
   private @Nullable Object getJson(String service, int port, String path) {
-    return get(service, port, path).map(Json::parseOrNull).orElse(null);
+    return request(service, port, path)
+        .map(it -> it.header("Authorization", login.get().orElse("")))
+        .flatMap(Http::get)
+        .map(Json::parseOrNull)
+        .orElse(null);
   }
 
-  private Optional<String> get(String service, int port, String path) {
+  private Optional<HttpRequest.Builder> request(String service, int port, String path) {
     Set<NodeId> nodes = cluster.running(service).keySet();
     return cluster.swarm().nodes().stream()
         .filter(node -> nodes.contains(node.id()))
         .findFirst()
-        .flatMap(node -> Http.get(URI.create("http://" + node.address() + ":" + port + path)));
+        .map(
+            node ->
+                HttpRequest.newBuilder(URI.create("http://" + node.address() + ":" + port + path)));
   }
 }

@@ -7,6 +7,7 @@ import dev.apiarist.cli.access.StackHistory;
 import dev.apiarist.cli.access.WebhookClient;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.json.Json;
+import dev.apiarist.store.StackLogin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,7 +27,13 @@ import java.util.zip.ZipOutputStream;
 /** The files for a bug report, without secrets and account numbers. Thread-safe. */
 final class Evidence {
   private static final List<String> TOKENS =
-      List.of("webhook-token", "webhook-token-previous", "alert-token", "app-token-keys");
+      List.of(
+          "webhook-token",
+          "webhook-token-previous",
+          "alert-token",
+          "app-token-keys",
+          StackLogin.MONITORING.parameter(),
+          StackLogin.LOGGING.parameter());
 
   private static final Pattern SECRET =
       Pattern.compile(

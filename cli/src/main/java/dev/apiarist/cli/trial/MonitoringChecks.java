@@ -9,8 +9,10 @@ import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.StackDeployment.Bundled;
 import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.data.DataNote;
+import dev.apiarist.store.StackLogin;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
@@ -54,18 +56,19 @@ final class MonitoringChecks {
     saveDashboard(cluster);
   }
 
-  /** Tries {@code GRAFANA_ROLE=Editor}, which relies on a setting that Grafana has deprecated. */
+  /** Tries {@code GRAFANA_ROLE=Editor}. */
   private static void saveDashboard(TrialCluster cluster) {
     Services services = cluster.services();
     Node node = services.nodeOf(GRAFANA);
-    services.docker(
-        "service update --detach --env-add GF_AUTH_ANONYMOUS_ORG_ROLE=Editor " + GRAFANA);
+    services.docker("service update --detach --env-add GRAFANA_ROLE=Editor " + GRAFANA);
     services.probe(
         "editor",
         on(node) + "--network host",
         "timeout 10 wget -qO- --header 'Content-Type: application/json' --post-data"
             + " '{\"dashboard\": {\"uid\": \"trial\", \"title\": \"Trial\"}, \"overwrite\": true}'"
-            + " http://127.0.0.1:3000/api/dashboards/db");
+            + " http://"
+            + login(cluster, GRAFANA)
+            + "@127.0.0.1:3000/api/dashboards/db");
     cluster.until(
         "an editor saves a dashboard",
         () -> services.prints("editor", json -> json.contains("\"success\"")));
@@ -124,7 +127,15 @@ final class MonitoringChecks {
     return "/api/v1/query?query=" + URLEncoder.encode(promQl, UTF_8);
   }
 
-  /** Waits until the JSON from a port on a service's node has some strings. */
+  private static String login(TrialCluster cluster, String service) {
+    StackLogin login =
+        service.equals(Bundled.LOGGING.service()) ? StackLogin.LOGGING : StackLogin.MONITORING;
+    return StackLogin.USER
+        + ":"
+        + login.password(cluster.trial().cluster().parameters()).orElseThrow();
+  }
+
+  /** Waits until a port on a service's node refuses strangers, and its JSON has some strings. */
   private static void await(
       TrialCluster cluster, String service, String portAndPath, String... strings) {
     Services services = cluster.services();
@@ -132,9 +143,10 @@ final class MonitoringChecks {
     services.probe(
         "request",
         on(services.nodeOf(service)) + "--network host",
-        "timeout 10 wget -qO- 'http://127.0.0.1:%s'".formatted(portAndPath));
+        "timeout 10 wget -qO- 'http://127.0.0.1:%1$s' 2>&1 | grep -q ' 401 ' && timeout 10 wget -qO- 'http://%2$s@127.0.0.1:%1$s'"
+            .formatted(portAndPath, login(cluster, service)));
     cluster.until(
-        service + " answers with " + String.join(", ", strings),
+        service + " needs a login, and answers with " + String.join(", ", strings),
         () ->
             services.prints(
                 "request",

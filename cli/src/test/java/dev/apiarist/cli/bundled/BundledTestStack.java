@@ -13,6 +13,7 @@ import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.NodeChange;
+import dev.apiarist.fake.FakeParameters;
 import dev.apiarist.local.checkout.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -36,6 +37,7 @@ final class BundledTestStack {
           "secret-2");
 
   final FakeEngine engine = new FakeEngine();
+  final FakeParameters parameters = new FakeParameters();
   final Map<String, String> defaults;
   Optional<ClusterTemplate> template = template("edge", false);
 
@@ -78,7 +80,7 @@ final class BundledTestStack {
         Stream.of(assignments)
             .map(it -> it.split("=", 2))
             .collect(Collectors.toMap(it -> it[0], it -> it[1]));
-    Settings settings = new Settings(caller, defaults, WEBHOOK);
+    Settings settings = new Settings(caller, defaults, WEBHOOK, parameters);
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     Terminal out = new Terminal(new PrintStream(printed, true, UTF_8), engine.time);
     new StackChange(stack, swarm, engine.time, out)

@@ -7,6 +7,7 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.json.Json;
+import dev.apiarist.store.StackLogin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +29,51 @@ class LoggingStackTest {
     assertThat(stack.variables).containsEntry("LOGS_USER", "logs");
     assertThat(stack.variables).containsEntry("LOGS_PASSWORD", PASSWORD);
     assertThat(first + second + stack.deploy("LOGS_PASSWORD=new"))
-        .contains("sets LOGS_PASSWORD", "keeps LOGS_PASSWORD", "changes LOGS_PASSWORD")
+        .contains("stores its password", "changes its password")
         .doesNotContain("pa$$", "=new", "warning");
+    assertThat(StackLogin.LOGGING.password(stack.parameters)).contains("new");
   }
 
   @Test
-  void warnsWithoutALogin() {
-    assertThat(stack.deploy("LOGS_PASSWORD=alone")).contains("every container can read all logs");
+  void storesANewPasswordBeforeItDeploysAndKeepsIt() {
+    stack.beforeWrite = () -> assertThat(stack.parameters.isSecret("logging-password")).isTrue();
+    String output = stack.deploy();
+    String password = StackLogin.LOGGING.password(stack.parameters).orElseThrow();
+    Task before = stack.running(STORE).getFirst();
+
+    stack.deploy("LOGS_USER=", "LOGS_PASSWORD=");
+
+    assertThat(password).hasSize(32);
+    assertThat(output).doesNotContain(password);
+    assertThat(Json.write(stack.live(STORE).spec().json()))
+        .contains("httpAuth_username=apiarist", "httpAuth_password=" + password);
+    assertThat(stack.running(STORE)).map(Task::id).containsExactly(before.id());
+  }
+
+  @Test
+  void givesAnOpenStackALoginAndKeepsItsData() {
+    for (Spec spec :
+        StackFileSpecs.of(new LoggingStack(), Map.of("LOGS_USER", "", "LOGS_PASSWORD", ""))) {
+      stack.engine.services.put(spec.json());
+    }
+    stack.engine.time.pause(Duration.ofMinutes(1));
+    Task before = stack.running(STORE).getFirst();
+
+    stack.deploy();
+
+    assertThat(stack.variables).containsEntry("LOGS_USER", "apiarist");
+    assertThat(stack.variables.get("LOGS_PASSWORD")).hasSize(32);
+    assertThat(before.node()).contains(stack.nodeOf(STORE));
+  }
+
+  @Test
+  void leavesItsDataBehindOnlyWhenThatIsMeant() {
+    stack.deploy("LOGGING_CONSTRAINT=node.hostname == web4");
+    String move = "LOGGING_CONSTRAINT=node.hostname == web3";
+
+    assertThatThrownBy(() -> stack.deploy(move))
+        .hasMessageContainingAll("behind on web4", "ABANDON_DATA=true");
+    assertThat(stack.deploy(move, "ABANDON_DATA=true")).contains("leaves its data behind");
   }
 
   @Test
@@ -96,12 +135,6 @@ class LoggingStackTest {
         .allMatch(stack.live("vector")::isCurrent);
   }
 
-  @Test
-  void warnsOnlyOfTheMissingPartOfTheLogin() {
-    assertThat(stack.deploy()).contains("without LOGS_USER and LOGS_PASSWORD,");
-    assertThat(stack.deploy("LOGS_USER=logs")).contains("without LOGS_PASSWORD,");
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {"LOGS_DISK=banana", "LOGS_DISK=10G", "LOGS_RETENTION=30days", "LOGS_RETENTION=3m"})
@@ -129,6 +162,7 @@ class LoggingStackTest {
     assertThatThrownBy(() -> stack.deploy(setting + "nosuch"))
         .hasMessageStartingWith("logging_victorialogs would stop, because no node meets");
     // The cluster has this group, but it is empty.
-    assertThatThrownBy(() -> stack.deploy(setting + "front")).hasMessage("writes");
+    assertThatThrownBy(() -> stack.deploy(setting + "front", "ABANDON_DATA=true"))
+        .hasMessage("writes");
   }
 }

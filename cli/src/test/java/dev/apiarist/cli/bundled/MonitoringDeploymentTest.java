@@ -8,6 +8,8 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.json.Json;
+import dev.apiarist.store.StackLogin;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -44,9 +46,39 @@ class MonitoringDeploymentTest {
 
   @ParameterizedTest
   @ValueSource(strings = {PORT + "=9193", "GRAFANA_ROLE=Editor"})
-  void warnsOfAKeptValueThatOpensAlertmanager(String setting) {
-    assertThat(stack.deploy(setting)).doesNotContain("warning");
-    assertThat(stack.deploy()).contains("keeps " + setting, "warning: with " + setting);
+  void keepsASetting(String setting) {
+    stack.deploy(setting);
+
+    assertThat(stack.deploy()).contains("keeps " + setting).doesNotContain("warning");
+  }
+
+  @Test
+  void keepsItsPasswordAndItsTasksUntilTheParameterIsDeleted() {
+    String output = stack.deploy();
+    String password = StackLogin.MONITORING.password(stack.parameters).orElseThrow();
+    String before = stack.running("prometheus").getFirst().id();
+
+    stack.deploy();
+
+    assertThat(output + Json.write(stack.live("prometheus").spec().json()))
+        .doesNotContain(password);
+    assertThat(stack.variables).containsEntry("MONITORING_PASSWORD", password);
+    assertThat(stack.running("prometheus")).map(Task::id).containsExactly(before);
+
+    stack.parameters.delete(List.of("monitoring-password"));
+    stack.deploy();
+
+    assertThat(stack.variables).doesNotContainValue(password);
+    assertThat(stack.running("prometheus")).map(Task::id).doesNotContain(before);
+  }
+
+  @Test
+  void refusesALoginThatGrafanaWouldNotGet() {
+    assertThatThrownBy(() -> stack.deploy("GRAFANA_ROLE=editor")).hasMessageContaining("Viewer");
+    assertThat(StackLogin.MONITORING.password(stack.parameters)).isEmpty();
+
+    stack.parameters.putSecret("monitoring-password", "a long \"password\"");
+    assertThatThrownBy(stack::deploy).hasMessageContaining("Delete it");
   }
 
   @ParameterizedTest
@@ -111,7 +143,7 @@ class MonitoringDeploymentTest {
   void leavesItsDataOnlyForANewConstraint() {
     stack.deploy("MONITORING_CONSTRAINT=node.hostname == web3");
 
-    assertThat(stack.deploy("MONITORING_CONSTRAINT=node.hostname == web4"))
+    assertThat(stack.deploy("MONITORING_CONSTRAINT=node.hostname == web4", "ABANDON_DATA=true"))
         .contains("prometheus leaves its data behind on web3");
   }
 

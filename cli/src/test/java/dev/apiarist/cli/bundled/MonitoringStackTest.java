@@ -6,13 +6,14 @@ import dev.apiarist.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** Alertmanager has no login, and whoever can send it an alert can scale the cluster. */
+/** Whoever can send Alertmanager an alert can scale the cluster. */
 class MonitoringStackTest {
   private final Object stack =
       new Load(LoadSettings.builder().build())
@@ -33,9 +34,21 @@ class MonitoringStackTest {
   }
 
   @Test
-  void letsVisitorsOfGrafanaOnlyViewByDefault() {
+  void prometheusAndAlertmanagerNeedTheLogin() {
+    for (String name : List.of("prometheus", "alertmanager")) {
+      Object service = Json.objectAt(stack, "services", name);
+
+      assertThat(Json.textsAt(service, "command")).contains("--web.config.file=/etc/web.yml");
+      assertThat(Json.listAt(service, "configs"))
+          .contains(Map.of("source", "web", "target", "/etc/web.yml"));
+      assertThat(Json.objectAt(service, "environment")).containsKey("PASSWORD_HASH");
+    }
+  }
+
+  @Test
+  void grafanaHasNoAnonymousVisitors() {
     assertThat(Json.objectAt(stack, "services", "grafana", "environment"))
-        .containsEntry("GF_AUTH_ANONYMOUS_ORG_ROLE", "${GRAFANA_ROLE:-Viewer}")
-        .containsEntry("GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION", "true");
+        .isEqualTo(
+            Map.of("GRAFANA_ROLE", "${GRAFANA_ROLE:-Viewer}", "GF_METRICS_ENABLED", "false"));
   }
 }

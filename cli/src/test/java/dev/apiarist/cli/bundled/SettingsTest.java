@@ -21,6 +21,7 @@ class SettingsTest {
   private static String unusual(String name) {
     return switch (name) {
       case "BALANCE" -> "source";
+      case "GRAFANA_ROLE" -> "Admin";
       case "TCP_RETRIES2" -> "5";
       case "ENDPOINT_MODE" -> "dnsrr";
       case "PORT_MODE" -> "host";
@@ -37,8 +38,7 @@ class SettingsTest {
         stack.defaults.keySet().stream()
             .filter(
                 it ->
-                    !it.matches(
-                        ".*_PIN|FAILURE_ACTION|INGRESS_GROUP|WORKER_GROUPS|LOGS_PASSWORD|CONFIG_VERSION"))
+                    !it.matches(".*_PIN|FAILURE_ACTION|INGRESS_GROUP|WORKER_GROUPS|CONFIG_VERSION"))
             .toList();
     stack.deploy(names.stream().map(it -> it + "=" + unusual(it)).toArray(String[]::new));
 

@@ -37,6 +37,8 @@ class StackScriptTest {
     Map<String, String> environment = new HashMap<>(settings);
     environment.put("HOME", home.toString());
     environment.put("PATH", home + ":/usr/bin:/bin");
+    environment.put("MONITORING_PASSWORD", "password");
+    environment.put("PASSWORD_HASH", "hash");
     environment.put("WEBHOOK_URL", "https://webhook.test");
     assertThat(
             new StackScript(new Checkout(Path.of("..")), new MonitoringStack())
@@ -50,7 +52,7 @@ class StackScriptTest {
         "docker",
         """
         case "$*" in
-          "stack deploy"*) echo "$* $WEBHOOK_URL $CONFIG_VERSION $(cat)" >>"$HOME/calls" ;;
+          "stack deploy"*) echo "$* $WEBHOOK_URL $CONFIG_VERSION $(cat) $(cat /dev/fd/3)" >>"$HOME/calls" ;;
           "stack rm"*) echo "$*" >>"$HOME/calls" ;;
           "network inspect"*) exit 1 ;;
         esac
@@ -63,7 +65,7 @@ class StackScriptTest {
 
     List<String> calls = Files.readAllLines(home.resolve("calls"));
     assertThat(calls).hasSize(4);
-    assertThat(calls.get(0)).matches("stack deploy .* https://webhook.test [0-9]+ first");
+    assertThat(calls.get(0)).matches("stack deploy .* https://webhook.test [0-9]+ first password");
     assertThat(calls.get(1)).isEqualTo(calls.get(0));
     assertThat(calls.get(2)).isNotEqualTo(calls.get(0).replace("first", "second"));
     assertThat(calls.get(3)).isEqualTo("stack rm monitoring");

@@ -138,7 +138,7 @@ class PromtoolTest {
             """
             mkdir -p /prometheus /run/secrets && cp -r /stacks/monitoring/. /etc/prometheus
             cp -r /generated /prometheus/services
-            echo token >/run/secrets/alert-token
+            echo token | tee /run/secrets/password >/run/secrets/alert-token
             sed -i 's|{{ env "WEBHOOK_URL" }}|https://webhook.test|' /etc/prometheus/prometheus.yml
             promtool check config /etc/prometheus/prometheus.yml
             sed 's|{{ env "WEBHOOK_URL" }}|https://webhook.test|' /stacks/alertmanager/alertmanager.yml \\
@@ -162,7 +162,7 @@ class PromtoolTest {
             docker stack config -c monitoring.yml -c alertmanager-port.yml -c grafana-volume.yml
             docker stack config -c demo.yml
             docker stack config -c ../ingress/ingress.yml
-            docker stack config -c ../logging/logging.yml
+            LOGS_PASSWORD=secret docker stack config -c ../logging/logging.yml
             """);
 
     assertThat(output)

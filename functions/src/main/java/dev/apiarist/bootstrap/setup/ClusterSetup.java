@@ -9,6 +9,7 @@ import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.port.ParameterStore;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.pass.ManagerDirectory;
+import dev.apiarist.store.StackLogin;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -88,12 +89,14 @@ public record ClusterSetup(ParameterStore parameters, InstantSource clock) {
   }
 
   /**
-   * Also deletes what commands have stored: a pause, and the token of {@code ./apiarist adopt},
-   * which stays if no manager has joined.
+   * Also deletes what commands have stored: a pause, the passwords of stacks, and the token of
+   * {@code ./apiarist adopt}, which stays if no manager has joined.
    */
   public void deleteSecrets() {
     parameters.delete(
-        Stream.concat(ALL.stream(), Stream.of(ExistingSwarm.TOKEN, Pause.PARAMETER)).toList());
+        Stream.of(ALL, List.of(ExistingSwarm.TOKEN, Pause.PARAMETER), StackLogin.parameters())
+            .flatMap(List::stream)
+            .toList());
   }
 
   /**

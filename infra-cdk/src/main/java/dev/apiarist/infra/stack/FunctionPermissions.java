@@ -7,6 +7,7 @@ import dev.apiarist.infra.config.IngressConfig;
 import dev.apiarist.node.ExistingSwarm;
 import dev.apiarist.notification.NotifySettings;
 import dev.apiarist.settings.Section;
+import dev.apiarist.store.StackLogin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,9 +38,11 @@ record FunctionPermissions(
       Stream.concat(SIGNING_PARAMETERS.stream(), Stream.of(ExistingSwarm.TOKEN)).toList();
 
   private static final List<String> DELETED_PARAMETERS =
-      Stream.concat(
-              PolicyStatements.ALL_PARAMETERS.stream(),
-              Stream.of(ExistingSwarm.TOKEN, Pause.PARAMETER))
+      Stream.of(
+              PolicyStatements.ALL_PARAMETERS,
+              List.of(ExistingSwarm.TOKEN, Pause.PARAMETER),
+              StackLogin.parameters())
+          .flatMap(List::stream)
           .toList();
 
   /** A managed policy has at most 6,144 characters, and an ARN up to 130. */
@@ -130,6 +133,9 @@ record FunctionPermissions(
     statements.add(policyStatements.sendUndelivered());
     NotifySettings notifications = config.notifications();
     notifications.email().ifPresent(_ -> statements.add(policyStatements.sendMail()));
+    notifications
+        .alertmanager()
+        .ifPresent(_ -> statements.add(policyStatements.readMonitoringPassword()));
     notifications.slack().ifPresent(name -> statements.add(policyStatements.readParameter(name)));
     notifications.topic().ifPresent(arn -> statements.add(policyStatements.publish(arn)));
     notifications.eventBus().ifPresent(bus -> statements.add(policyStatements.putEvents(bus)));

@@ -1,6 +1,7 @@
 package dev.apiarist.infra.stack;
 
 import dev.apiarist.cluster.Node;
+import dev.apiarist.store.StackLogin;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -364,6 +365,14 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
 
   PolicyStatement readParameters(List<String> parameters) {
     return allow("ReadParameters", List.of("ssm:GetParameters"), arns(parameters));
+  }
+
+  /** The command stores it with the default key, which needs no permission. */
+  PolicyStatement readMonitoringPassword() {
+    return allow(
+        "ReadMonitoringPassword",
+        List.of("ssm:GetParameters"),
+        arns(List.of(StackLogin.MONITORING.parameter())));
   }
 
   PolicyStatement writeParameters(List<String> parameters) {

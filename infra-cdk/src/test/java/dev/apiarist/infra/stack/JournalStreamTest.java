@@ -99,7 +99,9 @@ class JournalStreamTest {
     assertThat(resources.get("dynamodb:GetRecords")).contains(":table/apiarist-big-hive/stream/*");
     assertThat(resources.get("dynamodb:PutItem")).endsWith(":table/apiarist-big-hive\"]]}");
     assertThat(resources.get("sqs:SendMessage")).contains(":apiarist-big-hive-notify-dead-letters");
-    assertThat(resources.get("ssm:GetParameters")).contains(":parameter/team/slack-webhook");
+    assertThat(resources.get("ssm:GetParameters"))
+        .contains(
+            ":parameter/team/slack-webhook", ":parameter/apiarist/big-hive/monitoring-password");
     assertThat(resources.getOrDefault("sns:Publish", "").split(" ", -1))
         .satisfiesExactlyInAnyOrder(
             mail -> assertThat(mail).endsWith(":apiarist-big-hive-mail\"]]}"),

@@ -22,8 +22,13 @@ public final class Http {
 
   /** The body of the answer to a GET. Empty without an answer, or if its status is not 200. */
   public static Optional<String> get(URI uri) {
+    return get(HttpRequest.newBuilder(uri));
+  }
+
+  /** Like {@link #get(URI)}, for a request with headers. */
+  public static Optional<String> get(HttpRequest.Builder request) {
     try {
-      HttpResponse<String> answer = exchange(HttpRequest.newBuilder(uri));
+      HttpResponse<String> answer = exchange(request);
       return answer.statusCode() == 200 ? Optional.of(answer.body()) : Optional.empty();
     } catch (IOException unreachable) {
       return Optional.empty();
