@@ -97,6 +97,9 @@ public final class Reconciler {
     if (readsTasks && !pass.succeeded.contains(GroupAutoscaler.NAME)) {
       // Without a plan it is unknown which nodes are needed, so their unneeded time restarts.
       state.memory().retain(ClusterObserver.UNNEEDED, node -> false);
+      state
+          .unknownNeeds()
+          .put(Subject.CLUSTER, GroupAutoscaler.NO_PLAN + "planning fails. The journal says why");
     } else if (readsTasks && !state.inProgress().containsKey(GroupAutoscaler.NAME)) {
       plannedAt = clients.now();
     }

@@ -102,6 +102,8 @@ public final class ClusterState {
   private Duration readDuration = Duration.ZERO;
   private Map<String, Long> pendingTasks = Map.of();
   private final Map<Subject, String> obstacles = new HashMap<>();
+  private final Map<Subject, String> unmetNeeds = new HashMap<>();
+  private final Map<Subject, String> unknownNeeds = new HashMap<>();
   private List<PendingLifecycleAction> pendingActions = List.of();
   private Function<Group, Optional<NodeTemplate>> nextNode = Group::template;
   private Usage usage = Usage.NONE;
@@ -513,9 +515,19 @@ public final class ClusterState {
     return pendingTasks;
   }
 
-  /** Returns why the plan of this pass cannot help a service or a hot node. The plan adds to it. */
+  /** Returns why the plan of this pass cannot help a service, a group or a hot node. */
   public Map<Subject, String> obstacles() {
     return obstacles;
+  }
+
+  /** Returns why services do not get the replicas that they need. Phases add to it. */
+  public Map<Subject, String> unmetNeeds() {
+    return unmetNeeds;
+  }
+
+  /** Returns why it is unknown what a service or the cluster needs. Phases add to it. */
+  public Map<Subject, String> unknownNeeds() {
+    return unknownNeeds;
   }
 
   public List<Service> services() {

@@ -50,7 +50,7 @@ public record LastingRequest(
     return "group " + name;
   }
 
-  static String ofService(String name) {
+  public static String ofService(String name) {
     return "service " + name;
   }
 

@@ -49,8 +49,13 @@ public record MinimumReplicas(ClusterClients clients, ScalingPolicy.ServiceDefau
           "it is scaled from %d to %d replicas, the minimum in its labels".formatted(from, to);
       journal.record(Subject.of(service), Outcome.DONE, what, Map.of("from", from, "to", to));
       state.swarm().changeReplicas(service.id().value(), now -> allowed(changes, now));
-    } else if (refusal.get().limit() == Limit.OLDER_MANAGERS) {
-      String why = "it stays below the minimum in its labels: " + refusal.get().why();
+      return;
+    }
+    String why = "it stays below the minimum in its labels: " + refusal.get().why();
+    if (!refusal.get().limit().isUsersBound()) {
+      state.unmetNeeds().put(Subject.of(service), why);
+    }
+    if (refusal.get().limit() == Limit.OLDER_MANAGERS) {
       journal.recordOnce(Subject.of(service), Outcome.WAITING, why, Map.of(), Duration.ofHours(1));
     }
   }

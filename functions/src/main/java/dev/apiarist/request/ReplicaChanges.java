@@ -74,6 +74,11 @@ public record ReplicaChanges(
     boolean isMaximum() {
       return this == ONE_RUN || this == BLOCK_VOLUME || this == DATA_PIN;
     }
+
+    /** Whether it follows from the user's own choice, so that needing more is no surprise. */
+    public boolean isUsersBound() {
+      return this == HOLD || this == SWITCHED_OFF || isMaximum();
+    }
   }
 
   /** Who wants the replicas. */

@@ -28,8 +28,8 @@ import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.controller.ingress.PublishedPorts;
 import dev.apiarist.controller.job.JobRecord;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
+import dev.apiarist.controller.load.LateSleep;
 import dev.apiarist.controller.load.ServiceAutoscaler;
-import dev.apiarist.controller.load.StopMonitor;
 import dev.apiarist.controller.upgrade.AutoUpgrade;
 import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.controller.volume.VolumeSpaceCheck;
@@ -51,6 +51,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +75,7 @@ import java.util.stream.Collectors;
  * @param volumePercents how full the mounted ones are
  * @param spotOnly the names of the services that only Spot instances can run
  * @param fallbackGroups the pools with work that one of a higher priority could run
- * @param lookups the services with a fault in DNS: see {@link TaskLookups}
+ * @param serviceNotes the services with a fault in DNS or a late sleep, by the key of the status
  * @param scaling why services that scale by their labels have their replicas
  * @param jobs the last runs of scheduled jobs
  * @param operations the progress of an {@code upgrade} and a {@code takeover} that are running
@@ -96,7 +97,7 @@ public record ClusterStatus(
     List<Problem> problems,
     List<String> spotOnly,
     List<String> fallbackGroups,
-    Map<String, List<String>> lookups,
+    Map<String, List<String>> serviceNotes,
     AlarmNotes alarmNotes,
     List<DiskNote> keptDisks,
     Map<ServiceId, String> scaling,
@@ -196,7 +197,7 @@ public record ClusterStatus(
     List<Problem> problems = new ArrayList<>();
     List<String> spotOnly = List.of();
     List<String> fallbackGroups = List.of();
-    Map<String, List<String>> lookups = Map.of();
+    Map<String, List<String>> serviceNotes = new LinkedHashMap<>();
     AlarmNotes alarmNotes = AlarmNotes.NONE;
     List<DiskNote> keptDisks = List.of();
     Map<ServiceId, String> scaling = Map.of();
@@ -236,6 +237,10 @@ public record ClusterStatus(
         fallbackGroups = FallbackGroups.find(observation.snapshot());
         alarmNotes = AlarmNotes.read(facts.memory(), observation.snapshot().restrictions());
         keptDisks = DiskNote.all(facts.memory());
+        List<String> awake = LateSleep.describe(state.services(), facts.memory());
+        if (!awake.isEmpty()) {
+          serviceNotes.put("staysAwake", awake);
+        }
         Gate gate = observation.snapshot().gate();
         autoUpgrades =
             new AutoUpgrade(clients, groups, state.nodes(), facts.memory(), gate).describe();
@@ -261,10 +266,6 @@ public record ClusterStatus(
         requests = RequestReport.read(state, facts.memory(), clients.now());
         problems.addAll(requests.problems());
         for (Service service : state.services()) {
-          ServiceAutoscaler.unread(service, facts.memory(), clients.now())
-              .ifPresent(why -> problems.add(unreadLoad(service, why)));
-          StopMonitor.waitingWork(service, facts.memory())
-              .ifPresent(why -> problems.add(Problem.see(service.name(), why, "", "docs/data.md")));
           facts
               .memory()
               .get(JobRecord.JOB, service.id().value())
@@ -277,7 +278,8 @@ public record ClusterStatus(
                   });
         }
       }
-      lookups = TaskLookups.find(state, new NetworkNames(state, swarm::networks), memory);
+      serviceNotes.putAll(
+          TaskLookups.find(state, new NetworkNames(state, swarm::networks), memory));
     } catch (DependencyException failed) {
       boolean isKnown = !state.nodes().isEmpty() && !failed.code().managersUnreachable();
       errors.put(isKnown ? "cloudError" : "swarmError", failed.reason());
@@ -302,7 +304,7 @@ public record ClusterStatus(
         problems,
         spotOnly,
         fallbackGroups,
-        lookups,
+        serviceNotes,
         alarmNotes,
         keptDisks,
         scaling,
@@ -326,14 +328,6 @@ public record ClusterStatus(
         record.problem(),
         record.hasFailedLast() ? adviceToReadLog(job.name()) : "",
         "docs/jobs.md#when-a-run-fails");
-  }
-
-  private static Problem unreadLoad(Service service, String why) {
-    return Problem.see(
-        service.name(),
-        why,
-        "without that number, it cannot follow its load: ",
-        "docs/scaling-services.md");
   }
 
   /** The facts and decisions that the status needs. */

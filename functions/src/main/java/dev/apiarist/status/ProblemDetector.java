@@ -14,6 +14,7 @@ import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.controller.health.HealthAlarms;
 import dev.apiarist.controller.health.IncompleteServices;
+import dev.apiarist.controller.health.UnmetNeeds;
 import dev.apiarist.controller.job.JobScheduler;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.controller.load.ReplicaAlarms;
@@ -79,7 +80,7 @@ final class ProblemDetector {
           HealthAlarms.NODE_DOWN,
           HealthAlarms.NODE_HOT,
           HealthAlarms.NO_NODE,
-          ReplicaAlarms.NO_DATA,
+          UnmetNeeds.NO_DATA,
           ReplicaAlarms.SCALE_MAX);
 
   /** The subject of the problem that the controller does not run. */

@@ -7,6 +7,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.controller.load.ReplicaAlarms;
+import dev.apiarist.controller.load.ServiceAutoscaler;
 import dev.apiarist.settings.UsePolicy.Relieve;
 import dev.apiarist.store.ControllerMemory;
 import java.util.List;
@@ -25,6 +26,7 @@ record ScalingProblems(SwarmProblemDetector swarm, ControllerMemory memory) {
       ScalingLabels labels = ScalingLabels.of(service, Optional.empty(), Optional.empty());
       if (labels.hasSource()) {
         checkMaximum(service);
+        checkSources(service);
       }
       if (labels.cpuTarget().isPresent() && !hot.isEmpty()) {
         checkRoom(service, hot);
@@ -38,6 +40,17 @@ record ScalingProblems(SwarmProblemDetector swarm, ControllerMemory memory) {
             what ->
                 swarm.add(
                     service.name(), what, "raise apiarist.scaleMax, unless the load may wait"));
+  }
+
+  private void checkSources(Service service) {
+    ServiceAutoscaler.unread(service, memory, swarm.snapshot().takenAt())
+        .ifPresent(
+            why ->
+                swarm.see(
+                    service.name(),
+                    why,
+                    "without that number, it cannot follow its load: ",
+                    "docs/scaling-services.md"));
   }
 
   private void checkRoom(Service service, Set<NodeId> hot) {

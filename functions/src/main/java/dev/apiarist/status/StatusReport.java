@@ -106,7 +106,7 @@ public record StatusReport(String name, String ingressAddress, List<String> ingr
             cluster.swarm().with(Node.Availability.PAUSE, cluster.usage()::hasFullDisk), now));
     report.putAll(cluster.updates().report());
     report.putAll(IdleConnections.find(cluster.swarm().services()));
-    report.putAll(cluster.lookups());
+    report.putAll(cluster.serviceNotes());
     report.putAll(MissingReserves.find(cluster));
     report.putAll(cluster.requests().notes());
     UseReport.write(cluster.swarm(), cluster.usage(), now).ifPresent(it -> report.put("use", it));

@@ -130,6 +130,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 + StatusNotes.spotOnly(status)
                 + StatusNotes.unspread(status)
                 + StatusNotes.idleConnections(status)
+                + StatusNotes.staysAwake(status)
                 + StatusNotes.publicNames(status)
                 + KeptDiskText.note(status)
                 + StatusText.unreserved(reports)

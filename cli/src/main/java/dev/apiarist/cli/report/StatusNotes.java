@@ -154,6 +154,13 @@ final class StatusNotes {
             status, "./apiarist status NAME has the share. See docs/traffic.md#failed-requests"));
   }
 
+  /** Says why idle services do not sleep. */
+  static String staysAwake(Map<String, @Nullable Object> status) {
+    return Json.textsAt(status, "staysAwake").stream()
+        .map(it -> note("idle, but awake: ", List.of(it), "See docs/service-rules.md#sleep"))
+        .collect(Collectors.joining());
+  }
+
   /** Names the requests that keep a group's nodes, because a forgotten alarm costs money. */
   static String requestedNodes(Map<String, @Nullable Object> status) {
     return Json.textsAt(status, "requestedNodes").stream()

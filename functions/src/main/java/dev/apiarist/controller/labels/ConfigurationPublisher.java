@@ -17,6 +17,7 @@ import dev.apiarist.routing.RouterConfiguration;
 import dev.apiarist.routing.TraefikFilter;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
+import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -166,10 +167,12 @@ public final class ConfigurationPublisher {
       memory.retain(RULES, files::containsKey);
       return refused;
     }
-    state.services().stream()
-        .filter(service -> !defaults.labelsOf(service).useTargets().isEmpty())
-        .filter(use::needsPrometheus)
-        .forEach(service -> into(refused).accept(service.name(), NO_PROMETHEUS));
+    for (Service service : state.services()) {
+      if (!defaults.labelsOf(service).useTargets().isEmpty() && use.needsPrometheus(service)) {
+        into(refused).accept(service.name(), NO_PROMETHEUS);
+        state.unknownNeeds().put(Subject.of(service), NO_PROMETHEUS);
+      }
+    }
     return refused;
   }
 

@@ -1,6 +1,7 @@
 package dev.apiarist.controller.load;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.replicas.BeyondMaximum;
@@ -9,38 +10,56 @@ import dev.apiarist.request.ServiceStops;
 import dev.apiarist.store.Alarms;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Subject;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Raises the alarms for services whose labels cannot give them the replicas that they need. */
+/** Reports the services whose labels do not give them the replicas that they need. */
 public record ReplicaAlarms(ClusterClients clients, ClusterState state) {
-  /** The topic of the alarm for a service at zero whose queue or metric gives no number. */
-  public static final String NO_DATA = "no-data";
-
   /** The topic of the alarm for an overloaded service that needs more than its maximum. */
   public static final String SCALE_MAX = "scale-max";
 
-  private static final Duration NO_DATA_FOR = Duration.ofMinutes(10);
+  /** Begins the cause of an alarm, and is followed by the reason. */
+  static final String UNKNOWN = "Apiarist cannot tell how many replicas it needs: ";
 
-  /** A service without replicas lacks no tasks, so no other alarm tells that its jobs wait. */
-  void reportMissingData(List<Service> scaled) {
-    ServiceStops stops = new ServiceStops(clients, state.memory());
-    Map<Subject, String> causes = new HashMap<>();
-    for (Service service : scaled) {
-      if (service.replicas().orElse(0) == 0 && !stops.isSwitchedOff(service)) {
-        ServiceAutoscaler.unread(service, state.memory(), clients.now())
-            .ifPresent(
-                why ->
-                    causes.put(
-                        Subject.of(service),
-                        "it has no replicas, and work may be waiting: " + why));
+  /**
+   * Notes in the state what the last decision has left open. It reads the stored decision, so that
+   * one which keeps failing is noted too.
+   */
+  void noteNeeds(Service service, ScalingLabels labels) {
+    Subject subject = Subject.of(service);
+    ScalingRecord last = ScalingRecord.of(service, state.memory());
+    if (new ServiceStops(clients, state.memory()).isSwitchedOff(service)) {
+      StopMonitor.waitingWork(service, state.memory())
+          .ifPresent(why -> state.unmetNeeds().put(subject, why));
+    } else if (!last.isCurrent(clients.now())) {
+      state.unknownNeeds().put(subject, UNKNOWN + "its decisions fail. The journal says why");
+    } else {
+      whyUnknown(service, labels)
+          .ifPresent(why -> state.unknownNeeds().put(subject, UNKNOWN + why));
+      if (last.needed() > last.replicas()) {
+        String why = "it has %d replicas: %s".formatted(last.replicas(), last.reason());
+        state.unmetNeeds().put(subject, why);
       }
     }
-    alarms().report(NO_DATA, causes, NO_DATA_FOR);
+  }
+
+  /** Makes no call: the decision has stored what its queues and metrics answered. */
+  private Optional<String> whyUnknown(Service service, ScalingLabels labels) {
+    Optional<String> unread = ServiceAutoscaler.unread(service, state.memory(), clients.now());
+    List<String> causes = new ArrayList<>(unread.stream().toList());
+    causes.addAll(labels.wrongSources());
+    causes.addAll(ServiceLoads.problems(service, clients.loadSources()));
+    ServiceLoads.uncountedRequests(state, service).ifPresent(causes::add);
+    if (!labels.useTargets().isEmpty()) {
+      new UseDemand(clients.usage(), clients.clock(), state)
+          .whyUnmeasured(service)
+          .ifPresent(causes::add);
+    }
+    return causes.stream().findFirst();
   }
 
   void reportMaximum(List<Service> scaled) {

@@ -56,6 +56,17 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
     return new ServiceLoads(readings);
   }
 
+  /** Says why the routers' reports do not have all requests of a service that scales by them. */
+  static Optional<String> uncountedRequests(ClusterState state, Service service) {
+    LoadSource source = new LoadSource.Requests(service.name());
+    return switch (readRequests(state, List.of(service)).readings.get(source)) {
+      case LoadReading.Missing(String why) -> Optional.of(why);
+      case LoadReading.AtLeast(double _, String why) -> Optional.of(why);
+      case LoadReading.Value _ -> Optional.empty();
+      case null -> Optional.empty();
+    };
+  }
+
   /** Returns the target of a service's label {@code requests}, unless the label is wrong. */
   static Optional<LoadTarget> requestsOf(Service service) {
     List<LoadTarget> targets = new ArrayList<>();

@@ -2,8 +2,10 @@ package dev.apiarist.controller.load;
 
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskFailures;
+import dev.apiarist.cluster.change.Gate;
 import dev.apiarist.cluster.change.Routers;
+import dev.apiarist.cluster.change.ServiceWrites;
 import dev.apiarist.cluster.change.ServiceWrites.Write;
 import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomain;
@@ -193,60 +195,95 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       state.memory().since(NO_WAKE, service.id().value(), clients.now());
     }
     Optional<Obstacle> obstacle = routerObstacle(service, domains, state.memory());
+    Optional<LateSleep> late = Optional.empty();
     if (Sleep.of(service).isPresent()) {
       obstacle
           .map(Obstacle::cause)
           .or(() -> whyNeeded(state, service))
           .ifPresent(cause -> wake(state, service, cause));
     } else if (obstacle.isEmpty()) {
-      sleepIfIdle(state, service, activity);
+      late = sleepIfIdle(state, service, activity);
     }
+    String id = service.id().value();
+    late.ifPresentOrElse(
+        it -> state.memory().put(LateSleep.LATE_SLEEP, id, it),
+        () -> state.memory().forget(LateSleep.LATE_SLEEP, id));
   }
 
   private Optional<String> whyNeeded(ClusterState state, Service service) {
-    return work(state, service).stream()
-        .filter(it -> it.tasks() > 0)
-        .findFirst()
-        .map(ReplicaDemand::reason);
+    List<ReplicaDemand> work = work(state, service);
+    unknown(work)
+        .ifPresent(
+            why -> state.unknownNeeds().put(Subject.of(service), ReplicaAlarms.UNKNOWN + why));
+    return work.stream().filter(it -> it.tasks() > 0).findFirst().map(ReplicaDemand::reason);
   }
 
-  private void sleepIfIdle(ClusterState state, Service service, SwarmActivity activity) {
+  private static Optional<String> unknown(List<ReplicaDemand> work) {
+    return work.stream().filter(it -> !it.isKnown()).findFirst().map(ReplicaDemand::reason);
+  }
+
+  /** Returns what keeps a service awake that has no request and no known work. */
+  private Optional<LateSleep> sleepIfIdle(
+      ClusterState state, Service service, SwarmActivity activity) {
     Duration sleepAfter = RouterConfiguration.sleepAfter(service).orElseThrow();
-    boolean sleeps =
-        activity.isIdleFor(sleepAfter, service)
-            && !hadGapWithin(sleepAfter, state.memory())
-            && hasRunFor(sleepAfter, service, state.tasksOf(service))
-            && state.gate().whyWait(pools(state, service), Duration.ZERO).isEmpty()
-            && state.writes().allow(service, Write.SLEEP)
-            && whyNot(state, service, 0).isEmpty()
-            && work(state, service).stream().allMatch(it -> it.isKnown() && it.tasks() == 0);
-    if (sleeps) {
+    if (replicas(service) == 0
+        || !activity.isIdleFor(sleepAfter, service)
+        || service.deployedAt().filter(clients.now().minus(sleepAfter)::isBefore).isPresent()) {
+      return Optional.empty();
+    }
+    List<ReplicaDemand> work = work(state, service);
+    if (work.stream().anyMatch(it -> it.tasks() > 0)) {
+      return Optional.empty();
+    }
+    Instant since =
+        LateSleep.of(service, state.memory()).map(LateSleep::since).orElse(clients.now());
+    Optional<String> why = unknown(work).or(() -> whyAwake(state, service, sleepAfter, since));
+    if (why.isEmpty()) {
       // Its window would bring these replicas back after the wake.
       state.memory().forget(ScalingRecord.SCALING, service.id().value());
       String idle = Quantities.DURATION.write(sleepAfter);
       write(state, service, 0, "it falls asleep: it has had no request for " + idle);
     }
+    return why.map(it -> new LateSleep(since, it));
+  }
+
+  /**
+   * Says what keeps an idle service awake. A service that cannot start stays awake, so that it
+   * raises the usual alarm.
+   *
+   * @param idleSince when it could first have fallen asleep
+   */
+  private Optional<String> whyAwake(
+      ClusterState state, Service service, Duration sleepAfter, Instant idleSince) {
+    if (hadGapWithin(sleepAfter, state.memory())) {
+      return Optional.of("a router has restarted, and may have forgotten a request");
+    }
+    // Tasks that restart now and then would never run for a long sleepAfter.
+    Instant latest = clients.now().minus(sleepAfter);
+    boolean isOverdue = !idleSince.isAfter(latest);
+    long settled =
+        state.tasksOf(service).stream()
+            .filter(it -> it.isDesired() && it.isRunning())
+            .filter(
+                it ->
+                    !it.statusUpdatedAt().orElse(Instant.MAX).isAfter(latest)
+                        || (isOverdue
+                            && TaskFailures.isProven(it, state.usePolicy(), clients.now())))
+            .count();
+    if (settled != replicas(service)) {
+      return Optional.of("a task has started recently, or does not run");
+    }
+    return state
+        .gate()
+        .whyWait(pools(state, service), Duration.ZERO)
+        .map(Gate.Wait::why)
+        .or(() -> state.writes().whyWait(service, Write.SLEEP).map(ServiceWrites.Wait::why))
+        .or(() -> whyNot(state, service, 0).map(Refusal::why));
   }
 
   private boolean hadGapWithin(Duration time, ControllerMemory memory) {
     Instant last = memory.get(ACTIVITY_GAP, ControllerMemory.CLUSTER).orElse(Instant.EPOCH);
     return last.isAfter(clients.now().minus(time));
-  }
-
-  /**
-   * Whether all its tasks have run for this time since its last deployment. So a service that
-   * cannot start stays awake, and raises the usual alarm.
-   */
-  private boolean hasRunFor(Duration time, Service service, List<Task> tasks) {
-    Instant latest = clients.now().minus(time);
-    long settled =
-        tasks.stream()
-            .filter(it -> it.isDesired() && it.isRunning())
-            .filter(it -> !it.statusUpdatedAt().orElse(Instant.MAX).isAfter(latest))
-            .count();
-    return settled > 0
-        && settled == replicas(service)
-        && service.deployedAt().filter(latest::isBefore).isEmpty();
   }
 
   /** Returns the groups whose windows count: those of its tasks' nodes. */
@@ -279,6 +316,9 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       clients
           .journalWriter(DecisionKind.SLEEP)
           .recordOnce(Subject.of(service), Outcome.WAITING, why, Map.of(), Duration.ofHours(1));
+      if (refusal.filter(it -> !it.limit().isUsersBound()).isPresent()) {
+        state.unmetNeeds().put(Subject.of(service), why);
+      }
     }
     state.memory().forget(RouterActivity.ASLEEP, service.name());
   }

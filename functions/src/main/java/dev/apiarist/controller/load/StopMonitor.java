@@ -9,28 +9,23 @@ import dev.apiarist.request.ScalingRecord;
 import dev.apiarist.request.ServiceStops;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
-import dev.apiarist.store.Decision.Outcome;
-import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps {@link ServiceStops} up to date, and reports work that waits for a service which its user
- * has switched off.
+ * Keeps {@link ServiceStops} up to date, and notes work that waits for a service which its user has
+ * switched off.
  */
-public record StopMonitor(ClusterClients clients, ControllerMemory memory) {
+record StopMonitor(ClusterClients clients, ControllerMemory memory) {
   /** Since when the labels of a service that is switched off have asked for replicas. */
   private static final Kind<Instant> WORK_WAITS =
       Kind.since("WORK_WAITS", Duration.ofDays(1)).in(ScalingRecord.SCALING.list());
 
-  private static final Duration ALARM_AFTER = Duration.ofMinutes(10);
-
   /** Says what to do if work waits for a service that is switched off. */
-  public static Optional<String> waitingWork(Service service, ControllerMemory memory) {
+  static Optional<String> waitingWork(Service service, ControllerMemory memory) {
     return ServiceStops.isAtRisk(service) && memory.has(WORK_WAITS, service.id().value())
         ? Optional.of(advice(service))
         : Optional.empty();
@@ -76,16 +71,12 @@ public record StopMonitor(ClusterClients clients, ControllerMemory memory) {
     }
   }
 
-  /** Raises a daily alarm while the labels of a service that is switched off need replicas. */
-  void checkWaitingWork(Service service, int needed, Map<String, String> inputs) {
+  /** Stores whether the labels of a service that is switched off need replicas. */
+  void noteWaitingWork(Service service, int needed) {
     if (needed == 0) {
       memory.forget(WORK_WAITS, service.id().value());
-    } else if (stops().isKnown(service)
-        && memory.hasLasted(ALARM_AFTER, WORK_WAITS, service.id().value())) {
-      clients
-          .journalWriter(DecisionKind.ALARM)
-          .recordOnce(
-              Subject.of(service), Outcome.FAILED, advice(service), inputs, Duration.ofDays(1));
+    } else if (stops().isKnown(service)) {
+      memory.since(WORK_WAITS, service.id().value(), clients.now());
     }
   }
 }

@@ -50,6 +50,20 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
             .anyMatch(this::neverReports);
   }
 
+  /** Says why the use of a task that has started is unknown, unless Prometheus is to know it. */
+  Optional<String> whyUnmeasured(Service service) {
+    if (needsPrometheus(service)) {
+      return Optional.empty();
+    }
+    Instant latest = clock.instant().minus(FIRST_REPORT);
+    return state.tasksOf(service).stream()
+        .filter(it -> it.isAtWork() && state.usage().of(it).isEmpty())
+        .filter(it -> it.statusUpdatedAt().orElse(Instant.EPOCH).isBefore(latest))
+        .flatMap(it -> it.node().flatMap(state::node).stream())
+        .findFirst()
+        .map(node -> "its node %s does not report the use of its tasks".formatted(node.name()));
+  }
+
   /** The answer stays the same while the reports cannot be read, and while a new node starts. */
   private boolean neverReports(Node node) {
     boolean isLate =

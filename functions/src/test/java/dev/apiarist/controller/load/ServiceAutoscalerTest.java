@@ -16,6 +16,7 @@ import dev.apiarist.cluster.group.TagLabelMapping;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
+import dev.apiarist.controller.health.UnmetNeeds;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.fake.FunctionKilledError;
 import dev.apiarist.fake.Interruptions;
@@ -164,7 +165,9 @@ class ServiceAutoscalerTest {
   }
 
   private int pass() {
-    run(cluster.cluster(), state(cluster.cluster()));
+    ClusterState state = state(cluster.cluster());
+    run(cluster.cluster(), state);
+    new UnmetNeeds(cluster.cluster(), state, defaults).report();
     cluster.swarm.settle();
     return cluster.swarm.service(id).replicas().orElseThrow();
   }
@@ -414,6 +417,7 @@ class ServiceAutoscalerTest {
       service(0, "queue=orders", "scaleMin=0");
       cluster.swarm.change(id, it -> it.localVolumes());
       assertThat(replicasForWork()).isZero();
+      minutes(11);
       assertThat(findings()).containsSubsequence("work waits", "constraint", "service scale");
 
       Map<String, String> labels = new HashMap<>(cluster.swarm.service(id).labels());
@@ -979,23 +983,22 @@ class ServiceAutoscalerTest {
   @Nested
   class ByAQueue {
     @ParameterizedTest
-    @CsvSource({"0, 1", "1, 0"})
-    void raisesAnAlarmAfterTenMinutesWithoutANumberAtZero(int replicas, int alarms) {
+    @CsvSource({"0", "1"})
+    void raisesAnAlarmAfterTenMinutesWithoutANumber(int replicas) {
       service(replicas, "metric=Shop Jobs Maximum", "metricPerTask=1", "scaleMin=0");
       minutes(10);
       assertThat(cluster.journal.decisions(DecisionKind.ALARM)).isEmpty();
 
       minutes(2);
       assertThat(cluster.journal.decisions(DecisionKind.ALARM))
-          .hasSize(alarms)
-          .allMatch(
-              it -> it.reason().endsWith("work may be waiting: the metric Jobs has no value"));
+          .singleElement()
+          .matches(it -> it.reason().endsWith("replicas it needs: the metric Jobs has no value"));
 
       cluster.loads.set("Jobs", 0);
       minutes(20);
       assertThat(cluster.journal.decisions(DecisionKind.ALARM))
           .filteredOn(it -> it.outcome() == Decision.Outcome.DONE)
-          .hasSize(alarms);
+          .hasSize(1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.change.Pause;
 import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.Sleep;
@@ -22,10 +23,12 @@ import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
 import dev.apiarist.store.DecisionKind;
+import dev.apiarist.store.PauseParameter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +102,18 @@ class SleepHealthTest {
     assertThat(shown()).doesNotContainKey("asleep");
     assertThat(status().problems())
         .anyMatch(it -> it.subject().equals("our_wiki") && it.what().contains("stays awake"));
+  }
+
+  @Test
+  void theStatusSaysWhyAnIdleServiceDoesNotFallAsleep() {
+    pass(1, WAITING);
+    PauseParameter.write(cluster.parameters, new Pause("alice", Optional.empty()));
+    pass(6, IDLE);
+
+    assertThat(status().serviceNotes().get("staysAwake"))
+        .singleElement()
+        .asString()
+        .containsSubsequence("our_wiki: ", "paused", "alice");
   }
 
   private void assertNoProblem() {
