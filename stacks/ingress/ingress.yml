@@ -9,7 +9,7 @@ services:
     environment:
       WEBHOOK_URL: "${WEBHOOK_URL:?must be the URL of the webhook}"
       ROUTES_TOKEN_FILE: /run/secrets/routes-token
-      # The routes recognise the bundled router by this exact value: see TasksLookup.java.
+      # The routers wait for each other when they stop.
       ROUTERS: tasks.{{.Service.Name}}.
       # A Network Load Balancer sends new connections for up to 40 s after a health check has failed.
       LEAVE_SECONDS: "${LEAVE_SECONDS:-60}"

@@ -169,11 +169,12 @@ public final class Main {
             cdk("diff", "Show what `deploy` would change.", "docs/upgrade.md#change-the-cluster"),
             CommandGroup.describe(
                 CommandSpec.forAnnotatedObject(new CdkCommand("deploy")),
-                "deploy [CLUSTER] [--config FILE] [--skip-preflight] [--allow-unchecked-nodes] [arguments for cdk deploy]",
+                "deploy [CLUSTER] [--config FILE] [--skip-preflight] [--allow-unchecked-nodes] [--allow-dropped-routes] [arguments for cdk deploy]",
                 "Create or update the cluster in your AWS account.",
                 "Runs `preflight`, unless you add `--skip-preflight`. Then runs `cdk deploy` with your shell's AWS credentials. Other arguments, such as `--profile`, are passed to the CDK.",
                 "At a terminal, it asks before an update that would cost nodes or data, unless you add `--yes`.",
                 "It refuses to remove a group while one of its nodes has data, or cannot be checked. `--allow-unchecked-nodes` goes on if the check is impossible.",
+                "It refuses an update that would cost a running service its route, unless you add `--allow-dropped-routes`.",
                 "`CLUSTER` must be the cluster that the file describes.",
                 "See docs/upgrade.md#change-the-cluster."),
             new UpgradeCommand(),

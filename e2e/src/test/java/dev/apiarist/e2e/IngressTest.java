@@ -123,7 +123,8 @@ class IngressTest {
 
       assertThat(load.failures()).isEmpty();
       cloud.await("requests in the status", () -> showsRequests(cloud));
-      cloud.run("docker service update --detach --label-add com.df.usersSecret=staff mail");
+      cloud.run(
+          "docker service update --detach --label-add com.df.usersSecret=staff --label-add com.df.httpsOnly=false mail");
       cloud.await(
           "a password", () -> statuses(routers(cloud), "mail", "ann:wrong").equals(BOTH_REFUSE));
       cloud.await("the user of the secret", () -> areRoutersReady(cloud));

@@ -6,7 +6,6 @@ import dev.apiarist.program.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -34,7 +33,6 @@ class PublicDnsTest {
   private static final String UNAVAILABLE = "503";
   private static final int BUNDLED = 80;
   private static final int OWN = 8081;
-  private static final List<String> SERVICES = List.of("app", "dev", "shop");
 
   @TempDir private Path home;
   private SmallCloud cloud;
@@ -73,16 +71,20 @@ class PublicDnsTest {
     staysUnavailable(BUNDLED, "dev");
     staysUnavailable(BUNDLED, "shop");
     staysUnavailable(OWN, "dev");
-    assertThat(cloud.engine().exec(front, "docker logs $(docker ps -qf name=own) 2>&1"))
-        .contains("tasks.app could be a public domain");
+    staysUnavailable(OWN, "app");
 
     cloud.run("docker service scale --detach app=1 dev=1");
     awaitAnswerOf(BUNDLED, "app");
-    SERVICES.forEach(service -> awaitAnswerOf(OWN, service));
+    awaitAnswerOf(OWN, "dev");
 
     cloud.run(
         "docker service update --detach --network-add other --network-add our_net ingress_router");
-    SERVICES.forEach(service -> awaitAnswerOf(BUNDLED, service));
+    awaitAnswerOf(BUNDLED, "app");
+    awaitAnswerOf(BUNDLED, "dev");
+    cloud.await(
+        "the end of the route that has no private name",
+        () ->
+            cloud.engine().tryExec(front, routes).matches("(?s)(?!.*tasks\\.shop).*tasks\\.dev.*"));
   }
 
   /** It has the bundled router's image and script, but none of its networks. */

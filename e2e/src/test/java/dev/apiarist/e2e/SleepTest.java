@@ -114,7 +114,10 @@ class SleepTest {
     deploy("model", "web", image);
     deploy("wiki", "front", image);
     deploy("stopped", "front", "--replicas 0 " + image);
-    deploy("staff", "front", "--label apiarist.users=ann:secret " + image);
+    deploy(
+        "staff",
+        "front",
+        "--label apiarist.users=ann:secret --label apiarist.httpsOnly=false " + image);
     deploy("chat", "front", image);
     for (String name : List.of("model", "wiki", "chat")) {
       cloud.await(name, () -> answers(0, "/" + name + "/") && answers(1, "/" + name + "/"));

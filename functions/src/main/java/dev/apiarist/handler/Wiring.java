@@ -86,7 +86,8 @@ record Wiring(EnvironmentVariables environment, InstantSource clock, AwsClients 
                     aws.loadBalancer(arn, environment.cluster()),
                     environment.text("APIARIST_INGRESS_GROUP"),
                     Duration.parse(environment.text("APIARIST_INGRESS_DEREGISTRATION_WAIT")),
-                    environment.optional("APIARIST_INGRESS_PUBLISH").map(PortRange::parse)));
+                    environment.optional("APIARIST_INGRESS_PUBLISH").map(PortRange::parse),
+                    environment.optional("APIARIST_INGRESS_HTTPS").isPresent()));
   }
 
   ClusterObserver observer(ClusterClients clients) {

@@ -15,6 +15,7 @@ import dev.apiarist.routing.ActivityReport;
 import dev.apiarist.routing.RecentRequests;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.routing.ResponseCounters;
+import dev.apiarist.routing.TraefikFilter;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -69,14 +70,18 @@ final class ConfigurationEndpoint {
     if (type == null) {
       throw new InvalidRequestException("Incorrect format: it must be haproxy or traefik");
     }
-    boolean exposedByDefault = query.isOn("exposedByDefault", true);
+    Optional<Boolean> exposedByDefault =
+        query.get("exposedByDefault").isEmpty()
+            ? Optional.empty()
+            : Optional.of(query.isOn("exposedByDefault", false));
     ControllerMemory memory = recentMemory();
     Optional<String> routes;
     try {
       routes =
           format.equals("haproxy")
               ? ConfigurationPublisher.haproxy(memory)
-              : ConfigurationPublisher.traefik(memory, exposedByDefault, query.get("constraints"));
+              : ConfigurationPublisher.traefik(
+                  memory, new TraefikFilter(exposedByDefault, query.get("constraints")));
       if (routes.isEmpty()) {
         // A router's token outlives the table, which may have lost that routes are needed.
         ConfigurationPublisher.startRoutes(memory);

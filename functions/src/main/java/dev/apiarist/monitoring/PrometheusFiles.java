@@ -151,7 +151,7 @@ public final class PrometheusFiles {
             List.of(
                 Json.object(
                     "names",
-                    List.of(domains.of(service).name()),
+                    List.of(domains.privateName(service)),
                     "type",
                     "A",
                     "port",

@@ -33,7 +33,7 @@ record HaproxyBackend(
     boolean holdsRequests,
     Optional<String> clientTimeout) {
   /** {@link HaproxyConfiguration} sets the header, unless a trusted proxy has. */
-  private static final String IS_HTTPS = "{ req.hdr(x-forwarded-proto,1) -i https }";
+  static final String IS_HTTPS = "{ req.hdr(x-forwarded-proto,1) -i https }";
 
   private static final long MIN_SERVERS = 20;
 
@@ -49,7 +49,7 @@ record HaproxyBackend(
    *
    * @throws IllegalArgumentException with the reason when a label is missing or not valid
    */
-  static HaproxyBackend of(RouteLabels labels, TasksLookup lookup) {
+  static HaproxyBackend of(RouteLabels labels, RouterSetup setup) {
     String service = labels.service().name();
     String name = service + labels.number();
     String port = labels.value("port", Format.PORT);
@@ -57,9 +57,10 @@ record HaproxyBackend(
       throw new IllegalArgumentException("its label apiarist.port is missing");
     }
     List<String> lines = options(labels, name);
-    List<String> limits = limits(labels);
-    // After the redirect to HTTPS, so that nobody sends a password without encryption.
     Optional<UserList> users = UserList.of(labels);
+    boolean redirects = HttpsRedirect.isNeeded(labels, users.isPresent(), setup.certificate());
+    List<String> limits = limits(labels, redirects);
+    // After the redirect to HTTPS, so that nobody sends a password without encryption.
     if (users.isPresent()) {
       limits.add(
           "http-request auth realm %s unless { http_auth(%s) }"
@@ -69,14 +70,14 @@ record HaproxyBackend(
     lines.addAll(limits);
     replacePaths(labels, lines);
     boolean holdsRequests = SleepLabel.read(labels.service()).isPresent();
+    String address = setup.tasksOf(labels.service()) + ":" + port;
     String text =
         users.map(UserList::text).orElse("")
             + section(name, lines)
-            + servers(labels, lookup, port, slots(mostTasks(labels.service())), holdsRequests);
+            + servers(labels, address, slots(mostTasks(labels.service())), holdsRequests);
     if (holdsRequests) {
       text +=
-          WaitingBackend.text(
-              name, lines, servers(labels, lookup, port, WaitingBackend.SERVERS, true));
+          WaitingBackend.text(name, lines, servers(labels, address, WaitingBackend.SERVERS, true));
     }
     // The request of a two-way stream never ends.
     Optional<String> clientTimeout =
@@ -88,7 +89,7 @@ record HaproxyBackend(
         !speaksHttp2(labels) && !labels.isOn("sslVerifyNone"),
         text,
         !limits.isEmpty(),
-        redirects(labels) || labels.isOn("denyHttp"),
+        redirects || labels.isOn("denyHttp"),
         holdsRequests,
         clientTimeout);
   }
@@ -102,10 +103,12 @@ record HaproxyBackend(
    * block on that name while it starts. After a wake, DNS has its tasks before they may listen.
    */
   private static String servers(
-      RouteLabels labels, TasksLookup lookup, String port, long slots, boolean holdsRequests) {
+      RouteLabels labels, String address, long slots, boolean holdsRequests) {
     String resolvers = holdsRequests ? "sleepers init-addr none" : "docker init-addr libc,none";
     return (holdsRequests ? DOWN_UNTIL_CHECKED : "")
-        + lookup.lines(domain -> serverTemplate(labels, domain + ":" + port, slots, resolvers));
+        + "  "
+        + serverTemplate(labels, address, slots, resolvers)
+        + "\n";
   }
 
   private static List<String> options(RouteLabels labels, String name) {
@@ -129,9 +132,9 @@ record HaproxyBackend(
     return lines;
   }
 
-  private static List<String> limits(RouteLabels labels) {
+  private static List<String> limits(RouteLabels labels, boolean redirects) {
     List<String> limits = new ArrayList<>();
-    if (redirects(labels)) {
+    if (redirects) {
       String code =
           labels.option("redirectStatus", Format.REDIRECT).map(" code "::concat).orElse("");
       limits.add("http-request redirect scheme https" + code + " if !" + IS_HTTPS);
@@ -145,12 +148,6 @@ record HaproxyBackend(
     // Some servers take "put" for PUT.
     methods(labels, "deniedMethods", "if { method,upper -m str", limits);
     return limits;
-  }
-
-  private static boolean redirects(RouteLabels labels) {
-    return labels.isOn("httpsOnly")
-        || labels.isOn("redirectWhenHttpProto")
-        || labels.isOn("redirectUnlessHttpsProto");
   }
 
   /** {@code resolvers} says how HAProxy finds the tasks, also while it starts. */

@@ -3,7 +3,6 @@ package dev.apiarist.routing;
 import static java.util.Comparator.comparingInt;
 
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.dns.TasksDomains;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -112,6 +111,11 @@ final class HaproxyConfiguration {
             http-request set-header X-Forwarded-Proto http unless { req.hdr(x-forwarded-proto) -m found }
           """;
 
+  /** The page asks for a password. */
+  private static final String STATISTICS_OVER_HTTPS =
+      "  http-request redirect scheme https if { path_beg /.apiarist/stats } !%s\n"
+          .formatted(HaproxyBackend.IS_HTTPS);
+
   /** No service can have these names, because they have a dot. */
   private static final String NOT_FOUND =
       """
@@ -132,20 +136,19 @@ final class HaproxyConfiguration {
 
   private final Map<String, HttpRoute> routes = new LinkedHashMap<>();
   private final Set<String> counted = new TreeSet<>();
-  private final TasksDomains domains;
+  private final RouterSetup setup;
 
-  HaproxyConfiguration(TasksDomains domains) {
-    this.domains = domains;
+  HaproxyConfiguration(RouterSetup setup) {
+    this.setup = setup;
   }
 
   /** Adds the routes of a service. Services that were added earlier keep their hosts and paths. */
   RouteProblems add(Service service) {
     Set<String> ignored = new HashSet<>();
     try {
-      return new RouteProblems(
-          addRoutes(service, HttpRoute.of(service, domains, ignored)), ignored);
+      return new RouteProblems(addRoutes(service, HttpRoute.of(service, setup, ignored)), ignored);
     } catch (IllegalArgumentException refused) {
-      return new RouteProblems(Optional.of(String.valueOf(refused.getMessage())), Set.of());
+      return RouteProblems.refused(refused.getMessage());
     }
   }
 
@@ -197,6 +200,7 @@ final class HaproxyConfiguration {
 
   String text() {
     StringBuilder text = new StringBuilder(BEGINNING).append(FailureLog.RULES);
+    text.append(setup.certificate() == Certificate.PRESENT ? STATISTICS_OVER_HTTPS : "");
     List<HttpRoute> ordered = ordered();
     text.append(
         ordered.stream().anyMatch(HaproxyConfiguration::guardsPath) ? PathSpellings.READ : "");

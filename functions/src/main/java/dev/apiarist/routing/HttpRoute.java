@@ -1,7 +1,6 @@
 package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.routing.RouteLabels.Format;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +23,9 @@ import java.util.stream.Stream;
  * @param prefix how all longer paths of the route begin
  */
 record HttpRoute(String port, String host, String path, String prefix, HaproxyBackend backend) {
+  /** All routes share the room of {@link RouterConfiguration#MAX_BYTES}. */
+  private static final int MAX_PER_SERVICE = 250;
+
   private static final Pattern DESTINATION =
       Pattern.compile("(?:port|servicePath|serviceDomain)((?:\\.\\d+)?)");
 
@@ -34,7 +36,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
    * @throws IllegalArgumentException with the reason when a label is missing, or limits access in a
    *     way that is not supported
    */
-  static List<HttpRoute> of(Service service, TasksDomains tasksDomains, Set<String> ignored) {
+  static List<HttpRoute> of(Service service, RouterSetup setup, Set<String> ignored) {
     Map<String, String> labels = new TreeMap<>();
     for (String prefix : List.of("com.df.", "apiarist.")) {
       service.labels().entrySet().stream()
@@ -62,10 +64,21 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
     if (numbers.size() > 1 && !hasRouteWithoutNumber(labels, numbers)) {
       numbers.remove("");
     }
-    return numbers.stream()
-        .map(number -> new RouteLabels(service, labels, number, ignored))
-        .flatMap(it -> routes(it, tasksDomains).stream())
-        .toList();
+    List<RouteLabels> ports =
+        numbers.stream().map(number -> new RouteLabels(service, labels, number, ignored)).toList();
+    requireFew(ports);
+    return ports.stream().flatMap(it -> routes(it, setup).stream()).toList();
+  }
+
+  /** Counts before any route is built, because a few labels can describe millions. */
+  private static void requireFew(List<RouteLabels> ports) {
+    long count =
+        ports.stream().mapToLong(it -> it.count("serviceDomain") * it.count("servicePath")).sum();
+    if (count > MAX_PER_SERVICE) {
+      throw new IllegalArgumentException(
+          "it has %d routes, one for each domain and path, but a service can have at most %d: use *.example.com, or fewer paths"
+              .formatted(count, MAX_PER_SERVICE));
+    }
   }
 
   /**
@@ -82,7 +95,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
                             key -> labels.containsKey(key) && labels.containsKey(key + number)));
   }
 
-  private static List<HttpRoute> routes(RouteLabels labels, TasksDomains tasksDomains) {
+  private static List<HttpRoute> routes(RouteLabels labels, RouterSetup setup) {
     List<String> domains = labels.values("serviceDomain", Format.DOMAIN);
     List<String> paths = labels.values("servicePath", Format.PATH);
     if ((domains.getFirst() + paths.getFirst()).isEmpty()) {
@@ -91,8 +104,7 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
     labels.value("reqMode", Format.REQUEST_MODE);
     String port = labels.value("srcPort", Format.SOURCE_PORT);
     boolean matchesSegments = labels.value("pathType", Format.PATH_TYPE).isEmpty();
-    HaproxyBackend backend =
-        HaproxyBackend.of(labels, TasksLookup.of(labels.service(), tasksDomains));
+    HaproxyBackend backend = HaproxyBackend.of(labels, setup);
     List<HttpRoute> routes = new ArrayList<>();
     for (String domain : domains) {
       String host = domain.replaceFirst("\\.$", "").toLowerCase(Locale.ROOT);

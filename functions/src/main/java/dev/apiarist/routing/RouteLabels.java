@@ -103,6 +103,11 @@ record RouteLabels(
     return values;
   }
 
+  /** Returns how many {@link #values} there are, without checking them. */
+  long count(String key) {
+    return text(key).chars().filter(it -> it == ',').count() + 1;
+  }
+
   boolean isOn(String key) {
     Optional<Boolean> on = Quantities.readSwitch(text(key));
     check(isEmpty(key) || on.isPresent(), key, "true or false");

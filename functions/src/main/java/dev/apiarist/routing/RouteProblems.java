@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is wrong with the labels that describe the routes of a service.
@@ -14,6 +15,10 @@ import java.util.stream.Stream;
  */
 public record RouteProblems(Optional<String> refusal, Set<String> ignored) {
   private static final String NO_EFFECT = "has no effect";
+
+  static RouteProblems refused(@Nullable String reason) {
+    return new RouteProblems(Optional.of(String.valueOf(reason)), Set.of());
+  }
 
   /** Returns a warning for each ignored label, which says that the label has no effect. */
   public List<String> warnings() {

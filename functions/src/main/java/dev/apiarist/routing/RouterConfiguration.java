@@ -1,12 +1,16 @@
 package dev.apiarist.routing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.cluster.load.SleepLabel;
+import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -16,28 +20,63 @@ import java.util.function.Function;
  * same route, the older one gets it.
  */
 public final class RouterConfiguration {
-  private RouterConfiguration() {}
+  /** A configuration is stored as JSON in one item of DynamoDB, which has at most 400 KiB. */
+  static final int MAX_BYTES = 400_000;
+
+  private static final String NO_ROOM =
+      "the routes of older services take all of the cluster's 400 KB: remove some domains or paths";
 
   /**
-   * Returns the configuration file of HAProxy.
+   * A configuration.
    *
-   * @param refused receives the name of a service and the reason for refusing its routes
+   * @param problems by the name of the service
    */
-  public static String haproxy(
-      List<Service> services, TasksDomains domains, BiConsumer<String, String> refused) {
-    HaproxyConfiguration haproxy = new HaproxyConfiguration(domains);
-    for (Service service : oldestFirst(services)) {
-      String problems = haproxy.add(service).text();
-      if (!problems.isEmpty()) {
-        refused.accept(service.name(), problems);
-      }
+  public record Result(String text, Map<String, RouteProblems> problems) {
+    /** Passes on the name of each service with problems, and these as one text. */
+    public void describeProblems(BiConsumer<String, String> receiver) {
+      problems.forEach(
+          (service, it) -> {
+            if (!it.text().isEmpty()) {
+              receiver.accept(service, it.text());
+            }
+          });
     }
-    return haproxy.text();
+
+    /** Returns why services lack a route, by their names. */
+    public Map<String, String> refusals() {
+      Map<String, String> refusals = new LinkedHashMap<>();
+      problems.forEach((service, it) -> it.refusal().ifPresent(why -> refusals.put(service, why)));
+      return refusals;
+    }
+
+    private boolean fits() {
+      return Json.write(text).getBytes(UTF_8).length <= MAX_BYTES;
+    }
   }
 
-  /** Returns that file for services without networks, as in tests and benchmarks. */
+  private RouterConfiguration() {}
+
+  /** Returns the configuration file of HAProxy. */
+  public static Result haproxy(List<Service> services, RouterSetup setup) {
+    return fitted(
+        services,
+        some -> {
+          HaproxyConfiguration haproxy = new HaproxyConfiguration(setup);
+          Map<String, RouteProblems> problems = new LinkedHashMap<>();
+          some.forEach(it -> problems.put(it.name(), haproxy.add(it)));
+          return new Result(haproxy.text(), problems);
+        });
+  }
+
+  /**
+   * Returns that file for services without networks, as in tests and benchmarks.
+   *
+   * @param refused receives the name of a service and its problems
+   */
   public static String haproxy(List<Service> services, BiConsumer<String, String> refused) {
-    return haproxy(services, ServiceRoutes.USUAL_DOMAINS, refused);
+    Result result = haproxy(services, RouterSetup.UNKNOWN);
+    result.describeProblems(refused);
+    return result.text();
   }
 
   /**
@@ -45,22 +84,53 @@ public final class RouterConfiguration {
    *
    * @param filter selects the services
    * @param tasks returns the tasks of a service
-   * @param refused receives the name of a service and the reason for refusing its labels
    */
-  public static String traefik(
-      List<Service> services,
-      TraefikFilter filter,
-      Function<Service, List<Task>> tasks,
-      BiConsumer<String, String> refused) {
-    TraefikConfiguration traefik = new TraefikConfiguration(filter, tasks);
-    for (Service service : oldestFirst(services)) {
-      try {
-        traefik.add(service);
-      } catch (IllegalArgumentException reason) {
-        refused.accept(service.name(), String.valueOf(reason.getMessage()));
+  public static Result traefik(
+      List<Service> services, TraefikFilter filter, Function<Service, List<Task>> tasks) {
+    return fitted(
+        services,
+        some -> {
+          TraefikConfiguration traefik = new TraefikConfiguration(filter, tasks);
+          Map<String, RouteProblems> problems = new LinkedHashMap<>();
+          for (Service service : some) {
+            try {
+              traefik.add(service);
+            } catch (IllegalArgumentException reason) {
+              problems.put(service.name(), RouteProblems.refused(reason.getMessage()));
+            }
+          }
+          return new Result(traefik.json(), problems);
+        });
+  }
+
+  /**
+   * Builds a configuration of the oldest services that fit. One that is too large could not be
+   * stored, and routers would keep the former routes and passwords of all services.
+   */
+  private static Result fitted(List<Service> services, Function<List<Service>, Result> build) {
+    List<Service> all = oldestFirst(services);
+    Result whole = build.apply(all);
+    if (whole.fits()) {
+      return whole;
+    }
+    int fitting = 0;
+    int tooMany = all.size();
+    while (tooMany - fitting > 1) {
+      int middle = (fitting + tooMany) / 2;
+      if (build.apply(all.subList(0, middle)).fits()) {
+        fitting = middle;
+      } else {
+        tooMany = middle;
       }
     }
-    return traefik.json();
+    Map<String, RouteProblems> problems = new LinkedHashMap<>(whole.problems());
+    String withoutRoutes = build.apply(List.of()).text();
+    for (Service late : all.subList(fitting, all.size())) {
+      if (!build.apply(List.of(late)).text().equals(withoutRoutes)) {
+        problems.put(late.name(), RouteProblems.refused(NO_ROOM));
+      }
+    }
+    return new Result(build.apply(all.subList(0, fitting)).text(), problems);
   }
 
   /** Returns after how long without a request a service sleeps; empty if it never does. */

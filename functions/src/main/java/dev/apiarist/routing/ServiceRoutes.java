@@ -1,11 +1,8 @@
 package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.dns.BundledClient;
-import dev.apiarist.cluster.dns.TasksDomains;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,9 +18,6 @@ public final class ServiceRoutes {
 
   /** Names the backend that has answered a check: see {@link #serviceOfBackend}. */
   public static final String BACKEND_HEADER = "Apiarist-Backend";
-
-  /** For answers that do not depend on the networks. */
-  static final TasksDomains USUAL_DOMAINS = TasksDomains.in(SwarmState.EMPTY, BundledClient.ROUTER);
 
   /**
    * One route of a service.
@@ -57,7 +51,7 @@ public final class ServiceRoutes {
    */
   public static Optional<String> serviceFor(
       List<Service> services, String host, String path, int routerPort) {
-    HaproxyConfiguration haproxy = new HaproxyConfiguration(USUAL_DOMAINS);
+    HaproxyConfiguration haproxy = new HaproxyConfiguration(RouterSetup.UNKNOWN);
     RouterConfiguration.oldestFirst(services).forEach(haproxy::add);
     return haproxy.serviceFor(
         host.replaceFirst("\\.*(:\\d*)?$", "").toLowerCase(Locale.ROOT),
@@ -75,12 +69,7 @@ public final class ServiceRoutes {
 
   /** Returns the problems of each service of a swarm, by its name. */
   public static Map<String, RouteProblems> problems(List<Service> services) {
-    HaproxyConfiguration haproxy = new HaproxyConfiguration(USUAL_DOMAINS);
-    Map<String, RouteProblems> problems = new LinkedHashMap<>();
-    for (Service service : RouterConfiguration.oldestFirst(services)) {
-      problems.put(service.name(), haproxy.add(service));
-    }
-    return problems;
+    return RouterConfiguration.haproxy(services, RouterSetup.UNKNOWN).problems();
   }
 
   public static boolean exist(Service service) {
@@ -90,7 +79,7 @@ public final class ServiceRoutes {
   /** Returns why its labels leave it without any route. */
   public static Optional<String> refusal(Service service) {
     try {
-      var _ = HttpRoute.of(service, USUAL_DOMAINS, new HashSet<>());
+      var _ = HttpRoute.of(service, RouterSetup.UNKNOWN, new HashSet<>());
       return Optional.empty();
     } catch (IllegalArgumentException refused) {
       return Optional.of(String.valueOf(refused.getMessage()));
@@ -104,7 +93,7 @@ public final class ServiceRoutes {
 
   private static List<HttpRoute> of(Service service) {
     try {
-      return HttpRoute.of(service, USUAL_DOMAINS, new HashSet<>());
+      return HttpRoute.of(service, RouterSetup.UNKNOWN, new HashSet<>());
     } catch (IllegalArgumentException refused) {
       return List.of();
     }

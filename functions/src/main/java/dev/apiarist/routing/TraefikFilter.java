@@ -1,8 +1,10 @@
 package dev.apiarist.routing;
 
 import dev.apiarist.cluster.Service;
+import dev.apiarist.settings.Quantities;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -12,14 +14,13 @@ import java.util.regex.Pattern;
  * Selects the services that one Traefik serves, by the settings of its Docker and Swarm providers
  * (https://doc.traefik.io/traefik/reference/install-configuration/providers/swarm/).
  *
- * @param exposedByDefault whether a service without the label {@code traefik.enable} is served
+ * @param exposedByDefault whether a service without the label {@code traefik.enable} is served. If
+ *     the Traefik does not say, such a service is refused, so that its owner hears of it
  * @param constraints an expression such as {@code Label(`tier`, `public`) && !Label(`old`, `1`)};
  *     empty for every service
  */
-public record TraefikFilter(boolean exposedByDefault, String constraints) {
-  /** Serves every service that is not disabled. */
-  public static final TraefikFilter NONE = new TraefikFilter(true, "");
-
+public record TraefikFilter(Optional<Boolean> exposedByDefault, String constraints) {
+  private static final String UNSET = "unset";
   private static final String ENABLE = "traefik.enable";
 
   /** Values that Traefik does not take for yes, so they publish no service by themselves. */
@@ -37,26 +38,41 @@ public record TraefikFilter(boolean exposedByDefault, String constraints) {
     new Expression(constraints).parse();
   }
 
+  public TraefikFilter(boolean exposedByDefault, String constraints) {
+    this(Optional.of(exposedByDefault), constraints);
+  }
+
   /** Reads what {@link #text} has written. */
   public static TraefikFilter parse(String text) {
     String[] parts = text.split(" ", 2);
-    return new TraefikFilter(Boolean.parseBoolean(parts[0]), parts[1]);
+    return new TraefikFilter(Quantities.readSwitch(parts[0]), parts[1]);
   }
 
   /** Returns both settings as one text. */
   public String text() {
-    return exposedByDefault + " " + constraints;
+    return exposedByDefault.map(String::valueOf).orElse(UNSET) + " " + constraints;
   }
 
   /**
    * Returns whether the Traefik serves a service.
    *
    * @throws IllegalArgumentException with the reason if the label {@code traefik.enable} is wrong
+   *     or missing
    */
   boolean includes(Service service) {
     String enable = service.labels().getOrDefault(ENABLE, "").strip().toLowerCase(Locale.ROOT);
-    return new Expression(constraints).parse().test(service.labels())
-        && (UNREAD.contains(enable) ? exposedByDefault : TraefikFields.isTrue(ENABLE, enable));
+    if (!new Expression(constraints).parse().test(service.labels())) {
+      return false;
+    }
+    if (!UNREAD.contains(enable)) {
+      return TraefikFields.isTrue(ENABLE, enable);
+    }
+    if (exposedByDefault.isEmpty()
+        && service.labels().keySet().stream().anyMatch(it -> it.startsWith("traefik."))) {
+      throw new IllegalArgumentException(
+          "Traefik serves only services that ask for it: add the label traefik.enable: \"true\", or \"false\"");
+    }
+    return exposedByDefault.orElse(false);
   }
 
   /** Reads an expression from left to right. {@code &&} comes before {@code ||}. */

@@ -36,11 +36,13 @@ final class WaitingBackend {
           + "<p>This service is not available yet. The page reloads itself.";
 
   /**
-   * Only a refused connection is repeated, so no task gets a request twice. With {@code MAXCONN},
-   * half of the router's connections stay free for other services.
+   * Only a refused connection is repeated, so no task gets a request twice. A request is dropped
+   * when its client leaves, because that client may send it again. With {@code MAXCONN}, half of
+   * the router's connections stay free for other services.
    */
   private static final String WAIT =
       """
+        option abortonclose
         retries %d
         retry-on conn-failure
         http-error status 503 content-type text/html string "%s" hdr Retry-After 5 hdr Cache-Control no-store

@@ -17,6 +17,7 @@ import dev.apiarist.controller.health.IncompleteServices;
 import dev.apiarist.controller.health.UnmetNeeds;
 import dev.apiarist.controller.job.JobScheduler;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
+import dev.apiarist.controller.labels.RoutePublisher;
 import dev.apiarist.controller.load.ReplicaAlarms;
 import dev.apiarist.controller.repair.FailingNodes;
 import dev.apiarist.node.AbsentWorkers;
@@ -188,8 +189,8 @@ final class ProblemDetector {
         // They have answered since.
         continue;
       }
-      if (alarm.topic().equals(JobScheduler.TOPIC)) {
-        // The job's record has the same problem.
+      if (Set.of(JobScheduler.TOPIC, RoutePublisher.REFUSED).contains(alarm.topic())) {
+        // The job's record, or the list of refused labels, has the same problem.
         continue;
       }
       Subject subject = alarm.subject();

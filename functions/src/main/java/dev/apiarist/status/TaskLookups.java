@@ -59,8 +59,6 @@ final class TaskLookups {
   private Map<String, List<String>> byKey() {
     Map<String, List<String>> found = new LinkedHashMap<>();
     found.put("unreachableRoutes", names(TasksDomains::isOutOfReach, router));
-    found.put(
-        "publicNames", names((domains, it) -> domains.of(it).couldBePublic(), router, prometheus));
     found.put("ambiguousNames", names(TasksDomains::isAmbiguous, router, prometheus));
     found.values().removeIf(List::isEmpty);
     return found;

@@ -64,6 +64,8 @@ public final class LifecycleTestCluster extends ControllerTestCluster {
   /** The time from the last kill of a controller to the next successful invocation. */
   public Duration outage = Duration.ZERO;
 
+  private boolean hasCertificate;
+
   private Optional<PortRange> publish = Optional.empty();
   private @Nullable Instant killedAt;
   private final ClusterClients clients = cluster();
@@ -102,12 +104,19 @@ public final class LifecycleTestCluster extends ControllerTestCluster {
             interruptions.guard(LoadBalancer.class, loadBalancer),
             "web",
             FakeLoadBalancer.DELAY,
-            publish));
+            publish,
+            hasCertificate));
   }
 
   /** Lets services open these ports at the load balancer. */
   public void allowPublishing(PortRange range) {
     publish = Optional.of(range);
+    restartController();
+  }
+
+  /** Deploys the load balancer with a certificate. */
+  public void useCertificate() {
+    hasCertificate = true;
     restartController();
   }
 

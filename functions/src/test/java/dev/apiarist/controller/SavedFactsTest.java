@@ -62,6 +62,7 @@ class SavedFactsTest {
           {
             "LEFT_BY_RESTORE": {},
             "LATE_SLEEP": {"since": "2027-01-09T12:00:00Z", "why": "it is being updated"},
+            "CREDIT_EXCESS": {"since": "2027-01-09T12:00:00Z", "dollars": 0.25},
             "DISK_MARKED": {"for": ""}, "WITHOUT_DATA": {}, "DISKS_REVIEWED": {}, "NO_KEPT_DISKS": {},
             "KEPT_DISK": {"id": "vol-1", "zone": "us-east-1a", "gibibytes": 30, "tags": {"apiarist:node": "n1"},
               "deletedAt": "2027-01-22T12:00:00Z", "reason": ""}

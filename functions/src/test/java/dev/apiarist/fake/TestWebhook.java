@@ -125,11 +125,9 @@ public final class TestWebhook extends TestCluster {
 
   /** Stores the routes like the controller. */
   public void storeRoutes(String haproxy, String traefik) {
-    new ControllerMemory(leases, clock.instant())
-        .put(
-            ConfigurationPublisher.ROUTES,
-            "services",
-            Map.of("haproxy", haproxy, "traefik", traefik));
+    ControllerMemory memory = new ControllerMemory(leases, clock.instant());
+    memory.put(ConfigurationPublisher.ROUTES, "services", Map.of("haproxy", haproxy));
+    memory.put(ConfigurationPublisher.ROUTES, "unset ", Map.of("traefik", traefik));
   }
 
   /** Stores an empty file for Prometheus like the controller. */

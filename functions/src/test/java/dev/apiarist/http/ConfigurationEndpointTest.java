@@ -51,7 +51,7 @@ class ConfigurationEndpointTest {
   void canBeThoseOfOneTraefik() {
     String target = "/v1/routes?format=traefik&exposedByDefault=false&constraints=";
 
-    assertThat(get("/v1/routes?format=traefik&exposedByDefault=true").body()).isEqualTo("{}");
+    assertThat(get("/v1/routes?format=traefik&exposedByDefault=true").status()).isEqualTo(409);
     assertThat(get(target + "Label(%60tier%60,%60public%60)").status()).isEqualTo(409);
     assertThat(get(target + "tier").body()).contains("Incorrect constraints: expected Label(");
     assertThat(get("/v1/routes?format=traefik&exposedByDefault=maybe").status()).isEqualTo(400);
@@ -121,6 +121,7 @@ class ConfigurationEndpointTest {
   @ValueSource(strings = {"haproxy", "traefik", "traefik&exposedByDefault=false"})
   void comeBackAfterTheTableIsLost(String format) {
     bench.leases.removeNote("routes", "ROUTES#services");
+    bench.leases.removeNote("routes", "ROUTES#unset ");
     bench.leases.removeNote("nodes", "ROUTER_TOKEN#services");
 
     assertThat(get("/v1/routes?format=" + format).status()).isEqualTo(409);

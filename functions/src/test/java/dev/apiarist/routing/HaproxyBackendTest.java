@@ -8,6 +8,7 @@ import dev.apiarist.fake.ServiceDraft;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
@@ -21,17 +22,51 @@ class HaproxyBackendTest {
       "$6$abcdefgh$l48omOnvneZPf3n.zzsRLoTvqaq8tjY3T2az1EyKr2GAGDiCZJqEVGPUAqiboLWGytC441KnaVFrXc4QohK3T1";
 
   private final Set<String> ignored = new TreeSet<>();
+  private Certificate certificate = Certificate.UNKNOWN;
 
   private List<String> lines(Map<String, String> labels) {
     Map<String, String> all = new HashMap<>(labels);
     all.put("port", "80");
     var service = new ServiceDraft(new ServiceId("id"), "web").service();
-    var lookup = TasksLookup.of(service, ServiceRoutes.USUAL_DOMAINS);
-    return HaproxyBackend.of(new RouteLabels(service, all, "", ignored), lookup)
+    var setup = new RouterSetup(Optional.empty(), certificate);
+    return HaproxyBackend.of(new RouteLabels(service, all, "", ignored), setup)
         .text()
         .lines()
         .map(String::strip)
         .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PRESENT, users, '', true",
+    "PRESENT, usersSecret, '', true",
+    "PRESENT, users, false, true",
+    "ABSENT, users, true, true",
+    "ABSENT, users, false, false"
+  })
+  void redirectsBeforeItAsksForAPassword(
+      Certificate state, String label, String httpsOnly, boolean redirects) {
+    certificate = state;
+    String users = label.equals("users") ? "ann:x" : "staff";
+
+    String text = String.join("\n", lines(Map.of(label, users, "httpsOnly", httpsOnly)));
+
+    assertThat(text.substring(0, text.indexOf("http-request auth")).contains("redirect scheme"))
+        .isEqualTo(redirects);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ABSENT, balance, source, 'add apiarist.httpsOnly: \"false\"'",
+    "ABSENT, httpsOnly, '', 'add apiarist.httpsOnly: \"false\"'",
+    "ABSENT, srcPort, 443, the cluster has no certificate",
+    "PRESENT, srcPort, 80, srcPort would let its password travel over plain HTTP"
+  })
+  void refusesAPasswordOverPlainHttp(Certificate state, String label, String value, String why) {
+    certificate = state;
+
+    assertThatThrownBy(() -> lines(Map.of("users", "ann:x", label, value)))
+        .hasMessageContaining(why);
   }
 
   @ParameterizedTest

@@ -7,12 +7,15 @@ import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.fake.ServiceDraft;
+import dev.apiarist.json.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +51,39 @@ class HaproxyConfigurationTest {
         .filter(line -> line.startsWith("  use_backend ") && !line.contains("newest.process"))
         .map(line -> line.substring("  use_backend ".length()))
         .toList();
+  }
+
+  private static String list(String pattern, int count) {
+    return IntStream.range(0, count).mapToObj(pattern::formatted).collect(Collectors.joining(","));
+  }
+
+  @Test
+  void refusesOnlyTheServiceWithTooManyRoutes() {
+    service(
+        "big",
+        "apiarist.port=80",
+        "apiarist.serviceDomain=" + list("d%d.example.com", 2000),
+        "apiarist.servicePath=" + list("/p%d", 2000));
+    service("small", "apiarist.port=80", "apiarist.servicePath=/");
+
+    assertThat(rules()).singleElement().asString().startsWith("small ");
+    assertThat(refused).singleElement().asString().contains("big: it has 4000000 routes", "250");
+  }
+
+  @Test
+  void refusesTheNewestServicesWhenAllRoutesTogetherAreTooLarge() {
+    for (int i = 0; i < 20; i++) {
+      service("s_" + i, "apiarist.port=80", "apiarist.serviceDomain=" + list(i + "-%d.test", 250));
+    }
+    service("worker");
+
+    String text = haproxy();
+
+    assertThat(Json.write(text).length()).isBetween(370_000, RouterConfiguration.MAX_BYTES);
+    assertThat(text).contains("backend s_0\n").doesNotContain("backend s_19\n");
+    assertThat(refused)
+        .allMatch(it -> it.matches("s_1\\d: the routes of older services take all .*"))
+        .hasSize(20 - (int) text.lines().filter(it -> it.startsWith("backend s_")).count());
   }
 
   @Test

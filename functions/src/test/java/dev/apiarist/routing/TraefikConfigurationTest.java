@@ -31,13 +31,13 @@ class TraefikConfigurationTest {
   }
 
   private Object traefik() {
-    return traefik(TraefikFilter.NONE);
+    return traefik(new TraefikFilter(true, ""));
   }
 
   private Object traefik(TraefikFilter filter) {
-    return Json.parseObject(
-        RouterConfiguration.traefik(
-            services, filter, this::tasks, (service, why) -> refused.add(service + ": " + why)));
+    var result = RouterConfiguration.traefik(services, filter, this::tasks);
+    result.describeProblems((service, why) -> refused.add(service + ": " + why));
+    return Json.parseObject(result.text());
   }
 
   /** Each service has two running tasks and one that has ended. */

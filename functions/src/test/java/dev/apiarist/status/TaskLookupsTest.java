@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.apiarist.cluster.dns.NetworkNames;
-import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.fake.FakeSwarm;
 import dev.apiarist.fake.TestWebhook;
 import dev.apiarist.routing.ServiceRoutes;
@@ -21,29 +20,6 @@ class TaskLookupsTest {
   private final FakeSwarm swarm = bench.swarm;
   private final String proxy = swarm.createNetwork("proxy");
   private final String other = swarm.createNetwork("other");
-
-  @Test
-  void namesTheRoutedServicesWhoseDomainCouldBePublic() {
-    run(ServiceRoutes.ROUTER, Map.of(), proxy, other);
-    run("shop", ROUTE, other);
-    run("app", ROUTE, other);
-    run("dev", ROUTE, proxy);
-    run("worker", Map.of(), other);
-
-    assertThat(find()).isEqualTo(Map.of("publicNames", List.of("app", "shop")));
-  }
-
-  @Test
-  void namesTheScrapedServicesToo() {
-    String monitoring = swarm.createNetwork("monitoring");
-    Map<String, String> scraped = Map.of("apiarist.scrapePort", "80");
-    run("monitoring_prometheus", Map.of(), monitoring, other);
-    run("app", scraped, other);
-    run("dev", scraped, monitoring);
-    run("shop", scraped, proxy);
-
-    assertThat(find()).isEqualTo(Map.of("publicNames", List.of("app")));
-  }
 
   @Test
   void namesTheRoutedServicesOutsideTheRoutersNetworks() {
@@ -73,19 +49,6 @@ class TaskLookupsTest {
     run("app", ROUTE, other);
 
     assertThat(find()).isEmpty();
-  }
-
-  @Test
-  void warnsOfPublicDomainsForAUsersOwnRouterAndPrometheus() {
-    run("app", ROUTE, proxy, other);
-    run("dev", ROUTE, proxy);
-    run("shop", Map.of("apiarist.scrapePort", "80"), other);
-
-    ConfigurationPublisher.startRoutes(bench.clients.memory());
-    assertThat(find()).isEqualTo(Map.of("publicNames", List.of("app")));
-
-    assertThat(ConfigurationPublisher.rules(bench.clients.memory())).isEmpty();
-    assertThat(find()).isEqualTo(Map.of("publicNames", List.of("app", "shop")));
   }
 
   @Test

@@ -51,6 +51,9 @@ public final class CdkCommand implements Callable<Integer> {
   /** The option of {@code deploy} that removes groups whose nodes cannot be checked for data. */
   public static final String ALLOW_UNCHECKED = "--allow-unchecked-nodes";
 
+  /** The option of {@code deploy} that updates although services would lose their routes. */
+  public static final String ALLOW_DROPPED_ROUTES = "--allow-dropped-routes";
+
   private static final String OUT = "cdk.out";
   private static final Duration WATCH_INTERVAL = Duration.ofSeconds(10);
 
@@ -77,6 +80,7 @@ public final class CdkCommand implements Callable<Integer> {
   @Unmatched private List<String> others = new ArrayList<>();
 
   private boolean allowsUnchecked;
+  private boolean allowsDroppedRoutes;
 
   /**
    * @param name {@code synth}, {@code diff}, {@code deploy} or {@code destroy}
@@ -125,6 +129,7 @@ public final class CdkCommand implements Callable<Integer> {
     }
     boolean skipsPreflight = others.removeIf(SKIP_PREFLIGHT::equals);
     allowsUnchecked = others.removeIf(ALLOW_UNCHECKED::equals);
+    allowsDroppedRoutes = others.removeIf(ALLOW_DROPPED_ROUTES::equals);
     CdkArguments arguments = CdkArguments.of(others);
     refuseOtherClusters(file, arguments);
     if (arguments.hasAny("--express")) {
@@ -244,6 +249,9 @@ public final class CdkCommand implements Callable<Integer> {
     return update
         .checkRemovedGroups(run.account().aws())
         .refusal(allowsUnchecked)
+        .or(
+            () ->
+                allowsDroppedRoutes ? Optional.empty() : update.droppedRoutes(run.account().aws()))
         .map(run::withRemedies);
   }
 

@@ -2,7 +2,10 @@ package dev.apiarist.cli.deploy;
 
 import dev.apiarist.cli.access.MinorVersion;
 
-/** The first version whose functions keep the disks of nodes, and pin each single replica. */
+/**
+ * The first version whose functions keep the disks of nodes, pin each single replica, and refuse
+ * routes that leak.
+ */
 final class DataVersion {
   static final MinorVersion FIRST = new MinorVersion(0, 8);
 

@@ -8,12 +8,17 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.preflight.Finding;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.infra.config.ClusterConfig;
+import dev.apiarist.infra.config.IngressConfig;
 import dev.apiarist.infra.stack.ResourceNames;
 import dev.apiarist.json.Json;
 import dev.apiarist.json.JsonException;
 import dev.apiarist.local.cloudformation.CloudAssembly;
+import dev.apiarist.routing.Certificate;
 import dev.apiarist.snapshot.ClusterSnapshot;
+import dev.apiarist.store.ControllerMemory;
+import dev.apiarist.store.LeaseStore;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +65,29 @@ final class StackUpdate {
         new ResourceNames(config.cluster()),
         () -> reader.aws().clients().groupsWithoutWarmPools(config.cluster().value()),
         () -> snapshot(user));
+  }
+
+  /**
+   * Says which running services would lose their routes. Only the first update to today's rules can
+   * cause that.
+   *
+   * @param user reads the webhook's token, which the CDK's read-only role cannot decrypt
+   */
+  Optional<String> droppedRoutes(AwsAccess user) {
+    if (DataVersion.isReachedBy(reader.version(config.cluster().value()))) {
+      return Optional.empty();
+    }
+    LeaseStore table = reader.aws().clients().leases(new ResourceNames(config.cluster()).table());
+    try {
+      return DroppedRoutes.refusal(
+          new ControllerMemory(table, Instant.now()),
+          () -> snapshot(user).swarm(),
+          Certificate.of(config.ingress().filter(IngressConfig::hasCertificate).isPresent()));
+    } catch (DependencyException | CommandException unknown) {
+      return Optional.of(
+          "it is unknown whether this update would take services offline: %s\n  Read the upgrade steps for routes in CHANGELOG.md, and add %s"
+              .formatted(unknown.getMessage(), CdkCommand.ALLOW_DROPPED_ROUTES));
+    }
   }
 
   /**

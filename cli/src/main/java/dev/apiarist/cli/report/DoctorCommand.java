@@ -131,7 +131,6 @@ public final class DoctorCommand implements Callable<Integer> {
                 + StatusNotes.unspread(status)
                 + StatusNotes.idleConnections(status)
                 + StatusNotes.staysAwake(status)
-                + StatusNotes.publicNames(status)
                 + KeptDiskText.note(status)
                 + StatusText.unreserved(reports)
                 + (isOnAws(cluster) ? new MailSubscription(cluster).note() : "")

@@ -133,16 +133,6 @@ final class StatusNotes {
         "Docker's DNS knows STACK_NAME as NAME too. To prevent that, " + TasksDomain.REMEDY);
   }
 
-  /** Names the services whose {@code tasks.NAME} could be a public domain. */
-  static String publicNames(Map<String, @Nullable Object> status) {
-    return note(
-        "a stranger could get the requests for ",
-        Json.textsAt(status, "publicNames"),
-        "While a service has no task, the router or Prometheus finds tasks.NAME in public DNS, if that domain exists. To prevent that, "
-            + TasksDomain.REMEDY
-            + ". For the bundled router, it is enough to add it to the network proxy, and for the bundled Prometheus, to monitoring");
-  }
-
   /**
    * Names the services whose requests keep failing. Visitors can cause that, so it is no problem.
    */

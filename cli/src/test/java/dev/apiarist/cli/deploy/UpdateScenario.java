@@ -64,6 +64,7 @@ abstract class UpdateScenario {
             });
     String escaped = template.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     account.server.answer("GetTemplate", Json.write(Map.of("TemplateBody", escaped)));
+    account.server.answer("POST /", "{\"Parameters\": [], \"Items\": []}");
     haveInstances("");
     runVersion("0.6.0");
   }

@@ -40,7 +40,6 @@ class UpdateWithDataTest extends UpdateScenario {
   void createCluster() {
     createStack();
     runVersion("0.7.0");
-    account.server.answer("POST /", "{\"Parameters\": []}");
     haveInstances("{\"InstanceId\": \"i-22222222\", \"LifecycleState\": \"InService\"}");
     answerWith(snapshot(NOTE_OF_07));
   }

@@ -144,20 +144,6 @@ class ForeignSwarmTest {
   }
 
   @Test
-  void notesARoutedServiceThatPublicDnsCouldKnow() throws IOException {
-    addRouter();
-    routePortal();
-    assertThat(StatusNotes.publicNames(Json.objectAt(reports(), "status"))).isEmpty();
-
-    join("logs");
-    join("portal");
-    nameTheNetwork("other");
-
-    assertThat(StatusNotes.publicNames(Json.objectAt(reports(), "status")))
-        .contains("a stranger could get the requests for portal.", "network proxy");
-  }
-
-  @Test
   void aGlobalServiceForWindowsNeedsNoNode() throws IOException {
     edit("logs", "\"Replicated\"", "\"Global\"");
     edit("logs", "node.labels.tools == true", "node.platform.os == linus");

@@ -819,6 +819,30 @@ class HaproxyTest {
     }
 
     @Test
+    @Tag(SHORT_PAUSES)
+    void dropsAWaitingRequestWhoseClientHasLeft() throws IOException {
+      addSleeper(Map.of());
+      try (Socket leaving = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        String post = "POST /wiki/left HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n{}";
+        leaving.getOutputStream().write(post.getBytes(StandardCharsets.US_ASCII));
+        awaitReportedRequest();
+      }
+      var staying = ask("/wiki/stayed");
+      List<String> paths = new CopyOnWriteArrayList<>();
+
+      startTask(
+          exchange -> {
+            paths.add(exchange.getRequestURI().getPath());
+            answer(exchange, "wiki");
+          });
+
+      assertThat(staying.join().statusCode()).isEqualTo(200);
+      nextReport();
+      nextReport();
+      assertThat(paths).containsExactly("/wiki/stayed");
+    }
+
+    @Test
     void reloadsOnlyAfterTheWake() throws IOException {
       addSleeper(Map.of());
       var answer = ask("/wiki");

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <p>Take {@code app} in {@code proxy} and {@code db}. The bundled router has one {@link Way} to
  * it, so it gets {@code tasks.app.proxy}. An unknown client may be in either network. These two
- * ways have no network in common, so it keeps {@code tasks.app}.
+ * ways have no network in common, so without the bundled router there is no private name.
  */
 public final class TasksDomains {
   private final SwarmState swarm;
@@ -71,7 +71,7 @@ public final class TasksDomains {
   }
 
   /** Returns the domain for a client whose networks are unknown, such as a user's own router. */
-  public TasksDomain forAnyClient(Service service) {
+  TasksDomain forAnyClient(Service service) {
     TasksDomain plain = TasksDomain.inAnyNetwork(service.name());
     if (!plain.couldBePublic() || hasUnknownNetworks(service)) {
       return plain;
@@ -87,6 +87,30 @@ public final class TasksDomains {
         : forAny;
   }
 
+  /**
+   * Returns the name of {@link #of} for a client's configuration.
+   *
+   * @throws IllegalArgumentException with the reason if a stranger could own that name
+   */
+  public String privateName(Service service) {
+    Optional<String> refusal = whyPublic(service);
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(refusal.get());
+    }
+    return of(service).name();
+  }
+
+  /** Says that a stranger could own the domain of {@link #of}, and what to do. */
+  public Optional<String> whyPublic(Service service) {
+    TasksDomain domain = of(service);
+    if (!domain.couldBePublic()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s could be a public domain, whose owner would get its requests: keep it only in the network %s, %s"
+            .formatted(domain.name(), client.network(), TasksDomain.REMEDY));
+  }
+
   /** Returns whether the bundled client is deployed, and shares no network with the service. */
   public boolean isOutOfReach(Service service) {
     return deployed.filter(it -> ways(service, it).isEmpty()).isPresent();
@@ -99,7 +123,7 @@ public final class TasksDomains {
 
   /** Returns whether that could also be so for a client in any network of the service. */
   public boolean isAmbiguousForAnyClient(Service service) {
-    return isAmbiguous(service) || findsAlias(forAnyClient(service), networksOf(service));
+    return isAmbiguous(service) || findsAlias(of(service), networksOf(service));
   }
 
   private boolean findsAlias(TasksDomain domain, Stream<String> networks) {

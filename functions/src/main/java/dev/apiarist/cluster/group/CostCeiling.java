@@ -49,6 +49,14 @@ public record CostCeiling(Pool pool, Function<Group, Optional<Double>> price) {
     return room >= 1 ? (int) room : 0;
   }
 
+  /**
+   * Returns what the nodes leave of the ceiling in a month. All of it if their price is unknown.
+   */
+  public double unspentDollars() {
+    double cost = cost(Group::desired);
+    return Math.max(0, dollars(pool.sizes()).orElseThrow() - (Double.isNaN(cost) ? 0 : cost));
+  }
+
   /** Says why there is no {@link #room}. */
   public String whyNoRoom(Group size, ToIntFunction<Group> nodes) {
     int ceiling = dollars(pool.sizes()).orElseThrow();

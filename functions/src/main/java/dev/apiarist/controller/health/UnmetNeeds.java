@@ -62,7 +62,7 @@ public record UnmetNeeds(
   }
 
   private static Optional<String> missingInstances(Pool pool) {
-    int launched = pool.members().size();
+    int launched = pool.instancesInDesiredCapacity();
     if (launched >= pool.desired()) {
       return Optional.empty();
     }

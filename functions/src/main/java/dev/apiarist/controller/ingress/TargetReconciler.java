@@ -77,12 +77,14 @@ public final class TargetReconciler {
    * @param group the short name of the group whose nodes are registered in advance
    * @param deregistrationWait how long new connections can arrive after a deregistration
    * @param publish the ports that services may open; empty if they may open none
+   * @param hasCertificate whether it terminates TLS on port 443
    */
   public record Ingress(
       LoadBalancer loadBalancer,
       String group,
       Duration deregistrationWait,
-      Optional<PortRange> publish) {}
+      Optional<PortRange> publish,
+      boolean hasCertificate) {}
 
   /** A port of the load balancer, with a receiver of what is done to its targets. */
   private record Port(

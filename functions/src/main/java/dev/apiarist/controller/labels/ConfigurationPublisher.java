@@ -35,9 +35,11 @@ public final class ConfigurationPublisher {
   public static final String NO_PROMETHEUS =
       "it does not scale by use: deploy Prometheus with ./apiarist monitoring";
 
-  private static final String SUBJECT = "services";
-  private static final String HAPROXY = "haproxy";
-  private static final String TRAEFIK = "traefik";
+  /** The subject of the facts about all services, such as the routes of HAProxy. */
+  public static final String SUBJECT = "services";
+
+  static final String HAPROXY = "haproxy";
+  static final String TRAEFIK = "traefik";
 
   /** For how many Traefiks with different filters the routes are published. */
   public static final int MAX_FILTERS = 10;
@@ -50,12 +52,12 @@ public final class ConfigurationPublisher {
   private static final Kind<Boolean> ROUTER_TOKEN =
       Kind.present("ROUTER_TOKEN", Duration.ofDays(3650));
 
-  /** The configuration of the HTTP routers. */
+  /** The configuration of HAProxy, and one for each {@link #TRAEFIK_FILTER}. */
   public static final Kind<Map<String, String>> ROUTES =
       Kind.texts("ROUTES", Duration.ofDays(30)).in("routes");
 
   /** When a Traefik has read its selection of the routes. Without this, it is not published. */
-  private static final Kind<Instant> TRAEFIK_FILTER =
+  public static final Kind<Instant> TRAEFIK_FILTER =
       Kind.since("TRAEFIK_FILTER", Duration.ofDays(1)).in("routes");
 
   /** When a Prometheus has read its rules. Without this, they are not published. */
@@ -79,38 +81,6 @@ public final class ConfigurationPublisher {
 
   public static boolean publishesRules(ControllerMemory memory) {
     return memory.has(PROMETHEUS, SUBJECT);
-  }
-
-  /** Does nothing before {@link #startRoutes}. Returns why routes are refused, by service. */
-  public static Map<String, String> publishRoutes(ClusterState state) {
-    Map<String, String> refused = new TreeMap<>();
-    ControllerMemory memory = state.memory();
-    if (!publishesRoutes(memory)) {
-      return refused;
-    }
-    List<String> filters = memory.subjects(TRAEFIK_FILTER);
-    for (String filter : filters) {
-      String routes = traefik(state, TraefikFilter.parse(filter), into(refused));
-      memory.put(ROUTES, filter, Map.of(TRAEFIK, routes));
-    }
-    // Services for different Traefiks may define the same objects, which is no conflict.
-    BiConsumer<String, String> conflicts = filters.isEmpty() ? into(refused) : (name, why) -> {};
-    memory.put(
-        ROUTES,
-        SUBJECT,
-        Map.of(
-            HAPROXY,
-            RouterConfiguration.haproxy(
-                state.services(), state.tasksDomains(BundledClient.ROUTER), into(refused)),
-            TRAEFIK,
-            traefik(state, TraefikFilter.NONE, conflicts)));
-    memory.retain(ROUTES, subject -> subject.equals(SUBJECT) || filters.contains(subject));
-    return refused;
-  }
-
-  private static String traefik(
-      ClusterState state, TraefikFilter filter, BiConsumer<String, String> refused) {
-    return RouterConfiguration.traefik(state.services(), filter, state::tasksOf, refused);
   }
 
   /** Returns why the routes will change without an event of Docker, as when a task starts. */
@@ -176,7 +146,7 @@ public final class ConfigurationPublisher {
     return refused;
   }
 
-  private static BiConsumer<String, String> into(Map<String, String> refused) {
+  static BiConsumer<String, String> into(Map<String, String> refused) {
     return (service, reason) ->
         refused.merge(
             service, reason, (one, other) -> one.contains(other) ? one : one + "; " + other);
@@ -189,20 +159,13 @@ public final class ConfigurationPublisher {
 
   /**
    * Returns the stored configuration of a Traefik. It stays up to date while the Traefik reads it.
-   *
-   * @throws IllegalArgumentException with the reason if the constraints are not valid
    */
-  public static Optional<String> traefik(
-      ControllerMemory memory, boolean exposedByDefault, String constraints) {
-    TraefikFilter filter = new TraefikFilter(exposedByDefault, constraints);
-    boolean isFiltered = !filter.equals(TraefikFilter.NONE);
+  public static Optional<String> traefik(ControllerMemory memory, TraefikFilter filter) {
     List<String> filters = memory.subjects(TRAEFIK_FILTER);
-    if (isFiltered && (filters.contains(filter.text()) || filters.size() < MAX_FILTERS)) {
+    if (filters.contains(filter.text()) || filters.size() < MAX_FILTERS) {
       renew(memory, TRAEFIK_FILTER, filter.text());
     }
-    return memory
-        .get(ROUTES, isFiltered ? filter.text() : SUBJECT)
-        .map(routes -> routes.getOrDefault(TRAEFIK, ""));
+    return memory.get(ROUTES, filter.text()).map(routes -> routes.getOrDefault(TRAEFIK, ""));
   }
 
   /** Returns files as names, spaces and contents. They stay up to date while they are read. */

@@ -77,7 +77,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
    * would go there instead of waiting.
    */
   private static Optional<Obstacle> nameObstacle(Service service, TasksDomains domains) {
-    TasksDomain domain = domains.forAnyClient(service);
+    TasksDomain domain = domains.of(service);
     if (domain.couldBePublic()) {
       return Optional.of(
           new Obstacle(

@@ -171,9 +171,9 @@ class TasksDomainsTest {
   void anAliasOutsideTheRoutersNetworksCountsForOtherClients() {
     run(ROUTER, proxy);
     swarm.change(
-        swarm.createService("shop_web", 1, Map.of(StackDeployment.NAMESPACE, "shop"), List.of()),
+        swarm.createService("shop_web-2", 1, Map.of(StackDeployment.NAMESPACE, "shop"), List.of()),
         it -> it.networks(other).newRevision());
-    Service web = swarm.service(run("web", other));
+    Service web = swarm.service(run("web-2", other));
 
     assertThat(domains().isAmbiguous(web)).isFalse();
     assertThat(domains().isAmbiguousForAnyClient(web)).isTrue();

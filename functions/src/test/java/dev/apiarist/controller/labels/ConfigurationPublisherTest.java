@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.routing.ServiceRoutes;
+import dev.apiarist.routing.TraefikFilter;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.DecisionKind;
@@ -16,6 +17,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ConfigurationPublisherTest {
+  private static final Map<String, String> PROTECTED =
+      Map.of("apiarist.port", "80", "apiarist.servicePath", "/", "apiarist.users", "ann:secret");
+
   private static final Map<String, String> ALERT =
       Map.of("com.df.alertName", "a", "com.df.alertIf", "up == 0");
 
@@ -32,12 +36,24 @@ class ConfigurationPublisherTest {
     cluster.nextMinute();
   }
 
+  private void minutes(int count) {
+    for (int minute = 0; minute < count; minute++) {
+      cluster.nextMinute();
+    }
+  }
+
+  private List<String> alarms() {
+    return cluster.journal.decisions(DecisionKind.ALARM).stream()
+        .map(it -> it.subject().name() + ": " + it.reason())
+        .toList();
+  }
+
   private String haproxy() {
     return ConfigurationPublisher.haproxy(memory()).orElseThrow();
   }
 
   private Optional<String> traefik(boolean exposedByDefault) {
-    return ConfigurationPublisher.traefik(memory(), exposedByDefault, "");
+    return ConfigurationPublisher.traefik(memory(), new TraefikFilter(exposedByDefault, ""));
   }
 
   private List<String> rules() {
@@ -58,6 +74,7 @@ class ConfigurationPublisherTest {
   @Test
   void storesTheRoutesOfNewServicesForBothRouters() {
     ConfigurationPublisher.startRoutes(memory());
+    assertThat(traefik(true)).isEmpty();
     cluster.nextMinute();
     assertThat(haproxy()).contains("default_backend").doesNotContain("tasks.");
 
@@ -69,7 +86,7 @@ class ConfigurationPublisherTest {
   }
 
   @Test
-  void leavesOtherRoutersTheDomainOfAllNetworksAndWarnsThem() {
+  void givesEveryRouterTheDomainOfTheBundledOne() {
     String proxy = cluster.swarm.createNetwork("proxy");
     String other = cluster.swarm.createNetwork("other");
     Map<String, String> route = Map.of("apiarist.port", "80", "apiarist.servicePath", "/");
@@ -83,14 +100,88 @@ class ConfigurationPublisherTest {
     ConfigurationPublisher.startRoutes(memory());
     cluster.nextMinute();
 
+    assertThat(haproxy()).contains("tasks.app.proxy:80").doesNotContain("tasks.app:80");
+  }
+
+  @Test
+  void neitherRoutesNorScrapesANameThatCouldBePublic() {
+    String backend = cluster.swarm.createNetwork("backend");
+    Map<String, String> labels =
+        Map.of("apiarist.port", "80", "apiarist.servicePath", "/", "apiarist.scrapePort", "80");
+    cluster.swarm.change(
+        cluster.swarm.createService("web", 1, labels, List.of()),
+        it -> it.networks(backend).newRevision());
+    cluster.swarm.settle();
+    ConfigurationPublisher.startRoutes(memory());
+    assertThat(rules()).isEmpty();
+
+    minutes(3);
+
+    assertThat(haproxy()).doesNotContain("tasks.web");
+    assertThat(rules()).noneMatch(it -> it.contains("tasks.web"));
+    assertThat(cluster.journal.decisions(DecisionKind.RULE).getFirst().reason())
+        .contains("tasks.web could be a public domain", "network monitoring");
+    assertThat(alarms())
+        .singleElement()
+        .asString()
+        .contains("web: it lacks a route: tasks.web could be a public domain", "network proxy");
+  }
+
+  @Test
+  void raisesAnAlarmForAPasswordWithoutACertificate() {
+    ConfigurationPublisher.startRoutes(memory());
+    service("web", PROTECTED);
+    assertThat(haproxy()).doesNotContain("backend web");
+    assertThat(alarms()).isEmpty();
+
+    minutes(2);
+
+    assertThat(alarms()).singleElement().asString().contains("apiarist.httpsOnly: \"false\"");
+  }
+
+  @Test
+  void redirectsEveryPageWithAPasswordIfThereIsACertificate() {
+    cluster.useCertificate();
+    ConfigurationPublisher.startRoutes(memory());
+
+    service("web", PROTECTED);
+
     assertThat(haproxy())
         .containsSubsequence(
-            ".if streq(\\\"\"$ROUTERS\"\\\",tasks.ingress_router.)",
-            "tasks.app.proxy:80",
-            ".else",
-            ".notice \"tasks.app could be a public domain",
-            "tasks.app:80",
-            ".endif");
+            "redirect scheme https if { path_beg /.apiarist/stats }",
+            "backend web\n",
+            "redirect scheme https",
+            "http-request auth");
+  }
+
+  @Test
+  void raisesAnAlarmWhileNoRoutesCanBePublished() {
+    Map<String, String> route = Map.of("apiarist.port", "80", "apiarist.servicePath", "/");
+    ServiceId app = cluster.swarm.createService("app", 0, route, List.of());
+    String network = cluster.swarm.createNetwork("proxy");
+    cluster.swarm.change(app, it -> it.networks(network).newRevision());
+    ConfigurationPublisher.startRoutes(memory());
+    cluster.swarm.refuseNetworks(true);
+
+    minutes(3);
+
+    assertThat(alarms()).singleElement().asString().startsWith("routes: routers get no new routes");
+  }
+
+  @Test
+  void traefikServesOnlyServicesThatAskForIt() {
+    TraefikFilter unset = new TraefikFilter(Optional.empty(), "");
+    ConfigurationPublisher.startRoutes(memory());
+    assertThat(ConfigurationPublisher.traefik(memory(), unset)).isEmpty();
+    service("private", Map.of(TRAEFIK_PORT, "80"));
+    service("off", Map.of(TRAEFIK_PORT, "80", "traefik.enable", "false"));
+    service("enabled", Map.of(TRAEFIK_PORT, "80", "traefik.enable", "true"));
+    service("other", Map.of());
+
+    assertThat(ConfigurationPublisher.traefik(memory(), unset).orElseThrow())
+        .contains("http://enabled:80")
+        .doesNotContain("private:", "off:");
+    assertThat(alarms()).singleElement().asString().contains("private: ", "traefik.enable");
   }
 
   @Test
@@ -140,7 +231,6 @@ class ConfigurationPublisherTest {
     service("enabled", Map.of(TRAEFIK_PORT, "80", "traefik.enable", "true"));
 
     assertThat(traefik(false).orElseThrow()).contains("http://enabled:80").doesNotContain("all:");
-    assertThat(traefik(true).orElseThrow()).contains("http://all:80").doesNotContain("enabled:");
     assertThat(cluster.journal.decisions(DecisionKind.ROUTE)).isEmpty();
 
     cluster.clock.advance(Duration.ofHours(25));
@@ -152,12 +242,15 @@ class ConfigurationPublisherTest {
   void storesAtMostTenSelections() {
     ConfigurationPublisher.startRoutes(memory());
     for (int i = 0; i <= ConfigurationPublisher.MAX_FILTERS; i++) {
-      ConfigurationPublisher.traefik(memory(), true, "Label(`a`, `" + i + "`)");
+      ConfigurationPublisher.traefik(memory(), new TraefikFilter(true, "Label(`a`, `" + i + "`)"));
     }
     cluster.nextMinute();
 
-    assertThat(ConfigurationPublisher.traefik(memory(), true, "Label(`a`, `9`)")).isPresent();
-    assertThat(ConfigurationPublisher.traefik(memory(), true, "Label(`a`, `10`)")).isEmpty();
+    assertThat(ConfigurationPublisher.traefik(memory(), new TraefikFilter(true, "Label(`a`, `9`)")))
+        .isPresent();
+    assertThat(
+            ConfigurationPublisher.traefik(memory(), new TraefikFilter(true, "Label(`a`, `10`)")))
+        .isEmpty();
   }
 
   /** Docker reports no event when a task starts or ends. */

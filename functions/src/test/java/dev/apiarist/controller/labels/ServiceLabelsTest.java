@@ -96,10 +96,10 @@ class ServiceLabelsTest {
         .results()
         .forEach(
             route -> effects.add("routes " + target(route.group(2)) + " to " + route.group(1)));
-    String traefik =
-        RouterConfiguration.traefik(
-            services, TraefikFilter.NONE, any -> List.of(), (name, why) -> effects.add(why));
-    if (traefik.contains("http://web")) {
+    var traefik =
+        RouterConfiguration.traefik(services, new TraefikFilter(true, ""), _ -> List.of());
+    traefik.describeProblems((name, why) -> effects.add(why));
+    if (traefik.text().contains("http://web")) {
       effects.add("routes by Traefik");
     }
     PrometheusFiles.of(

@@ -99,8 +99,7 @@ public record IngressConfig(
             section.text("domain"),
             section.text("zone"),
             section.text("certificate"));
-    if (readHttp2(section).orElse(false)
-        && config.ports.stream().noneMatch(config::terminatesTls)) {
+    if (readHttp2(section).orElse(false) && !config.hasCertificate()) {
       throw new Conflict(
           List.of("ingress.zone", "ingress.certificate", "ingress.ports"),
           "http2: browsers use it only with HTTPS: add zone or certificate, and keep 443 in ports");
@@ -124,6 +123,11 @@ public record IngressConfig(
   /** The rules that each block of {@code from} needs: those of the ports, and one for ICMP. */
   public int rulesPerBlock() {
     return 1 + countRules(ports) + (publish.isPresent() ? RULES_OF_RANGE : 0);
+  }
+
+  /** Whether the load balancer terminates TLS on port 443. */
+  public boolean hasCertificate() {
+    return ports.stream().anyMatch(this::terminatesTls);
   }
 
   /** The region of the existing certificate. */

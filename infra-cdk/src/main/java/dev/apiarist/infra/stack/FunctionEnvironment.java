@@ -126,6 +126,9 @@ record FunctionEnvironment(
       balancer
           .publish()
           .ifPresent(range -> variables.put("APIARIST_INGRESS_PUBLISH", range.toString()));
+      if (balancer.hasCertificate()) {
+        variables.put("APIARIST_INGRESS_HTTPS", "true");
+      }
     }
   }
 

@@ -91,6 +91,10 @@ final class IngressLoadBalancer extends Construct {
   }
 
   /** The ports that services open when they publish them. */
+  boolean hasCertificate() {
+    return config.hasCertificate();
+  }
+
   Optional<PortRange> publish() {
     return config.publish();
   }

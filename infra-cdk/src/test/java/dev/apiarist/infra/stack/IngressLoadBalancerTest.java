@@ -107,6 +107,8 @@ class IngressLoadBalancerTest {
 
     @Test
     void hasACertificateAndRecordsForTheDomainAndItsSubdomains() {
+      assertThat(environment(stack, "apiarist-shop-controller"))
+          .containsKey("APIARIST_INGRESS_HTTPS");
       Resource certificate = stack.only("AWS::CertificateManager::Certificate");
 
       assertThat(certificate.at("DomainName")).isEqualTo("shop.example.com");

@@ -1,0 +1,32 @@
+package dev.apiarist.routing;
+
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.SwarmState;
+import dev.apiarist.cluster.dns.BundledClient;
+import dev.apiarist.cluster.dns.TasksDomains;
+import java.util.Optional;
+
+/**
+ * What routes depend on beside the labels of their services.
+ *
+ * @param networks the names under which routers find tasks; empty if the networks are unknown
+ */
+public record RouterSetup(Optional<TasksDomains> networks, Certificate certificate) {
+  /** Refuses no route for the networks or the certificate. */
+  public static final RouterSetup UNKNOWN = new RouterSetup(Optional.empty(), Certificate.UNKNOWN);
+
+  private static final TasksDomains USUAL = TasksDomains.in(SwarmState.EMPTY, BundledClient.ROUTER);
+
+  public RouterSetup(TasksDomains networks, Certificate certificate) {
+    this(Optional.of(networks), certificate);
+  }
+
+  /**
+   * Returns the name under which routers find the tasks of a service.
+   *
+   * @throws IllegalArgumentException with the reason if that name could be public
+   */
+  String tasksOf(Service service) {
+    return networks.isPresent() ? networks.get().privateName(service) : USUAL.of(service).name();
+  }
+}
