@@ -31,7 +31,7 @@ final class HttpsRedirect {
       case ABSENT -> {
         if (labels.text("httpsOnly").isEmpty()) {
           throw new IllegalArgumentException(
-              "its password would travel over plain HTTP, because the cluster has no certificate."
+              "its password would travel over plain HTTP, because the cluster has no known certificate."
                   + " Set ingress.domain, or add the label apiarist.httpsOnly: \"true\" if your"
                   + " own proxy terminates TLS. To accept plain HTTP, add apiarist.httpsOnly: \"false\"");
         }

@@ -78,8 +78,14 @@ public final class ServiceRoutes {
 
   /** Returns why its labels leave it without any route. */
   public static Optional<String> refusal(Service service) {
+    return refusal(service, Certificate.UNKNOWN);
+  }
+
+  /** Returns why its labels leave it without any route, with or without a certificate. */
+  public static Optional<String> refusal(Service service, Certificate certificate) {
     try {
-      var _ = HttpRoute.of(service, RouterSetup.UNKNOWN, new HashSet<>());
+      var _ =
+          HttpRoute.of(service, new RouterSetup(Optional.empty(), certificate), new HashSet<>());
       return Optional.empty();
     } catch (IllegalArgumentException refused) {
       return Optional.of(String.valueOf(refused.getMessage()));

@@ -59,7 +59,7 @@ class HaproxyBackendTest {
   @CsvSource({
     "ABSENT, balance, source, 'add apiarist.httpsOnly: \"false\"'",
     "ABSENT, httpsOnly, '', 'add apiarist.httpsOnly: \"false\"'",
-    "ABSENT, srcPort, 443, the cluster has no certificate",
+    "ABSENT, srcPort, 443, the cluster has no known certificate",
     "PRESENT, srcPort, 80, srcPort would let its password travel over plain HTTP"
   })
   void refusesAPasswordOverPlainHttp(Certificate state, String label, String value, String why) {

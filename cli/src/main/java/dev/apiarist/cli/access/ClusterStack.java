@@ -8,6 +8,7 @@ import dev.apiarist.aws.AwsError;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.infra.config.Name;
 import dev.apiarist.infra.stack.ResourceNames;
+import dev.apiarist.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,13 @@ public final class ClusterStack {
   public String template() {
     return call("GetTemplate", () -> cloudFormation.getTemplate(it -> it.stackName(name)))
         .templateBody();
+  }
+
+  /** Whether a template's load balancer terminates TLS. */
+  public static boolean hasCertificate(String template) {
+    return Json.objectAt(Json.parseOrNull(template), "Resources").values().stream()
+        .filter(it -> Json.textAt(it, "", "Type").equals("AWS::ElasticLoadBalancingV2::Listener"))
+        .anyMatch(it -> !Json.listAt(it, "Properties", "Certificates").isEmpty());
   }
 
   /**

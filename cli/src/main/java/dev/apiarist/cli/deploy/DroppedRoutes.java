@@ -8,8 +8,6 @@ import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.json.Json;
 import dev.apiarist.routing.Certificate;
-import dev.apiarist.routing.RouterConfiguration;
-import dev.apiarist.routing.RouterSetup;
 import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.snapshot.SwarmReader;
 import dev.apiarist.store.ControllerMemory;
@@ -95,12 +93,7 @@ final class DroppedRoutes {
     Service whole =
         SwarmReader.readService(
             Json.object("ID", "id", "Spec", Json.object("Name", service.name(), "Labels", labels)));
-    return RouterConfiguration.haproxy(
-            List.of(whole), new RouterSetup(Optional.empty(), certificate))
-        .refusals()
-        .values()
-        .stream()
-        .findFirst();
+    return ServiceRoutes.refusal(whole, certificate);
   }
 
   /** Before 0.8, a Traefik that named no filter got all services, from the item of HAProxy. */

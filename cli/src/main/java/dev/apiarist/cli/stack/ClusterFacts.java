@@ -19,4 +19,7 @@ interface ClusterFacts {
 
   /** Returns the disks that outlive their nodes; empty if they cannot be listed. */
   Optional<List<KeptDisk>> keptDisks();
+
+  /** Whether the cluster's load balancer is known to have a certificate. */
+  boolean hasCertificate();
 }

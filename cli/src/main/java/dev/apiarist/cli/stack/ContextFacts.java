@@ -2,6 +2,7 @@ package dev.apiarist.cli.stack;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterContext;
+import dev.apiarist.cli.access.ClusterStack;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -26,8 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * The cluster for which {@code ./apiarist connect} has created a Docker context. For any other
- * context, AWS is asked only for the version and the kept disks, and only if the context's host
- * names a cluster.
+ * context, AWS is asked only for the version, the certificate and the kept disks, and only if the
+ * context's host names a cluster.
  */
 final class ContextFacts implements ClusterFacts {
   private static final Pattern LIKE_A_BOUND =
@@ -64,6 +65,18 @@ final class ContextFacts implements ClusterFacts {
       return anyCluster.get().map(it -> it.aws().nodeDisks(it.name()).list());
     } catch (CommandException | DependencyException unknown) {
       return Optional.empty();
+    }
+  }
+
+  @Override
+  public boolean hasCertificate() {
+    try {
+      return anyCluster
+          .get()
+          .filter(it -> ClusterStack.hasCertificate(it.stack().template()))
+          .isPresent();
+    } catch (CommandException | DependencyException unknown) {
+      return false;
     }
   }
 

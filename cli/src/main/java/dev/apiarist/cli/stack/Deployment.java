@@ -75,7 +75,12 @@ final class Deployment {
         new ImageReader(session, wanted.imageVolumes(), request.options().resolvesImages());
     Plan plan =
         DeploymentPlanner.plan(
-            wanted, situation, request.options(), images, session.cluster()::keptDisks);
+            wanted,
+            situation,
+            request.options(),
+            images,
+            session.cluster()::keptDisks,
+            session.cluster()::hasCertificate);
     plan.lines().forEach(session.out()::line);
     if (session.options().isDryRun()) {
       session.concludeDryRun(plan);

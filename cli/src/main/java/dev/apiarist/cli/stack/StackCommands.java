@@ -155,7 +155,9 @@ public final class StackCommands {
         description = "Restore this release. `stack releases` lists the numbers.")
     Optional<Long> to = Optional.empty();
 
-    @Option(names = "--yes", description = "Do not ask if the failed release is already undone.")
+    @Option(
+        names = "--yes",
+        description = "Go on even if a good release would be undone, or files left behind.")
     boolean isConfirmed;
 
     @Override

@@ -33,6 +33,16 @@ class LabelRefusalsTest extends StackScenario {
   }
 
   @Test
+  void refusesAPasswordWithoutAKnownCertificateUntilALabelDecides() {
+    String web = "web:1" + ROUTE + " label=apiarist.users=ann:secret";
+
+    assertThat(failToDeploy(web))
+        .contains("shop_web: the router would refuse", "add apiarist.httpsOnly: \"false\"")
+        .doesNotContain("secret");
+    assertThat(deploy(web + " label=apiarist.httpsOnly=false")).doesNotContain("warning");
+  }
+
+  @Test
   void refusesToTakeTheRouteOfAYoungerService() {
     deploy("old:1");
     deploy("old:1", "web:1" + ROUTE);

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.release.needs;
 
+import dev.apiarist.cli.access.ClusterStack;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
@@ -50,8 +51,7 @@ public record ClusterGaps(Set<String> groups, Optional<String> template) {
     if (template.isEmpty()) {
       return Optional.empty();
     }
-    if (resources("AWS::ElasticLoadBalancingV2::Listener").stream()
-        .allMatch(it -> Json.listAt(it, "Certificates").isEmpty())) {
+    if (!ClusterStack.hasCertificate(template.get())) {
       return Optional.of("ingress: {domain: %s, zone: ID_OF_ITS_ZONE}".formatted(host));
     }
     // The names in a certificate of the user are unknown.

@@ -8,6 +8,7 @@ import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.Step.Remove.Purpose;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cli.stack.watch.TaskTexts;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
 import dev.apiarist.cluster.group.KeptDisk;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -39,6 +41,7 @@ public final class DeploymentPlanner {
 
   private final Situation situation;
   private final Options options;
+  private final BooleanSupplier hasCertificate;
   private final Ports ports;
   private final Map<String, WantedService> unplanned = new TreeMap<>();
   private final List<LiveService> pruned = new ArrayList<>();
@@ -46,8 +49,9 @@ public final class DeploymentPlanner {
   private final List<String> warnings = new ArrayList<>();
   private final List<Failure> refusals = new ArrayList<>();
 
-  private DeploymentPlanner(Situation situation, Options options) {
+  private DeploymentPlanner(Situation situation, Options options, BooleanSupplier hasCertificate) {
     this.situation = situation;
+    this.hasCertificate = hasCertificate;
     this.options = options;
     ports = new Ports(situation.allServices());
   }
@@ -56,6 +60,7 @@ public final class DeploymentPlanner {
    * Returns the plan.
    *
    * @param keptDisks asks the cluster for its kept disks; empty if it cannot be asked
+   * @param hasCertificate asks whether the cluster is known to have a certificate
    * @throws CommandException with all faults that can be known beforehand
    */
   public static Plan plan(
@@ -63,8 +68,9 @@ public final class DeploymentPlanner {
       Situation situation,
       Options options,
       ImageVolumes images,
-      Supplier<Optional<List<KeptDisk>>> keptDisks) {
-    return new DeploymentPlanner(situation, options)
+      Supplier<Optional<List<KeptDisk>>> keptDisks,
+      BooleanSupplier hasCertificate) {
+    return new DeploymentPlanner(situation, options, hasCertificate)
         .plan(wanted, images, new KeptData(situation, keptDisks));
   }
 
@@ -138,6 +144,8 @@ public final class DeploymentPlanner {
     Set<String> removed = pruned.stream().map(LiveService::name).collect(Collectors.toSet());
     Instant now = situation.state().now();
     refusals.addAll(Routes.obstacles(changed, removed, situation.allServices(), now));
+    List<Service> after = Routes.after(changed, removed, situation.allServices(), now);
+    refusals.addAll(Routes.exposedPasswords(changed, after, hasCertificate));
     Routes.refused(all, removed, situation.allServices(), now)
         .forEach(it -> warnings.add("Apiarist refuses the route of " + it.text()));
   }

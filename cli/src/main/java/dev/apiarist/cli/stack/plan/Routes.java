@@ -5,6 +5,7 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.change.Routers;
+import dev.apiarist.routing.Certificate;
 import dev.apiarist.routing.ServiceRoutes;
 import dev.apiarist.snapshot.SwarmReader;
 import java.time.Instant;
@@ -14,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks Apiarist's router which routes it would refuse after a deployment. */
 public final class Routes {
@@ -37,9 +40,39 @@ public final class Routes {
     if (haveOtherProxy(after(changed, removed, allServices, now))) {
       return List.of();
     }
-    return refused(changed, removed, allServices, now).stream()
-        .map(it -> new Failure(it.subject(), "the router would refuse its route: " + it.reason()))
-        .toList();
+    return refused(changed, removed, allServices, now).stream().map(Routes::asObstacle).toList();
+  }
+
+  /**
+   * Returns the new and changed services whose password could travel in the clear.
+   *
+   * @param hasCertificate asks the cluster, which only a route with a password needs
+   */
+  static List<Failure> exposedPasswords(
+      List<Spec> changed, List<Service> after, BooleanSupplier hasCertificate) {
+    List<Service> dependent =
+        changed.stream()
+            .map(Spec::service)
+            .filter(it -> ServiceRoutes.refusal(it).isEmpty())
+            .filter(
+                it ->
+                    Stream.of(Certificate.values())
+                        .anyMatch(state -> ServiceRoutes.refusal(it, state).isPresent()))
+            .toList();
+    if (dependent.isEmpty() || haveOtherProxy(after)) {
+      return List.of();
+    }
+    Certificate certificate = Certificate.of(hasCertificate.getAsBoolean());
+    List<Failure> refusals = new ArrayList<>();
+    for (Service service : dependent) {
+      ServiceRoutes.refusal(service, certificate)
+          .ifPresent(why -> refusals.add(asObstacle(new Failure(service.name(), why))));
+    }
+    return refusals;
+  }
+
+  private static Failure asObstacle(Failure refusal) {
+    return new Failure(refusal.subject(), "the router would refuse its route: " + refusal.reason());
   }
 
   /**
