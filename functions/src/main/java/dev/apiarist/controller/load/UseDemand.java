@@ -64,6 +64,14 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
         .map(node -> "its node %s does not report the use of its tasks".formatted(node.name()));
   }
 
+  private boolean isOnSilentNode(Task task) {
+    return state.usage().of(task).isEmpty()
+        && task.node()
+            .map(state.usage().missing()::get)
+            .filter(it -> it.since().plus(FIRST_REPORT).isBefore(clock.instant()))
+            .isPresent();
+  }
+
   /** The answer stays the same while the reports cannot be read, and while a new node starts. */
   private boolean neverReports(Node node) {
     boolean isLate =
@@ -106,8 +114,11 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
       sum +=
           Math.min(use(task, target), isStarting(service, task, target) ? mean : Double.MAX_VALUE);
     }
+    // Otherwise a silent node with half of the tasks would hide any overload of the other half.
+    long silent = needsPrometheus ? 0 : running.stream().filter(this::isOnSilentNode).count();
+    sum += silent * mean;
     // The extra tasks of a surge or an update use something even without load.
-    double use = sum * replicas / Math.max(replicas, others.size() + died.size());
+    double use = sum * replicas / Math.max(replicas, others.size() + died.size() + silent);
     double tasks = use / target.perTask().doubleValue();
     String reason =
         "its tasks use %s, and each should use %s (%d%%)"

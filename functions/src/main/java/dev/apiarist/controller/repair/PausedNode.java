@@ -59,7 +59,7 @@ record PausedNode(
     RemovalCheck check = rules.check();
     fault.observe();
     Optional<String> whyCleared = whyCleared();
-    Optional<String> whyActivate = whyCleared.or(() -> whyActivateAnyway(check));
+    Optional<String> whyActivate = whyCleared.or(() -> whyActivateAnyway(rules));
     if (whyActivate.isPresent()) {
       record(
           DecisionKind.CONTROLLER,
@@ -87,16 +87,19 @@ record PausedNode(
     return fault.whyCleared();
   }
 
-  private Optional<String> whyActivateAnyway(RemovalCheck check) {
-    return check
+  private Optional<String> whyActivateAnyway(RemovalRules rules) {
+    return rules
+        .check()
         .whyStayActive(node)
         .or(() -> Optional.of("pending tasks get no other node").filter(_ -> isNeeded()))
-        .or(() -> Optional.of("its fault may have passed").filter(_ -> getsAnotherChance()));
+        .or(() -> Optional.of("its fault may have passed").filter(_ -> getsAnotherChance(rules)));
   }
 
-  /** A paused node runs no new global task. With scale-down, it is replaced instead. */
-  private boolean getsAnotherChance() {
-    return !scalesDown() && hasPassed(NEXT_CHANCE, failing.since()) && fault.mayPassUnseen();
+  /** A paused node runs no new global task. One that may leave is replaced instead. */
+  private boolean getsAnotherChance(RemovalRules rules) {
+    return hasPassed(NEXT_CHANCE, failing.since())
+        && fault.mayPassUnseen()
+        && whyStay(rules).isPresent();
   }
 
   private boolean scalesDown() {
