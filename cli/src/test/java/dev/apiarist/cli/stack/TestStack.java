@@ -261,6 +261,11 @@ public final class TestStack {
   /** The surroundings of a command. Only the check {@code true} succeeds. */
   private final class Ports implements Engine, Caller, ClusterFacts {
     @Override
+    public boolean hasCertificate() {
+      return false;
+    }
+
+    @Override
     public Answer send(String method, String path, String login, byte[] body) {
       return interceptor.answer(new Call(method, path, login, new String(body, UTF_8)));
     }
