@@ -30,6 +30,7 @@ final class StackUpdate {
   private final Account reader;
   private final List<String> warnings;
   private final List<String> removedGroups;
+  private final boolean hasTable;
 
   /**
    * Compares the deployed stack with an assembly.
@@ -43,6 +44,7 @@ final class StackUpdate {
     Replacements replacements = new Replacements(deployed, template(), assembly.template());
     warnings = replacements.warnings(config);
     removedGroups = replacements.removedGroups();
+    hasTable = deployed.stream().anyMatch(it -> it.is("AWS::DynamoDB::Table", ""));
   }
 
   /** Whether a stack has a cluster, and not only the remains of a failed creation. */
@@ -74,7 +76,7 @@ final class StackUpdate {
    * @param user reads the webhook's token, which the CDK's read-only role cannot decrypt
    */
   Optional<String> droppedRoutes(AwsAccess user) {
-    if (DataVersion.isReachedBy(reader.version(config.cluster().value()))) {
+    if (!hasTable || DataVersion.isReachedBy(reader.version(config.cluster().value()))) {
       return Optional.empty();
     }
     LeaseStore table = reader.aws().clients().leases(new ResourceNames(config.cluster()).table());
