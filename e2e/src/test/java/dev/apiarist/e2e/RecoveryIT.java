@@ -270,10 +270,11 @@ class RecoveryIT {
         .contains(
             "service shop_db",
             "shop_db now uses us-east-1a/second",
-            "terminate-instances --instance-ids " + newer);
-    ec2().terminate(newer);
+            "these workers cannot return",
+            newer);
     assertThat(shell.succeed(RESTORE + backup + " --yes"))
         .contains("migration: it is not restored", "shop_db: it is not restored", "--no-rollback");
+    cloud.await("the end of the unknown worker", () -> !cloud.workers().contains(newer));
     awaitNodes();
     shell = OperatorShell.open(cloud, shell.folder());
     deploy(release);

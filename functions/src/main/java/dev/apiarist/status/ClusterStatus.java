@@ -289,7 +289,8 @@ public record ClusterStatus(
         problems.add(noManager(failed, groups));
       }
     }
-    OutOfDateNodes outOfDate = OutOfDateNodes.of(state.nodes(), clients.usage().isPresent());
+    OutOfDateNodes outOfDate =
+        OutOfDateNodes.of(groups, state.nodes(), clients.usage().isPresent());
     return new ClusterStatus(
         groups,
         state,
