@@ -13,7 +13,7 @@ scrape_config_files:
 alerting:
   alertmanagers:
     - dns_sd_configs:
-        - names: [tasks.alertmanager]
+        - names: [tasks.monitoring_alertmanager]
           type: A
           port: 9093
           refresh_interval: 15s
