@@ -6,7 +6,9 @@ import dev.apiarist.cli.CommandShell.Outcome;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.local.checkout.Checkout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -98,6 +100,17 @@ class ClusterChoiceTest {
 
     assertThat(shell.run("status prod").errors())
         .contains("no service, node or group is called prod", "no AWS region is set");
+  }
+
+  @Test
+  void looksForNoClusterToRemoveAContext() throws IOException {
+    // The script's output would break the shell's answers, so this only notes its arguments.
+    Files.setPosixFilePermissions(
+        Files.writeString(folder.resolve("sh"), "#!/bin/sh\necho \"$2 $3\" >\"$HOME/script\"\n"),
+        PosixFilePermissions.fromString("rwx------"));
+
+    assertThat(shell.run("connect --remove demo").errors()).isEmpty();
+    assertThat(folder.resolve("script")).hasContent("demo remove");
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.apiarist.cluster.group.GroupName;
 import dev.apiarist.controller.LifecycleTestCluster;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.fake.FakeNodeDisks;
+import dev.apiarist.node.NodeSettings;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.status.ClusterStatus;
 import dev.apiarist.status.StatusReport;
@@ -22,6 +23,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,6 +165,30 @@ class UpgradeCommandTest {
     cluster.asg.terminate(workers.getFirst(), false);
     cluster.runUntilIdle();
     assertThat(cluster.disks.detached()).containsExactly(FakeNodeDisks.idOf(workers.getFirst()));
+  }
+
+  @Test
+  void replacesNodesWhoseSettingsHaveChangedButNotForTheFirstHash() {
+    InstanceId worker = cluster.workers(1).getFirst();
+    deploySettings("first");
+    assertThat(run()).isEqualTo("All nodes are up to date.\n");
+
+    deploySettings("second");
+    assertThat(run())
+        .startsWith("web: 1 out of date: new nodes get other settings")
+        .endsWith("\nall nodes are up to date\n");
+
+    assertThat(exitStatus).isZero();
+    assertThat(cluster.asg.view(cluster.web).member(worker)).isEmpty();
+    assertThat(managers()).isEqualTo(first);
+    assertThat(run()).isEqualTo("All nodes are up to date.\n");
+  }
+
+  private void deploySettings(String hash) {
+    Map<String, String> tags = new HashMap<>(cluster.asg.view(cluster.web).tags());
+    tags.put(NodeSettings.TAG, hash);
+    cluster.asg.setTags(cluster.web, tags);
+    cluster.nextMinute();
   }
 
   @Test

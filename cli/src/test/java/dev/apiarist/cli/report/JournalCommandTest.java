@@ -81,7 +81,10 @@ class JournalCommandTest {
     cluster.post("/v1/scale-nodes?type=worker&scale=up");
     for (String event : List.of("sns-alarm.json", "cloudwatch-alarm.json")) {
       cluster.sendRaw(
-          Files.readString(Path.of("..", "events", event)).replace("apiarist: ", "Apiarist: "));
+          // The journal leaves out an alarm's repeated failure, so each event gets its own alarm.
+          Files.readString(Path.of("..", "events", event))
+              .replace("apiarist: ", "Apiarist: ")
+              .replace(":alarm:", ":alarm:" + event));
     }
 
     assertThat(run(""))
