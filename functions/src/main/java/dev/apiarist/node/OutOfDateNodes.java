@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which instances an upgrade replaces: those with another launch template than their group,
@@ -39,36 +40,30 @@ public record OutOfDateNodes(
   /** Compares launch templates only. */
   public static final OutOfDateNodes BY_TEMPLATE = new OutOfDateNodes(Map.of(), Map.of());
 
-  public static OutOfDateNodes of(List<Node> nodes, boolean measuresUsage) {
-    Map<InstanceId, String> reasons = new HashMap<>();
-    for (Node node : nodes) {
-      boundInstance(node)
-          .ifPresent(id -> whyOutdated(node, measuresUsage).ifPresent(why -> reasons.put(id, why)));
-    }
-    return new OutOfDateNodes(reasons, Map.of());
-  }
-
-  /** Also finds the nodes whose settings have changed. */
   public static OutOfDateNodes of(List<Group> groups, List<Node> nodes, boolean measuresUsage) {
     Map<InstanceId, Group> groupOf = new HashMap<>();
     groups.forEach(group -> group.members().forEach(it -> groupOf.put(it.instance(), group)));
-    Map<InstanceId, String> reasons = new HashMap<>(of(nodes, measuresUsage).outdatedScripts());
+    Map<InstanceId, String> reasons = new HashMap<>();
     for (Node node : nodes) {
-      InstanceId instance = boundInstance(node).orElse(null);
-      Group group = instance == null ? null : groupOf.get(instance);
-      if (instance != null && group != null && NodeSettings.haveChanged(group, node)) {
-        reasons.putIfAbsent(instance, "new nodes get other settings, such as registries or tags");
-      }
+      boundInstance(node)
+          .ifPresent(
+              id ->
+                  whyOutdated(node, groupOf.get(id), measuresUsage)
+                      .ifPresent(why -> reasons.put(id, why)));
     }
     return new OutOfDateNodes(reasons, Map.of());
   }
 
-  private static Optional<String> whyOutdated(Node node, boolean measuresUsage) {
+  private static Optional<String> whyOutdated(
+      Node node, @Nullable Group group, boolean measuresUsage) {
     if (node.scriptVersion() < OLDEST_CURRENT_VERSION) {
       return Optional.of("the node script is too old for this version of Apiarist");
     }
     if (measuresUsage && !node.engineLabels().containsKey(LabelKeys.USAGE)) {
       return Optional.of("the node lacks the program that reports its use");
+    }
+    if (group != null && NodeSettings.haveChanged(group, node)) {
+      return Optional.of("new nodes get other settings, such as registries or tags");
     }
     return Optional.empty();
   }

@@ -131,7 +131,7 @@ class NodeProtectionTest {
             instance, "10.0.0.2", Node.Role.WORKER, Map.of(LabelKeys.NODE_SCRIPT, "2")),
         NodeChange.labels(Map.of(LabelKeys.INSTANCE, instance.value())));
 
-    OutOfDateNodes nodes = OutOfDateNodes.of(cluster.swarm.nodes(), true);
+    OutOfDateNodes nodes = OutOfDateNodes.of(List.of(), cluster.swarm.nodes(), true);
 
     assertThat(cluster.asg.groups().stream().flatMap(group -> group.member(instance).stream()))
         .flatExtracting(nodes::reasons)

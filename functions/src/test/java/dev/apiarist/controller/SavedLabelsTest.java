@@ -224,7 +224,7 @@ class SavedLabelsTest {
       Node node = cluster.swarm.node(new NodeId("n1"));
 
       assertThat(node.instance()).contains(new InstanceId("i-000000000000001a1"));
-      assertThat(OutOfDateNodes.of(List.of(node), true).outdatedScripts().values())
+      assertThat(OutOfDateNodes.of(List.of(), List.of(node), true).outdatedScripts().values())
           .singleElement()
           .asString()
           .contains("the node script is too old");

@@ -24,7 +24,7 @@ class OutOfDateNodesTest {
         swarm.join(INSTANCE, "10.0.0.2", Node.Role.WORKER, labels),
         NodeChange.labels(Map.of(LabelKeys.INSTANCE, INSTANCE.value())));
     List<Node> nodes = swarm.nodes();
-    return OutOfDateNodes.of(nodes, true).outdatedScripts().getOrDefault(INSTANCE, "");
+    return OutOfDateNodes.of(List.of(), nodes, true).outdatedScripts().getOrDefault(INSTANCE, "");
   }
 
   @Test
