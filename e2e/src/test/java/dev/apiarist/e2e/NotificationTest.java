@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
@@ -141,6 +142,20 @@ class NotificationTest {
     assertThat(MESSAGES.getFirst()).startsWith("/services/open-sesame {");
     assertThat(Files.readString(checkout.state().resolve("logs/apiarist-small-notify.log")))
         .doesNotContain("open-sesame");
+  }
+
+  @Test
+  void logsInWithThePasswordThatTheClustersKeyEncrypts() {
+    SmallCloud.administratorClients(cloud)
+        .parameters("/apiarist/small", Optional.ofNullable(cloud.outputs().get("SecretsKeyArn")))
+        .putSecret("monitoring-password", "sesame");
+    Optional<String> login = Optional.of("Basic YXBpYXJpc3Q6c2VzYW1l");
+    alertmanagerBehaviour =
+        call -> call.header("authorization").equals(login) ? ACCEPTED : HttpAnswer.empty(401);
+
+    String reason = scaleUp();
+
+    Wait.ENGINES.until("the alert", () -> alertCount(reason) == 1);
   }
 
   @Test

@@ -176,6 +176,13 @@ public final class Cluster {
     return aws().parameters(names().parameters());
   }
 
+  /** Encrypts new secrets with the cluster's key, which costs a call. */
+  public ParameterStore secrets() {
+    return aws()
+        .parameters(
+            names().parameters(), Optional.ofNullable(stack().outputs().get("SecretsKeyArn")));
+  }
+
   /** A client with the current token. The caller closes it. */
   public WebhookClient webhook() {
     return local()

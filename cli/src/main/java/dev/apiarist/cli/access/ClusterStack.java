@@ -8,7 +8,6 @@ import dev.apiarist.aws.AwsError;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.infra.config.Name;
 import dev.apiarist.infra.stack.ResourceNames;
-import dev.apiarist.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -78,11 +77,9 @@ public final class ClusterStack {
         .templateBody();
   }
 
-  /** Whether a template's load balancer terminates TLS. */
-  public static boolean hasCertificate(String template) {
-    return Json.objectAt(Json.parseOrNull(template), "Resources").values().stream()
-        .filter(it -> Json.textAt(it, "", "Type").equals("AWS::ElasticLoadBalancingV2::Listener"))
-        .anyMatch(it -> !Json.listAt(it, "Properties", "Certificates").isEmpty());
+  /** Whether routes with a password redirect to HTTPS by themselves. */
+  public boolean hasCertificate() {
+    return outputs().containsKey("HttpsPort");
   }
 
   /**

@@ -38,7 +38,7 @@ public record StackInstaller(Checkout checkout, Cluster cluster, Map<String, Str
     Map<String, String> defaults = new HashMap<>(script.defaults());
     local.ifPresent(it -> defaults.putAll(stack.prepareLocalCloud(images(it))));
     Settings settings =
-        new Settings(caller, defaults, cluster.webhookVariables(), cluster.parameters());
+        new Settings(caller, defaults, cluster.webhookVariables(), cluster.secrets());
     settings.setInternal("LOAD_BALANCER", local.map(EndpointsFile::loadBalancer).orElse(""));
     versionWarning(cluster.stack().version(), Version.current()).ifPresent(settings::warn);
 
@@ -53,9 +53,10 @@ public record StackInstaller(Checkout checkout, Cluster cluster, Map<String, Str
 
   /** Does not show the password, because the output may be in a pipeline's log. */
   private String describe(StackLogin login, Settings settings) {
-    return "Log in as %s. For the password, run: aws ssm get-parameter --name %s/%s --with-decryption --query Parameter.Value --output text"
+    return "Log in as %s. For the password, run: aws --region %s ssm get-parameter --name %s/%s --with-decryption --query Parameter.Value --output text"
         .formatted(
             settings.variables().getOrDefault(LoggingStack.USER, StackLogin.USER),
+            cluster.aws().region(),
             cluster.names().parameters(),
             login.parameter());
   }

@@ -1,10 +1,8 @@
 package dev.apiarist.cli.deploy;
 
 import dev.apiarist.cluster.Excerpt;
+import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.SwarmState;
-import dev.apiarist.cluster.dns.BundledClient;
-import dev.apiarist.cluster.dns.TasksDomains;
 import dev.apiarist.controller.labels.ConfigurationPublisher;
 import dev.apiarist.json.Json;
 import dev.apiarist.routing.Certificate;
@@ -17,49 +15,53 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The routes that a cluster serves now, and would refuse after an update. A snapshot has neither
- * passwords nor Traefik's labels, so the stored routes supply them.
+ * The routes that a cluster serves now, and would refuse after an update. A snapshot lacks
+ * passwords, the names of networks, and most labels of other programs, so the stored routes supply
+ * them.
+ *
+ * @param certificate after the update
+ * @param losesCertificate whether the redirects that nobody has asked for end with the update
  */
-final class DroppedRoutes {
+record DroppedRoutes(ControllerMemory memory, Certificate certificate, boolean losesCertificate) {
+  /** How 0.7 has marked a name that could be public, unless only for other routers. */
+  private static final Pattern PUBLIC_NAME =
+      Pattern.compile("(?s)(?:(?!\\.else).)*?\\.notice \"([^\"]*)");
+
   private static final String TRAEFIK =
       "Traefik will get only services with the label traefik.enable: \"true\". Label them, and add &exposedByDefault=false to its endpoint";
-
-  private DroppedRoutes() {}
 
   /**
    * Returns why the update must not start, with the lines to add.
    *
    * @param cluster is asked only if routes are stored
-   * @param certificate after the update
    */
-  static Optional<String> refusal(
-      ControllerMemory memory, Supplier<SwarmState> cluster, Certificate certificate) {
+  Optional<String> refusal(Supplier<List<Service>> cluster) {
     Optional<Map<String, String>> stored =
         memory.get(ConfigurationPublisher.ROUTES, ConfigurationPublisher.SUBJECT);
     if (stored.isEmpty()) {
       return Optional.empty();
     }
-    SwarmState swarm = cluster.get();
-    List<String> lines = new ArrayList<>();
-    List<String> backends =
+    List<Service> services = cluster.get();
+    List<String> sections =
         List.of(stored.get().getOrDefault("haproxy", "").split("\nbackend ", -1));
-    TasksDomains domains = TasksDomains.in(swarm, BundledClient.ROUTER);
-    for (Service service : swarm.services()) {
-      List<String> own =
-          backends.stream()
-              .filter(it -> ServiceRoutes.serviceOfBackend(nameOf(it)).equals(service.name()))
+    List<String> lines = new ArrayList<>();
+    for (Service service : services) {
+      List<String> backends =
+          sections.stream()
+              .filter(it -> nameOf(it).replaceFirst("\\.\\d+$", "").equals(service.name()))
               .toList();
-      if (!own.isEmpty()) {
-        domains
-            .whyPublic(service)
-            .or(() -> refusalOfLabels(service, own, certificate))
+      if (!backends.isEmpty()) {
+        whyPublic(backends.getFirst())
+            .or(() -> refusalOfLabels(service, sections.getFirst(), backends))
             .ifPresent(why -> lines.add(service.name() + ": " + why));
       }
     }
-    if (mayServeUnaskedByTraefik(stored.get(), memory, swarm)) {
+    if (mayServeUnaskedByTraefik(stored.get(), services)) {
       lines.add(TRAEFIK);
     }
     if (lines.isEmpty()) {
@@ -78,17 +80,22 @@ final class DroppedRoutes {
     return backend.lines().findFirst().orElse("");
   }
 
-  /** Asks the router's rules, with stand-ins for the labels that the snapshot lacks. */
-  private static Optional<String> refusalOfLabels(
-      Service service, List<String> backends, Certificate certificate) {
+  private static Optional<String> whyPublic(String backend) {
+    Matcher notice = PUBLIC_NAME.matcher(backend);
+    return notice.lookingAt() ? Optional.of(notice.group(1)) : Optional.empty();
+  }
+
+  /** Asks the router's rules about labels that would give the service its present routes. */
+  private Optional<String> refusalOfLabels(
+      Service service, String frontend, List<String> backends) {
     Map<String, String> labels = new HashMap<>(service.labels());
+    labels
+        .keySet()
+        .removeIf(it -> !it.matches("apiarist\\.(httpsOnly|denyHttp|redirect(When|Unless)).*"));
     for (String backend : backends) {
-      String number = nameOf(backend).substring(service.name().length()).replace(".waiting", "");
-      labels.putIfAbsent("apiarist.port" + number, "80");
-      labels.putIfAbsent("apiarist.servicePath" + number, "/stand-in" + number);
-      if (backend.contains("http-request auth") && !backend.contains("x-forwarded-proto")) {
-        labels.put("apiarist.users" + number, "stand:in");
-      }
+      String number = nameOf(backend).substring(service.name().length());
+      routeLabels(frontend, backend)
+          .forEach((key, value) -> labels.put(LabelKeys.PREFIX + key + number, value));
     }
     Service whole =
         SwarmReader.readService(
@@ -96,12 +103,32 @@ final class DroppedRoutes {
     return ServiceRoutes.refusal(whole, certificate);
   }
 
+  private Map<String, String> routeLabels(String frontend, String backend) {
+    String rule = "  use_backend " + nameOf(backend) + " if ";
+    List<String> rules = frontend.lines().filter(it -> it.startsWith(rule)).toList();
+    Map<String, String> labels = new HashMap<>();
+    labels.put("port", "80");
+    labels.put("servicePath", "/" + ",/".repeat(Math.max(0, rules.size() - 1)));
+    if (rules.stream().anyMatch(it -> it.startsWith(rule + "{ dst_port 80 }"))) {
+      labels.put("srcPort", "80");
+    }
+    if (backend.contains("http-request auth")) {
+      labels.put("users", "stand:in");
+    }
+    if (backend.contains("x-forwarded-proto") && !losesCertificate) {
+      labels.put("httpsOnly", "true");
+    }
+    return labels;
+  }
+
   /** Before 0.8, a Traefik that named no filter got all services, from the item of HAProxy. */
-  private static boolean mayServeUnaskedByTraefik(
-      Map<String, String> stored, ControllerMemory memory, SwarmState swarm) {
+  private boolean mayServeUnaskedByTraefik(Map<String, String> stored, List<Service> services) {
+    long traefiks = services.stream().filter(it -> it.image().contains("traefik")).count();
+    long filters =
+        memory.subjects(ConfigurationPublisher.TRAEFIK_FILTER).stream()
+            .filter(it -> it.startsWith("false"))
+            .count();
     return stored.getOrDefault("traefik", "").contains("\"routers\"")
-        && swarm.services().stream().anyMatch(it -> it.image().contains("traefik"))
-        && memory.subjects(ConfigurationPublisher.TRAEFIK_FILTER).stream()
-            .noneMatch(it -> it.startsWith("false"));
+        && filters < Math.max(1, traefiks);
   }
 }

@@ -70,21 +70,27 @@ final class StackUpdate {
   }
 
   /**
-   * Says which running services would lose their routes. Only the first update to today's rules can
-   * cause that.
+   * Says which running services would lose their routes. The first update to today's rules can
+   * cause that, and so can a certificate that comes or goes.
    *
    * @param user reads the webhook's token, which the CDK's read-only role cannot decrypt
    */
   Optional<String> droppedRoutes(AwsAccess user) {
-    if (!hasTable || DataVersion.isReachedBy(reader.version(config.cluster().value()))) {
+    if (!hasTable) {
       return Optional.empty();
     }
-    LeaseStore table = reader.aws().clients().leases(new ResourceNames(config.cluster()).table());
+    boolean willHave = config.ingress().filter(IngressConfig::hasCertificate).isPresent();
     try {
-      return DroppedRoutes.refusal(
-          new ControllerMemory(table, Instant.now()),
-          () -> snapshot(user).swarm(),
-          Certificate.of(config.ingress().filter(IngressConfig::hasCertificate).isPresent()));
+      boolean has = stack().hasCertificate();
+      if (has == willHave && DataVersion.isReachedBy(reader.version(config.cluster().value()))) {
+        return Optional.empty();
+      }
+      LeaseStore table = reader.aws().clients().leases(new ResourceNames(config.cluster()).table());
+      return new DroppedRoutes(
+              new ControllerMemory(table, Instant.now()),
+              Certificate.of(willHave),
+              has && !willHave)
+          .refusal(() -> snapshot(user).swarm().services());
     } catch (DependencyException | CommandException unknown) {
       return Optional.of(
           "it is unknown whether this update would take services offline: %s\n  Read the upgrade steps for routes in CHANGELOG.md, and add %s"

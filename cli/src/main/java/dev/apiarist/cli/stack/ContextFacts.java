@@ -2,7 +2,6 @@ package dev.apiarist.cli.stack;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterContext;
-import dev.apiarist.cli.access.ClusterStack;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -71,10 +70,7 @@ final class ContextFacts implements ClusterFacts {
   @Override
   public boolean hasCertificate() {
     try {
-      return anyCluster
-          .get()
-          .filter(it -> ClusterStack.hasCertificate(it.stack().template()))
-          .isPresent();
+      return anyCluster.get().filter(it -> it.stack().hasCertificate()).isPresent();
     } catch (CommandException | DependencyException unknown) {
       return false;
     }

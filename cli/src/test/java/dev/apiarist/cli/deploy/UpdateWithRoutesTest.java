@@ -9,8 +9,6 @@ import dev.apiarist.local.aws.HttpAnswer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +17,8 @@ class UpdateWithRoutesTest extends UpdateScenario {
   private static final String OPEN = "frontend web\nbackend shop_admin\n";
   private static final String PASSWORD =
       "  http-request auth realm shop_admin unless { http_auth(shop_admin) }\n";
+  private static final String NOTICE =
+      "  .notice \"tasks.app could be a public domain, whose owner…\"\n";
   private static final String REDIRECT =
       "  http-request redirect scheme https if !{ req.hdr(x-forwarded-proto,1) -i https }\n";
 
@@ -26,15 +26,11 @@ class UpdateWithRoutesTest extends UpdateScenario {
   void createCluster() {
     createStack();
     runVersion("0.7.0");
-    haveService("shop_admin", "shop:1", Map.of(), List.of());
+    haveService("shop_admin", "shop:1", Map.of());
   }
 
-  private void haveService(
-      String name, String image, Map<String, String> labels, List<String> networks) {
-    Object template =
-        Map.of(
-            "ContainerSpec", Map.of("Image", image),
-            "Networks", networks.stream().map(it -> Map.of("Target", it)).toList());
+  private void haveService(String name, String image, Map<String, String> labels) {
+    Object template = Map.of("ContainerSpec", Map.of("Image", image));
     Object mode = Map.of("Replicated", Map.of("Replicas", 0));
     Object spec = Map.of("Name", name, "Labels", labels, "Mode", mode, "TaskTemplate", template);
     account.server.answer(
@@ -77,7 +73,7 @@ class UpdateWithRoutesTest extends UpdateScenario {
   @Test
   void acceptsTheLabelThatItAsksFor() throws IOException {
     store(OPEN + PASSWORD, "{}");
-    haveService("shop_admin", "shop:1", Map.of("apiarist.httpsOnly", "false"), List.of());
+    haveService("shop_admin", "shop:1", Map.of("apiarist.httpsOnly", "false"));
 
     assertDeployment();
   }
@@ -91,26 +87,41 @@ class UpdateWithRoutesTest extends UpdateScenario {
 
   @Test
   void refusesWhileAServiceHasTooManyRoutes() throws IOException {
-    String paths =
-        IntStream.range(0, 251).mapToObj(it -> "/" + it).collect(Collectors.joining(","));
-    store(OPEN, "{}");
-    haveService("shop_admin", "shop:1", Map.of("apiarist.servicePath", paths), List.of());
+    store(
+        "  use_backend shop_admin if { path_beg /a/ }\n".repeat(251) + "backend shop_admin\n",
+        "{}");
 
     assertRefusal("shop_admin: it has 251 routes");
   }
 
   @Test
   void refusesWhileANameCouldBePublic() throws IOException {
-    store("frontend web\nbackend app\n", "{}");
-    haveService("app", "app:1", Map.of(), List.of("one", "other"));
+    store("frontend web\nbackend app\n" + NOTICE, "{}");
+    haveService("app", "app:1", Map.of());
 
     assertRefusal("app: tasks.app could be a public domain");
   }
 
   @Test
+  void acceptsANameThatIsPrivateForTheBundledRouter() throws IOException {
+    store("frontend web\nbackend app\n  .if bundled\n  .else\n" + NOTICE, "{}");
+    haveService("app", "app:1", Map.of());
+
+    assertDeployment();
+  }
+
+  @Test
+  void refusesToRemoveTheCertificateThatProtectsAPassword() throws IOException {
+    store(OPEN + REDIRECT + PASSWORD, "{}");
+    runVersion("0.8.0\"}, {\"OutputKey\": \"HttpsPort\", \"OutputValue\": \"443");
+
+    assertRefusal("shop_admin: its password");
+  }
+
+  @Test
   void refusesWhileTraefikMayServeServicesThatHaveNotAsked() throws IOException {
     store("frontend web\n", "{\"http\": {\"routers\": {}}}");
-    haveService("edge", "traefik:v3", Map.of(), List.of());
+    haveService("edge", "traefik:v3", Map.of());
 
     assertRefusal("traefik.enable", "exposedByDefault=false");
   }

@@ -60,12 +60,7 @@ final class AccessPolicies {
                         List.of("cloudformation:DescribeStacks"),
                         List.of(stack.getStackId())),
                     statements.readParameters(List.of(token)),
-                    PolicyStatements.onlyIf(
-                        PolicyStatements.allow(
-                            "DecryptToken", List.of("kms:Decrypt"), List.of(secretsKey)),
-                        "StringEquals",
-                        Map.of(
-                            "kms:EncryptionContext:PARAMETER_ARN", statements.parameterArn(token))),
+                    statements.decryptParameter("DecryptToken", secretsKey, token),
                     PolicyStatements.allow(
                         "CheckMail",
                         List.of("sns:GetTopicAttributes"),

@@ -81,12 +81,7 @@ final class AlarmSubscriptions extends Construct {
    */
   static List<String> actions(Stack stack, ResourceNames resourceNames) {
     PolicyStatements arns = new PolicyStatements(stack, resourceNames);
-    return List.of(
-        arns.arn("sns", topicName(resourceNames)), arns.functionArn(FunctionKind.ALARMS));
-  }
-
-  private static String topicName(ResourceNames resourceNames) {
-    return resourceNames.prefixed("alarms");
+    return List.of(arns.arn("sns", resourceNames.alarms()), arns.functionArn(FunctionKind.ALARMS));
   }
 
   ITopic topic() {
@@ -112,7 +107,7 @@ final class AlarmSubscriptions extends Construct {
   private Topic topic(ResourceNames resourceNames, Key key) {
     Topic created =
         Topic.Builder.create(this, "Topic")
-            .topicName(topicName(resourceNames))
+            .topicName(resourceNames.alarms())
             .masterKey(key)
             .enforceSsl(true)
             .build();

@@ -133,9 +133,11 @@ record FunctionPermissions(
     statements.add(policyStatements.sendUndelivered());
     NotifySettings notifications = config.notifications();
     notifications.email().ifPresent(_ -> statements.add(policyStatements.sendMail()));
-    notifications
-        .alertmanager()
-        .ifPresent(_ -> statements.add(policyStatements.readMonitoringPassword()));
+    if (notifications.alertmanager().isPresent()) {
+      String password = StackLogin.MONITORING.parameter();
+      statements.add(policyStatements.readMonitoringPassword());
+      statements.add(policyStatements.decryptParameter("DecryptPassword", secretsKey, password));
+    }
     notifications.slack().ifPresent(name -> statements.add(policyStatements.readParameter(name)));
     notifications.topic().ifPresent(arn -> statements.add(policyStatements.publish(arn)));
     notifications.eventBus().ifPresent(bus -> statements.add(policyStatements.putEvents(bus)));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import software.amazon.awscdk.Aws;
+import software.amazon.awscdk.CfnResource;
 import software.amazon.awscdk.CustomResource;
 import software.amazon.awscdk.Duration;
 import software.amazon.awscdk.RemovalPolicy;
@@ -76,12 +77,18 @@ final class Functions extends Construct {
     of(FunctionKind.WEBHOOK)
         .addEnvironment("APIARIST_WEBHOOK_TOKEN_SHA256", setup.getAttString("WebhookTokenSha256"))
         .addEnvironment("APIARIST_ALERT_TOKEN_SHA256", setup.getAttString("AlertTokenSha256"));
+    // The webhook serves what the controller stores, so it must know a new form first.
+    resourceOf(FunctionKind.CONTROLLER).addResourceDependency(resourceOf(FunctionKind.WEBHOOK));
     webhookUrl = url(FunctionKind.WEBHOOK, FunctionUrlAuthType.NONE);
     enrollUrl = url(FunctionKind.ENROLL, FunctionUrlAuthType.AWS_IAM);
   }
 
   Function of(FunctionKind kind) {
     return Objects.requireNonNull(functions.get(kind));
+  }
+
+  private CfnResource resourceOf(FunctionKind kind) {
+    return (CfnResource) Objects.requireNonNull(of(kind).getNode().getDefaultChild());
   }
 
   FunctionUrl webhookUrl() {

@@ -367,7 +367,14 @@ record PolicyStatements(Stack stack, ResourceNames resourceNames) {
     return allow("ReadParameters", List.of("ssm:GetParameters"), arns(parameters));
   }
 
-  /** The command stores it with the default key, which needs no permission. */
+  /** Allows decrypting one parameter, and no other. */
+  PolicyStatement decryptParameter(String id, String key, String parameter) {
+    return onlyIf(
+        allow(id, List.of("kms:Decrypt"), List.of(key)),
+        "StringEquals",
+        Map.of("kms:EncryptionContext:PARAMETER_ARN", parameterArn(parameter)));
+  }
+
   PolicyStatement readMonitoringPassword() {
     return allow(
         "ReadMonitoringPassword",

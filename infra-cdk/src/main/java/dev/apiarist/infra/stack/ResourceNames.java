@@ -69,6 +69,11 @@ public record ResourceNames(Name cluster) {
     return prefixed("events");
   }
 
+  /** The topic through which CloudWatch alarms reach the cluster. */
+  public String alarms() {
+    return prefixed("alarms");
+  }
+
   /** The topic for {@code notify.email}. */
   public String mail() {
     return prefixed("mail");

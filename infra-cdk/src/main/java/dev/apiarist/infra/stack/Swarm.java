@@ -115,6 +115,9 @@ public final class Swarm extends Construct {
             controllerTriggers.getNode().addDependency(functions.closePorts(balancer.arn()));
           }
           output("DefaultDNSTarget", "The load balancer's DNS name", balancer.dnsName());
+          if (balancer.hasCertificate()) {
+            output("HttpsPort", "The port on which the load balancer terminates TLS", "443");
+          }
         });
     alarms = new AlarmSubscriptions(this, resourceNames, functions.of(FunctionKind.ALARMS));
     if (config.notifications().hasTarget()) {
@@ -309,6 +312,7 @@ public final class Swarm extends Construct {
         resourceNames.parameters() + "/" + Pause.PARAMETER);
     output("EventQueueUrl", "The SQS queue that starts the controller", events.getQueueUrl());
     output("LifecycleQueueUrl", "The former name of EventQueueUrl", events.getQueueUrl());
+    output("SecretsKeyArn", "The KMS key of the cluster's secrets", functions.secretsKeyArn());
     output("VpcId", "The VPC", network.vpc().getVpcId());
     output("Version", "The version of Apiarist", Version.current());
     output(

@@ -94,6 +94,7 @@ class JournalStreamTest {
             "dynamodb:Query",
             "sqs:SendMessage",
             "ssm:GetParameters",
+            "kms:Decrypt",
             "sns:Publish",
             "events:PutEvents");
     assertThat(resources.get("dynamodb:GetRecords")).contains(":table/apiarist-big-hive/stream/*");
@@ -106,6 +107,7 @@ class JournalStreamTest {
         .satisfiesExactlyInAnyOrder(
             mail -> assertThat(mail).endsWith(":apiarist-big-hive-mail\"]]}"),
             ops -> assertThat(ops).isEqualTo("arn:aws:sns:eu-west-1:123456789012:ops"));
+    assertThat(resources.get("kms:Decrypt")).contains("SecretsKey");
     assertThat(resources.get("events:PutEvents")).contains(":event-bus/ops");
   }
 

@@ -240,7 +240,7 @@ class PermissionsTest {
       "enroll, kms:Decrypt kms:GenerateDataKey",
       "controller, kms:Decrypt",
       "setup, kms:Decrypt kms:Encrypt kms:GenerateDataKey",
-      "notify, ''"
+      "notify, kms:Decrypt"
     })
     void mayUseTheSecretsKeyOnlyAsNeeded(String function, String expected) {
       StackView rich = Stacks.of(Stacks.RICH);

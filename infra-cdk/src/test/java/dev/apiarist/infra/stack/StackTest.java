@@ -109,6 +109,7 @@ class StackTest {
             "AlarmTopicArn",
             "WebhookDeadLetterQueueUrl",
             "DeadLetterQueueUrl",
+            "SecretsKeyArn",
             "VpcId",
             "NodeScriptVersion",
             "PrivateSubnetIds",

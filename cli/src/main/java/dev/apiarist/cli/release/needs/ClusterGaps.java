@@ -1,6 +1,5 @@
 package dev.apiarist.cli.release.needs;
 
-import dev.apiarist.cli.access.ClusterStack;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
@@ -51,7 +50,8 @@ public record ClusterGaps(Set<String> groups, Optional<String> template) {
     if (template.isEmpty()) {
       return Optional.empty();
     }
-    if (!ClusterStack.hasCertificate(template.get())) {
+    if (resources("AWS::ElasticLoadBalancingV2::Listener").stream()
+        .allMatch(it -> Json.listAt(it, "Certificates").isEmpty())) {
       return Optional.of("ingress: {domain: %s, zone: ID_OF_ITS_ZONE}".formatted(host));
     }
     // The names in a certificate of the user are unknown.
