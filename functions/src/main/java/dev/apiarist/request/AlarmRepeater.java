@@ -49,8 +49,7 @@ public record AlarmRepeater(
    */
   public List<ScaleResult> reportAndRepeat(ControllerMemory memory) {
     RequestProblems problems = new RequestProblems(actions, memory, clock.instant());
-    List<Alarms.ActiveAlarm> raised =
-        isRepeating() || problems.needsAlarms() ? alarms.raised() : List.of();
+    List<Alarms.ActiveAlarm> raised = actions.isEmpty() ? List.of() : alarms.raised();
     problems.report(raised, requests.clients().journals());
     if (isRepeating()) {
       LastingRequest.end(memory, it -> isCleared(it, raised), clock.instant());

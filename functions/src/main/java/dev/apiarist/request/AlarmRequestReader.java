@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class AlarmRequestReader {
   private static final Pattern REQUEST_LINE = Pattern.compile("(?m)^[ \\t]*apiarist:(.*)$");
 
+  private static final Pattern NOTICE_LINE =
+      Pattern.compile("(?m)^[ \\t]*apiarist:[ \\t]*notify[ \\t]*$");
+
   /** Also matches a mistyped request. */
   private static final Pattern MEANT_AS_REQUEST = Pattern.compile("(?im)^\\s*apiarist\\s*:");
 
@@ -77,7 +80,13 @@ public final class AlarmRequestReader {
   }
 
   public static boolean hasRequest(String description) {
-    return REQUEST_LINE.matcher(description).find();
+    return REQUEST_LINE.matcher(description).find() && notice(description).isEmpty();
+  }
+
+  /** Returns the rest of a description that only asks to tell the cluster's owner. */
+  static Optional<String> notice(String description) {
+    Matcher line = NOTICE_LINE.matcher(description);
+    return line.find() ? Optional.of(line.replaceFirst("").strip()) : Optional.empty();
   }
 
   /** Returns the request of an alarm that is still active, so that it can be repeated. */
@@ -102,7 +111,10 @@ public final class AlarmRequestReader {
     Instant at = instant(alarm.time(), "alarm");
     Origin origin = origin(alarm.name(), identity(alarm.arn(), at), at).sentBy(alarm.sender());
     return switch (alarm.state()) {
-      case "ALARM" -> RequestFields.request(origin, fields(alarm.description()));
+      case "ALARM" ->
+          notice(alarm.description()).isPresent()
+              ? new ScaleRequest.NoChange(origin, "Alarm is passed on: nothing changed")
+              : RequestFields.request(origin, fields(alarm.description()));
       case "OK" -> new ScaleRequest.NoChange(origin, "Alarm in state OK ignored: nothing changed");
       case "INSUFFICIENT_DATA" ->
           new ScaleRequest.NoChange(

@@ -19,12 +19,16 @@ import java.util.stream.Stream;
 
 /**
  * Announces the raised alarms and firing alerts whose request cannot be carried out, as a lasting
- * problem. It uses only the memory that the pass has read, and the list of raised alarms.
+ * problem, and the alarms that ask for nothing else. It uses only the memory that the pass has
+ * read, and the list of raised alarms.
  *
  * @param actions ARNs of the alarm actions that reach this cluster
  */
 record RequestProblems(Set<String> actions, ControllerMemory memory, Instant now) {
   static final String TOPIC = "request";
+
+  /** The topic of the alarms whose description has the line {@code apiarist: notify}. */
+  private static final String NOTICE = "cloudwatch";
 
   /** Alertmanager sends nothing when an alert ends. The supplied one repeats every 15 minutes. */
   private static final Duration SILENT_ALERT = Duration.ofMinutes(20);
@@ -35,11 +39,6 @@ record RequestProblems(Set<String> actions, ControllerMemory memory, Instant now
   /** An alarm's event may arrive before CloudWatch lists its new state. */
   private static final Duration LIST_LAG = Duration.ofMinutes(2);
 
-  /** Whether only the list of raised alarms can show that a problem has ended. */
-  boolean needsAlarms() {
-    return failures().anyMatch(it -> it.sender().isListable(actions));
-  }
-
   void report(List<ActiveAlarm> raised, JournalWriter.Factory journals) {
     Map<Subject, String> causes = new HashMap<>();
     for (FailedRequest failure : failures().toList()) {
@@ -48,15 +47,23 @@ record RequestProblems(Set<String> actions, ControllerMemory memory, Instant now
       }
     }
     // A description needs no event: it may have been changed, or its event may have been lost.
+    Map<Subject, String> notices = new HashMap<>();
     for (ActiveAlarm alarm : raised) {
-      if (hasAction(alarm)
+      Optional<String> notice = AlarmRequestReader.notice(alarm.description());
+      if (hasAction(alarm) && notice.isPresent()) {
+        notices.put(
+            Subject.other(alarm.sender().phrase()),
+            "it is raised. " + Excerpt.printable(notice.get()));
+      } else if (hasAction(alarm)
           && !alarm.sender().id().isEmpty()
           && EventRequestReader.ofActive(alarm, alarm.arn(), now)
               instanceof ScaleRequest.Invalid invalid) {
         add(causes, alarm.sender(), Excerpt.printable(invalid.reason()));
       }
     }
-    new dev.apiarist.store.Alarms(journals, memory, now).report(TOPIC, causes);
+    var alarms = new dev.apiarist.store.Alarms(journals, memory, now);
+    alarms.report(TOPIC, causes);
+    alarms.report(NOTICE, notices);
   }
 
   private static void add(Map<Subject, String> causes, Sender sender, String reason) {

@@ -365,18 +365,21 @@ class RequestProblemsTest {
     assertThat(bench.interruptions.count()).isEqualTo(calls);
   }
 
-  @Test
-  void listsTheAlarmsOnlyDuringAProblemIfRepetitionIsDisabled() {
-    repeat = Duration.ZERO;
-    pass(3);
-    assertThat(listings).isZero();
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5})
+  void passesOnAnAlarmThatOnlyAsksForNotice(int minutes) {
+    repeat = Duration.ofMinutes(minutes);
+    raise("orders-dead-letters", "Jobs have failed.\napiarist: notify");
+    pass(12);
 
-    raise("busy", TYPO);
-    pass(3);
+    assertThat(Json.write(Json.listAt(Notifications.status(bench), "problems")))
+        .contains("orders-dead-letters", "it is raised. Jobs have failed.")
+        .doesNotContain("cannot be carried out");
+    assertThat(announcements()).containsExactly(Outcome.FAILED);
+
     raised.clear();
-    pass(30);
-
-    assertThat(listings).isEqualTo(4);
+    pass(16);
+    assertThat(announcements()).containsExactly(Outcome.FAILED, Outcome.DONE);
   }
 
   private void raise(String name, String description) {

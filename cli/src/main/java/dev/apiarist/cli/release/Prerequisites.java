@@ -74,7 +74,7 @@ record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets 
         target.aws(),
         target.iamAccount(),
         this::roleArn,
-        target.cluster().names().mail(),
+        target.cluster().names().alarms(),
         facts.outline().services());
   }
 

@@ -40,7 +40,7 @@ public record DeadLetters(String source) {
     alarm.put("AlarmName", name());
     alarm.put(
         "AlarmDescription",
-        "Messages of the queue %s have failed %d times. Fix their worker, and move them back from %s with a redrive. SQS deletes a message after 14 days."
+        "Messages of the queue %s have failed %d times. Fix their worker, and move them back from %s with a redrive. SQS deletes a message after 14 days.\napiarist: notify"
             .formatted(source, ATTEMPTS, name()));
     alarm.put("AlarmActions.member.1", topicArn);
     alarm.put("Namespace", "AWS/SQS");

@@ -23,13 +23,13 @@ import java.util.function.UnaryOperator;
  *
  * @param account the beginning of the account's ARNs in IAM
  * @param roleArn returns the ARN for the name of one of the cluster's roles
- * @param mailTopic the name of the topic that mails the cluster's alarms
+ * @param alarmTopic the name of the topic that passes alarms to the cluster
  */
 public record Queues(
     AwsAccess aws,
     String account,
     UnaryOperator<String> roleArn,
-    String mailTopic,
+    String alarmTopic,
     List<Spec> services) {
   /** A message must stay hidden for longer than its job can take, or a second worker gets it. */
   private static final Duration VISIBILITY_MARGIN = Duration.ofMinutes(5);
@@ -112,7 +112,10 @@ public record Queues(
     }
     var _ =
         aws.query(
-            "monitoring", "2010-08-01", "PutMetricAlarm", deadLetters.alarm(arn("sns", mailTopic)));
+            "monitoring",
+            "2010-08-01",
+            "PutMetricAlarm",
+            deadLetters.alarm(arn("sns", alarmTopic)));
     Map<String, String> attributes = new TreeMap<>();
     attributes.put("RedrivePolicy", DeadLetters.redrivePolicy(arn("sqs", deadLetters.name())));
     attributes.put(VISIBILITY, Long.toString(visibility(name).toSeconds()));

@@ -71,7 +71,7 @@ class MissingResourceTest {
         aws,
         "arn:aws:iam::123456789012",
         "arn:aws:iam::123456789012:role/apiarist.main."::concat,
-        "apiarist-main-mail",
+        "apiarist-main-alarms",
         SHOP.services());
   }
 
@@ -162,7 +162,7 @@ class MissingResourceTest {
     assertThat(Json.asObject(writes.get(1)))
         .containsEntry("Dimensions.member.1.Value", "shop-jobs-dead-letters")
         .containsEntry(
-            "AlarmActions.member.1", "arn:aws:sns:eu-west-1:123456789012:apiarist-main-mail");
+            "AlarmActions.member.1", "arn:aws:sns:eu-west-1:123456789012:apiarist-main-alarms");
     assertThat(Json.textAt(writes.getLast(), "", "Attributes", "RedrivePolicy"))
         .contains("arn:aws:sqs:eu-west-1:123456789012:shop-jobs-dead-letters");
     assertThat(List.of(writes.getFirst(), writes.getLast()))
