@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Collects the routes of services as the configuration of HAProxy. */
 final class HaproxyConfiguration {
@@ -146,7 +147,13 @@ final class HaproxyConfiguration {
   RouteProblems add(Service service) {
     Set<String> ignored = new HashSet<>();
     try {
-      return new RouteProblems(addRoutes(service, HttpRoute.of(service, setup, ignored)), ignored);
+      List<HttpRoute> wanted = HttpRoute.of(service, setup, ignored);
+      Stream<String> backends = wanted.stream().map(it -> it.backend().text()).distinct();
+      RouterConfiguration.requireRoom(
+          Stream.concat(backends, wanted.stream().map(HaproxyConfiguration::rules))
+              .mapToLong(String::length)
+              .sum());
+      return new RouteProblems(addRoutes(service, wanted), ignored);
     } catch (IllegalArgumentException refused) {
       return RouteProblems.refused(refused.getMessage());
     }

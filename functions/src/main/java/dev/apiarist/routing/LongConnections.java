@@ -47,6 +47,7 @@ final class LongConnections {
   /**
    * An old process passes late requests to the newest one, unchanged
    * (docs/adr/0190-old-router-processes-pass-requests-on.md). These rules must precede all others.
+   * Each process shows its own statistics.
    */
   static final String SKIP_RULES =
       """
@@ -55,7 +56,7 @@ final class LongConnections {
         .endif
         acl is_outdated stopping
         acl has_successor env(DRAIN_SECONDS) -m found
-        http-request allow if %s
+        http-request allow if %s !{ path_beg /.apiarist/stats }
       """
           .formatted(IS_PASSED_ON);
 
@@ -64,13 +65,15 @@ final class LongConnections {
 
   /**
    * The newest process applies the timeouts, and repeats requests. If it has left, the connection
-   * closes without an answer, as an idle one may.
+   * closes without an answer, as an idle one may. It must notice a client that leaves: see {@link
+   * WaitingBackend}.
    */
   static final String NEWEST_PROCESS =
       """
       backend newest.process
         timeout server "${DRAIN_SECONDS-60}s"
         timeout tunnel "${DRAIN_SECONDS-60}s"
+        option abortonclose
         retry-on conn-failure
         errorfile 503 /dev/null
         server newest unix@newest.sock send-proxy

@@ -23,6 +23,9 @@ public final class RouterConfiguration {
   /** A configuration is stored as JSON in one item of DynamoDB, which has at most 400 KiB. */
   static final int MAX_BYTES = 400_000;
 
+  /** So that no single service takes the room of the others. */
+  private static final int MAX_BYTES_PER_SERVICE = 100_000;
+
   private static final String NO_ROOM =
       "the routes of older services take all of the cluster's 400 KB: remove some domains or paths";
 
@@ -131,6 +134,15 @@ public final class RouterConfiguration {
       }
     }
     return new Result(build.apply(all.subList(0, fitting)).text(), problems);
+  }
+
+  /** Throws {@link IllegalArgumentException} with the reason if one service takes too much room. */
+  static void requireRoom(long bytes) {
+    if (bytes > MAX_BYTES_PER_SERVICE) {
+      throw new IllegalArgumentException(
+          "its routes take %d KB, but a service can have at most %d: remove some"
+              .formatted(bytes / 1000, MAX_BYTES_PER_SERVICE / 1000));
+    }
   }
 
   /** Returns after how long without a request a service sleeps; empty if it never does. */

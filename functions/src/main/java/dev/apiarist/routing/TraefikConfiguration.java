@@ -54,6 +54,7 @@ final class TraefikConfiguration {
       return;
     }
     Map<String, Map<String, @Nullable Object>> added = read(service);
+    RouterConfiguration.requireRoom(Json.write(added).length());
     List<String> taken = new ArrayList<>();
     added.forEach(
         (name, object) -> {

@@ -71,6 +71,16 @@ class HaproxyConfigurationTest {
   }
 
   @Test
+  void anOlderServiceCannotTakeTheRoomOfTheOthers() {
+    String paths = list("/%d" + "a".repeat(190), 250);
+    service("big", "apiarist.port=80", "apiarist.servicePath=" + paths);
+    service("small", "apiarist.port=80", "apiarist.servicePath=/");
+
+    assertThat(rules()).singleElement().asString().startsWith("small ");
+    assertThat(refused).singleElement().asString().contains("big: its routes take", "at most 100");
+  }
+
+  @Test
   void refusesTheNewestServicesWhenAllRoutesTogetherAreTooLarge() {
     for (int i = 0; i < 20; i++) {
       service("s_" + i, "apiarist.port=80", "apiarist.serviceDomain=" + list(i + "-%d.test", 250));

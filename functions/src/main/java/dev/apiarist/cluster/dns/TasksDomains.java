@@ -93,22 +93,13 @@ public final class TasksDomains {
    * @throws IllegalArgumentException with the reason if a stranger could own that name
    */
   public String privateName(Service service) {
-    Optional<String> refusal = whyPublic(service);
-    if (refusal.isPresent()) {
-      throw new IllegalArgumentException(refusal.get());
-    }
-    return of(service).name();
-  }
-
-  /** Says that a stranger could own the domain of {@link #of}, and what to do. */
-  public Optional<String> whyPublic(Service service) {
     TasksDomain domain = of(service);
-    if (!domain.couldBePublic()) {
-      return Optional.empty();
+    if (domain.couldBePublic()) {
+      throw new IllegalArgumentException(
+          "%s could be a public domain, whose owner would get its requests: keep it only in the network %s, %s"
+              .formatted(domain.name(), client.network(), TasksDomain.REMEDY));
     }
-    return Optional.of(
-        "%s could be a public domain, whose owner would get its requests: keep it only in the network %s, %s"
-            .formatted(domain.name(), client.network(), TasksDomain.REMEDY));
+    return domain.name();
   }
 
   /** Returns whether the bundled client is deployed, and shares no network with the service. */

@@ -16,8 +16,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +30,12 @@ public record CreditAlarm(JournalWriter.Factory journals, InstantSource clock) {
   private static final String TOPIC = "cpu-credits";
   private static final Duration WEEK = Duration.ofDays(7);
 
-  /** By pool. A pool within its ceiling has none, and so costs no write. */
+  /**
+   * By pool. A pool within its ceiling has none, and so costs no write. It may stay unchanged for
+   * long.
+   */
   private static final Kind<Excess> EXCESS =
-      Kind.of("CREDIT_EXCESS", Duration.ofDays(1), Excess::read, Excess::tree);
+      Kind.of("CREDIT_EXCESS", Duration.ofDays(3650), Excess::read, Excess::tree);
 
   /** What a pool has cost beyond its ceiling since a time. Quiet hours pay it back. */
   private record Excess(Instant since, double dollars) {
@@ -47,11 +52,15 @@ public record CreditAlarm(JournalWriter.Factory journals, InstantSource clock) {
 
   public void check(ClusterState state) {
     Map<Subject, String> causes = new HashMap<>();
+    Set<String> followed = new HashSet<>();
     for (Pool pool : Pool.of(state.groups())) {
-      CostCeiling.dollars(pool.sizes())
-          .flatMap(ceiling -> follow(state, pool, ceiling))
-          .ifPresent(why -> causes.put(Subject.of(pool), why));
+      Optional<Integer> ceiling = CostCeiling.dollars(pool.sizes());
+      if (ceiling.isPresent()) {
+        followed.add(pool.name());
+        follow(state, pool, ceiling.get()).ifPresent(why -> causes.put(Subject.of(pool), why));
+      }
     }
+    state.memory().retain(EXCESS, followed::contains);
     new Alarms(journals, state.memory(), clock.instant()).report(TOPIC, causes);
   }
 

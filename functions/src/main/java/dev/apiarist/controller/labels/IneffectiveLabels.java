@@ -37,7 +37,11 @@ public final class IneffectiveLabels {
       Pattern.compile(
           "(apiarist|com\\.df)\\.(scale.+|autoscale|cpu|memory|warmUp|queue.*|metric([A-Z.].+)?|requests|schedule.*|cron|runTimeout|sleepAfter)");
 
-  private static final Pattern MISTAKE = Pattern.compile("^must be |did you mean ");
+  /** Begins each reason about a wrong value. A deployment refuses such a label. */
+  private static final String MUST_BE = "must be ";
+
+  /** Precedes the correction of a misspelt label. A deployment refuses such a label. */
+  private static final String DID_YOU_MEAN = "; did you mean ";
 
   private static final Set<String> SWITCHES =
       Set.of("evacuate", "reschedule", "notify", "alertPersistent", "migration");
@@ -78,7 +82,9 @@ public final class IneffectiveLabels {
     BiPredicate<String, String> isMistake =
         (label, reason) ->
             !service.labels().getOrDefault(label, "").isBlank()
-                && (SCALING.matcher(label).matches() || MISTAKE.matcher(reason).find());
+                && (SCALING.matcher(label).matches()
+                    || reason.startsWith(MUST_BE)
+                    || reason.contains(DID_YOU_MEAN));
     return Stream.of(
             scaling.withoutEffect().stream(),
             LoadTarget.problems(service).stream(),
@@ -120,7 +126,7 @@ public final class IneffectiveLabels {
       return Optional.of(OTHER_PREFIX.matcher(label))
           .filter(it -> it.matches() && ServiceLabels.isKnown(it.group(2)))
           .filter(it -> KeySuggestion.distance(it.group(1), "apiarist") <= 2)
-          .map(it -> "has no effect; did you mean " + LabelKeys.PREFIX + it.group(2) + "?");
+          .map(it -> "has no effect" + DID_YOU_MEAN + LabelKeys.PREFIX + it.group(2) + "?");
     }
     String prefix = parts.group(1);
     String name = parts.group(2);
@@ -144,12 +150,12 @@ public final class IneffectiveLabels {
       return label.equals(LabelKeys.PROTECT)
           ? expected(isValid, "true, false or a duration such as 2h", value)
               .map(it -> it + ". It counts as true")
-          : Optional.of("has no effect; did you mean " + LabelKeys.PROTECT + "?");
+          : Optional.of("has no effect" + DID_YOU_MEAN + LabelKeys.PROTECT + "?");
     }
     if (name.equals("disposable")) {
       return label.equals(Disposable.LABEL)
           ? Disposable.problem(service)
-          : Optional.of("has no effect; did you mean " + Disposable.LABEL + "?");
+          : Optional.of("has no effect" + DID_YOU_MEAN + Disposable.LABEL + "?");
     }
     if (name.equals("cron")) {
       return CronLabel.problem(service);
@@ -195,8 +201,7 @@ public final class IneffectiveLabels {
     return similar.isEmpty() && !prefix.equals(LabelKeys.PREFIX)
         ? Optional.empty()
         : Optional.of(
-            "has no effect"
-                + similar.map(known -> "; did you mean " + prefix + known + "?").orElse(""));
+            "has no effect" + similar.map(known -> DID_YOU_MEAN + prefix + known + "?").orElse(""));
   }
 
   /** For routes, queues and metrics, a label without a number is the default of the others. */
@@ -212,6 +217,7 @@ public final class IneffectiveLabels {
   private static Optional<String> expected(boolean isValid, String expected, String value) {
     return isValid
         ? Optional.empty()
-        : Optional.of("must be %s, not %s".formatted(expected, value.isEmpty() ? "empty" : value));
+        : Optional.of(
+            MUST_BE + "%s, not %s".formatted(expected, value.isEmpty() ? "empty" : value));
   }
 }

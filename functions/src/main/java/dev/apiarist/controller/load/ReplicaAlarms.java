@@ -5,6 +5,8 @@ import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.pass.ClusterClients;
 import dev.apiarist.pass.ClusterState;
 import dev.apiarist.replicas.BeyondMaximum;
+import dev.apiarist.request.ReplicaChanges;
+import dev.apiarist.request.ScalingPolicy;
 import dev.apiarist.request.ScalingRecord;
 import dev.apiarist.request.ServiceStops;
 import dev.apiarist.store.Alarms;
@@ -29,7 +31,7 @@ public record ReplicaAlarms(ClusterClients clients, ClusterState state) {
    * Notes in the state what the last decision has left open. It reads the stored decision, so that
    * one which keeps failing is noted too.
    */
-  void noteNeeds(Service service, ScalingLabels labels) {
+  void noteNeeds(Service service, ScalingPolicy.ServiceDefaults rules) {
     Subject subject = Subject.of(service);
     ScalingRecord last = ScalingRecord.of(service, state.memory());
     if (new ServiceStops(clients, state.memory()).isSwitchedOff(service)) {
@@ -38,9 +40,13 @@ public record ReplicaAlarms(ClusterClients clients, ClusterState state) {
     } else if (!last.isCurrent(clients.now())) {
       state.unknownNeeds().put(subject, UNKNOWN + "its decisions fail. The journal says why");
     } else {
-      whyUnknown(service, labels)
+      whyUnknown(service, rules.labelsOf(service))
           .ifPresent(why -> state.unknownNeeds().put(subject, UNKNOWN + why));
-      if (last.needed() > last.replicas()) {
+      if (last.needed() > last.replicas()
+          && ReplicaChanges.inPass(clients, state, rules)
+              .whyNot(service, last.needed(), ReplicaChanges.Purpose.LABELS)
+              .filter(it -> it.limit().isUsersBound())
+              .isEmpty()) {
         String why = "it has %d replicas: %s".formatted(last.replicas(), last.reason());
         state.unmetNeeds().put(subject, why);
       }

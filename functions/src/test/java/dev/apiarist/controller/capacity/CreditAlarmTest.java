@@ -68,6 +68,9 @@ class CreditAlarmTest {
     use(1.6, 2);
     assertThat(alarms()).containsExactly(Decision.Outcome.FAILED);
 
+    use(1.6, 2 * 24);
+    assertThat(alarms()).doesNotContain(Decision.Outcome.DONE);
+
     use(0.1, 3 * 24);
     assertThat(alarms()).endsWith(Decision.Outcome.DONE);
   }
