@@ -52,7 +52,12 @@ public record DockerIgnore(String text) {
   }
 
   private static Predicate<Path> glob(String pattern) {
-    String glob = pattern.replaceAll("^!?\\s*(\\.?/)?|/$", "").replace("**/", "{,**/}");
+    // Docker takes braces literally.
+    String glob =
+        pattern
+            .replaceAll("^!?\\s*(\\.?/)?|/$", "")
+            .replaceAll("[{}]", "\\\\$0")
+            .replace("**/", "{,**/}");
     try {
       return FileSystems.getDefault().getPathMatcher("glob:" + glob)::matches;
     } catch (PatternSyntaxException malformed) {

@@ -30,6 +30,9 @@ final class DockerLogPrinter {
   /** Docker can hang after its last line: https://github.com/moby/moby/issues/38640. */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(5);
 
+  /** https://github.com/moby/moby/issues/37681 */
+  private static final int PART_BYTES = 16 * 1024;
+
   private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   private record Line(Instant time, String text, PrintStream stream) {}
@@ -116,7 +119,12 @@ final class DockerLogPrinter {
   private Line parse(String text, PrintStream stream) {
     Matcher timestamp = TIMESTAMP.matcher(text);
     if (timestamp.lookingAt()) {
-      String shown = flags.showsTimestamps ? text : text.substring(timestamp.end());
+      // Docker repeats the time and the task before each part of a line above 16 KiB.
+      String rest = text.substring(timestamp.end());
+      if (rest.length() > PART_BYTES) {
+        rest = rest.replaceAll(Pattern.quote(timestamp.group()) + "(\\S+ +\\| )?", "");
+      }
+      String shown = flags.showsTimestamps ? timestamp.group() + rest : rest;
       return new Line(Instant.parse(timestamp.group(1)), shown, stream);
     }
     if (text.contains("is not available")) {

@@ -13,6 +13,8 @@ import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DockerLogPrinterTest {
   private final LogFlags flags = new LogFlags();
@@ -29,6 +31,18 @@ class DockerLogPrinterTest {
 
     assertThat(screen.toString(UTF_8)).isEqualTo("first\nagain\nsecond\n50%\r100% ✓\nan error\n");
     assertThat(printer.isInOrder()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "shop_web.1.mqgrb1x3yt7p@ip-10-0-0-1    | "})
+  void joinsThePartsOfALongLine(String task) throws InterruptedException {
+    String part = "a".repeat(16 * 1024);
+
+    printer.print(
+        new ByteArrayInputStream(bytes(line(1, task + part).strip() + line(1, task + "end"))),
+        InputStream.nullInputStream());
+
+    assertThat(screen.toString(UTF_8)).isEqualTo(task + part + "end\n");
   }
 
   @Test

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 public final class EnvFiles {
   /** Such as {@code .env.local} and {@code production.env}. */
   private static final Pattern VARIANT =
-      Pattern.compile("(?i)(?!.*(example|sample|template|dist))(\\.env[._-].+|.+\\.env)");
+      Pattern.compile(
+          "(?i)(?!.*(example|sample|template|dist)(?![a-z]))(\\.env[._-].+|.+\\.env|\\.envrc)");
 
   /** Their files are other people's. */
   private static final Set<String> PACKAGES = Set.of(".git", "node_modules", "vendor", ".venv");
@@ -99,7 +100,10 @@ public final class EnvFiles {
         if (!PACKAGES.contains(name) && !ignore.excludesAllOf(path)) {
           find(path, found);
         }
-      } else if ((name.equals(".env") || VARIANT.matcher(name).matches()) && isAtRisk(path)) {
+      } else if ((name.equals(".env")
+              || VARIANT.matcher(name).matches()
+              || path.startsWith(".envs"))
+          && isAtRisk(path)) {
         found.add(path.toString());
       }
     }
@@ -115,9 +119,11 @@ public final class EnvFiles {
             || Git.ask(context, "ls-files", "--error-unmatch", "--", file.toString()).isEmpty());
   }
 
-  /** A source with a variable can be anything. */
-  private static boolean mayInclude(String source, Path file) {
+  /** A source with a variable can be anything, and so can a link. */
+  private boolean mayInclude(String source, Path file) {
+    String plain = source.replaceAll("(?<=/)(\\./)+|/\\.$", "");
     return source.matches("[./]*|.*\\$.*")
-        || DockerIgnore.matches(source.replaceFirst("/\\.$", ""), file);
+        || Files.isSymbolicLink(context.resolve(plain.replaceFirst("^/+", "")))
+        || DockerIgnore.matches(plain, file);
   }
 }

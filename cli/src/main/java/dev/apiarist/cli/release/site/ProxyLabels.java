@@ -17,7 +17,7 @@ record ProxyLabels(List<Map.Entry<String, String>> labels) {
           "(?i)(?:^traefik\\.(?:http\\..*\\.server\\.)?port=|^com\\.df\\.port(?:\\.\\d+)?=|\\{\\{ *upstreams )(\\d{1,5})\\b");
 
   private static final Pattern OTHER_PROTOCOL =
-      Pattern.compile("(?i)(\\.scheme=|\\.protocol=|upstreams )(https|h2c)");
+      Pattern.compile("(?i)(\\.scheme=|\\.protocol=|upstreams )(https|h2c)|fastcgi");
 
   /** Whether a label of any proxy, also of the router, may change a request on its way. */
   static boolean mayRewrite(Service service) {

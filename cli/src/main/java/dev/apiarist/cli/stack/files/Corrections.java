@@ -9,9 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Makes Docker read variables as Compose's specification says. Docker gets the user's own files,
@@ -27,6 +30,9 @@ final class Corrections implements AutoCloseable {
   private final List<Doubt> doubts = new ArrayList<>();
   private final List<Doubt> misreadLines = new ArrayList<>();
   private final List<StackValue> values = new ArrayList<>();
+
+  /** The names that each service's {@code env_file}s have defined so far. */
+  private final Map<String, Set<String>> earlierNames = new HashMap<>();
 
   Corrections(List<StackFile> files, Variables variables) {
     this.files = files;
@@ -105,6 +111,7 @@ final class Corrections implements AutoCloseable {
     try {
       List<EnvFile.Entry> entries = EnvFile.read(file);
       List<String> lines = plainLines(entries, written.path());
+      checkSiblings(entries, written.path());
       List<String> sources = entries.stream().map(EnvFile.Entry::source).toList();
       if (lines.equals(sources)) {
         return Optional.empty();
@@ -117,6 +124,39 @@ final class Corrections implements AutoCloseable {
       doubts.add(new Doubt(written.path(), String.valueOf(unreadable.getMessage())));
       return Optional.empty();
     }
+  }
+
+  /**
+   * Compose lets a file use the service's {@code environment} and its earlier files. Services can
+   * share one copy of the file, so these values cannot be put into it.
+   */
+  private void checkSiblings(List<EnvFile.Entry> entries, List<String> path) {
+    Set<String> earlier = earlierNames.computeIfAbsent(path.get(1), _ -> new HashSet<>());
+    Map<String, Value> alone = Variables.expand(entries, expansion.variables());
+    Set<String> siblings = new TreeSet<>(earlier);
+    files.stream()
+        .flatMap(it -> it.values().stream())
+        .filter(
+            it ->
+                it.path().size() > 2
+                    && it.path()
+                        .subList(0, 3)
+                        .equals(List.of("services", path.get(1), "environment")))
+        .forEach(
+            it ->
+                siblings.add(it.path().size() > 3 ? it.path().get(3) : it.text().split("=", 2)[0]));
+    for (String name : siblings) {
+      Map<String, Value> more = new HashMap<>(expansion.variables());
+      more.putIfAbsent(name, new Value("\0", List.of()));
+      if (!alone.containsKey(name) && !Variables.expand(entries, more).equals(alone)) {
+        doubts.add(
+            new Doubt(
+                path,
+                "its env_file uses %s, which only its environment or another env_file defines. Define it in the same file, or pass it with --env-file"
+                    .formatted(name)));
+      }
+    }
+    earlier.addAll(alone.keySet());
   }
 
   private List<String> plainLines(List<EnvFile.Entry> entries, List<String> path) {

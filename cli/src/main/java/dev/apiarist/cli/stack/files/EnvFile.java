@@ -75,7 +75,7 @@ final class EnvFile {
     }
     Optional<String> plain =
         Optional.ofNullable(entry.group("plain"))
-            .map(it -> it.replaceFirst("[ \\t]#.*", "").trim());
+            .map(it -> it.stripLeading().replaceFirst(" #.*", "").trim());
     return new Entry(place, name, source, plain, plain.orElse(""));
   }
 

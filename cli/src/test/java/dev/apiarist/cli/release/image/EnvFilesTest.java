@@ -39,6 +39,11 @@ class EnvFilesTest {
           api/.env       | COPY api/ /app                      | .env
           api/.env       | COPY . .                            | *;!api
           a/b/.env       | COPY . .                            | a;!a/b
+          .env           | COPY . .                            | .env{,.local}
+          api/.env       | COPY ./api/./ /app                  | .git
+          .envrc         | COPY . .                            | .git
+          .env.district  | COPY . .                            | .git
+          .envs/.django  | COPY . .                            | .git
           """)
   void refusesAFileThatTheBuildWouldCopy(String file, String dockerfile, String ignored) {
     assertThatThrownBy(() -> check(file, dockerfile, ignored))

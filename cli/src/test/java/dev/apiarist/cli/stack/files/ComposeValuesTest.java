@@ -130,6 +130,7 @@ class ComposeValuesTest {
           ports: ["${V_HOST:-127.0.0.1}:81:80"]             | line 4: Swarm ignores the address in 127.0.0.1:81:80
           network_mode: none                                | line 4: Swarm ignores network_mode
           env_file: dollar.env                              | dollar.env, line 2: a $ begins a variable that is not set. To keep the $, write B=
+          env_file: [host.env, url.env]                     | its env_file uses V_HOST
           env_file: lines.env                               | lines.env, line 1: env_file cannot pass a value with several lines
           deploy: {labels: {apiarist.serviceDomain: ""}}    | would answer for every host
           deploy: {labels: [apiarist.serviceDomain.1=$V_EMPTY]} | apiarist.serviceDomain.1 is empty
@@ -137,6 +138,8 @@ class ComposeValuesTest {
   void refusesANewServiceBeforeAnyWrite(String line, String message) throws IOException {
     envFiles.add(write("values", "V_EMPTY="));
     write("dollar.env", "A=1\nB=pa$hunter2");
+    write("host.env", "V_HOST=db.prod");
+    write("url.env", "URL=postgres://${V_HOST:-localhost}/shop");
     write("lines.env", "KEY=\"a\\nhunter2\"");
 
     assertThatThrownBy(() -> read(WEB + "    " + line))

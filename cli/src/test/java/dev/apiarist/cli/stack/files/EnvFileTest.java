@@ -28,7 +28,7 @@ class EnvFileTest {
     assertThat(
             read(
                 "# note\r\n\nexport A = a#b=c # note\r\nB='x\n\\n #'\nC=\"\\\"\\n\\$\\\\\" # note\nD\nE= # note"))
-        .isEqualTo(Map.of("A", "a#b=c", "B", "x\n\\n #", "C", "\"\n$\\", "E", ""));
+        .isEqualTo(Map.of("A", "a#b=c", "B", "x\n\\n #", "C", "\"\n$\\", "E", "# note"));
   }
 
   @Test
