@@ -276,6 +276,7 @@ class CdkCommandTest {
               account.add(Json.textAt(resource, "", "Type"), id, name, "CREATE_COMPLETE");
             });
     account.server.answer(FakeAccount.WEBHOOK_CONCURRENCY, "{\"ReservedConcurrentExecutions\": 5}");
+    account.status("CREATE_COMPLETE");
     account.server.answer("POST /", "{\"Parameters\": [], \"Items\": []}");
     account.offer(List.of("m6g.large"));
     app = _ -> writeAssembly();
