@@ -23,7 +23,8 @@ import java.util.Set;
  *     them
  * @param containerLabels the keys of its containers' labels. A snapshot has none
  * @param image the image of its next task, as written; empty for a plugin
- * @param previousImage the image before the last release; empty when it is unknown
+ * @param previousImage the image before the last release; empty when it is unknown, or has been
+ *     rolled back
  * @param startsFirst whether an update starts a new task before it stops the old one
  * @param hasMemoryLimit whether its tasks may use only so much memory
  * @param hasHealthCheck whether it defines a health check itself; its image may have another
@@ -88,6 +89,11 @@ public record Service(
   /** Returns the value of {@link #PREVIOUS_IMAGE} for a write that keeps the image. */
   public Optional<String> previousImageLabel() {
     return previousImage.map(it -> it + " before " + image);
+  }
+
+  /** Returns the value of {@link #PREVIOUS_IMAGE} for a rollback: there is nothing to return to. */
+  public String noPreviousImageLabel() {
+    return image + " before " + image;
   }
 
   public Service with(TaskSpecRevision next) {

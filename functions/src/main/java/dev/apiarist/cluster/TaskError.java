@@ -97,6 +97,11 @@ public enum TaskError {
     return exit.lookingAt() ? OptionalInt.of(Integer.parseInt(exit.group(1))) : OptionalInt.empty();
   }
 
+  /** Whether its health check has stopped a task whose program has then failed. */
+  public static boolean isUnhealthy(String error) {
+    return error.contains("unhealthy container");
+  }
+
   /** Returns the error of a task whose own program has failed with this status. */
   public static String ofExit(long status) {
     return "task: non-zero exit (" + status + ")";

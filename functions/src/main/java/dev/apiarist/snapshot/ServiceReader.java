@@ -147,7 +147,7 @@ record ServiceReader(
     return new SpecHistory(
         readSpec(Json.objectAt(service, "Spec")),
         Optional.ofNullable(Json.at(service, "PreviousSpec")).map(ServiceReader::readSpec),
-        Json.textAt(service, "", "UpdateStatus", "State").startsWith("rollback"),
+        isRollback(service),
         NodeReader.readInstant(service, "UpdatedAt"));
   }
 
@@ -175,11 +175,17 @@ record ServiceReader(
       @Nullable Object tree, String image, Map<String, String> labels) {
     String previous =
         Json.textAt(tree, image, "PreviousSpec", "TaskTemplate", "ContainerSpec", "Image");
-    if (!previous.equals(image)) {
-      return Optional.of(previous);
-    }
-    String[] kept = labels.getOrDefault(Service.PREVIOUS_IMAGE, "").split(" before ", 2);
-    return kept.length == 2 && kept[1].equals(image) ? Optional.of(kept[0]) : Optional.empty();
+    String[] label = labels.getOrDefault(Service.PREVIOUS_IMAGE, "").split(" before ", 2);
+    Optional<String> kept =
+        label.length == 2 && label[1].equals(image) ? Optional.of(label[0]) : Optional.empty();
+    boolean isRolledBack = isRollback(tree) || kept.equals(Optional.of(image));
+    return previous.equals(image) || isRolledBack
+        ? kept.filter(it -> !it.equals(image))
+        : Optional.of(previous);
+  }
+
+  private static boolean isRollback(@Nullable Object service) {
+    return Json.textAt(service, "", "UpdateStatus", "State").startsWith("rollback");
   }
 
   private static Mode readMode(Map<String, @Nullable Object> tree) {

@@ -13,6 +13,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Service.UpdateStatus;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskError;
 import dev.apiarist.cluster.TaskTemplate;
@@ -41,9 +42,6 @@ record ServiceProblemDetector(
     Map<String, String> incompleteSince) {
   /** How long a task may take to start or to stop. Pulling a large image takes minutes. */
   private static final Duration SLOW_TASK = Duration.ofMinutes(5);
-
-  /** How long a task with a block volume may take to stop, so that the next one gets it in time. */
-  private static final Duration LONGEST_STOP = Duration.ofSeconds(90);
 
   private static final int MAX_NAMES = 5;
 
@@ -153,33 +151,9 @@ record ServiceProblemDetector(
         "docs/rules.md#when-a-node-comes-back");
   }
 
-  /**
-   * A new task mounts its volumes when its container is created, while the old task still has them
-   * (moby/moby {@code daemon/create_unix.go}, {@code populateVolume}). It fails after 100 seconds.
-   */
   private void checkBlockVolumes(Service service) {
-    if (service.currentRevision().template().blockMounts().isEmpty()) {
-      return;
-    }
-    if (service.startsFirst()) {
-      swarm.add(
-          service.name(),
-          "its updates will fail: with start-first, the new task cannot get its block volume",
-          "set update_config.order to stop-first");
-    }
-    if (service.stopGracePeriod().compareTo(LONGEST_STOP) > 0) {
-      swarm.add(
-          service.name(),
-          "its updates can fail: a new task waits 100 seconds for its block volume, but the old one may take %d seconds to stop"
-              .formatted(service.stopGracePeriod().toSeconds()),
-          "set stop_grace_period to 90s or less");
-    }
-    if (service.restartPolicy() == Service.RestartPolicy.LIMITED) {
-      swarm.add(
-          service.name(),
-          "it can stop permanently: each long wait for its block volume uses one of its restart attempts",
-          "remove restart_policy.max_attempts");
-    }
+    BlockVolumeFault.of(service)
+        .forEach(it -> swarm.add(service.name(), it.problem(), it.remedy()));
   }
 
   private void checkPendingTasks() {
@@ -338,16 +312,20 @@ record ServiceProblemDetector(
           DiskFailures.PAGE);
     } else {
       swarm.add(
-          service.name(),
-          what,
-          ps
-              + ". Then deploy a corrected version"
-              + service
-                  .previousImage()
-                  .map(
-                      image -> ", or docker service update --image " + image + " " + service.name())
-                  .orElse(", or the image that worked"));
+          service.name(), what, ps + ". Then deploy a corrected version, or " + undo(service));
     }
+  }
+
+  /** The paused update may be a rollback, which has no previous image. */
+  private static String undo(Service service) {
+    if (service.previousImage().isPresent()) {
+      return "docker service update --image "
+          + service.previousImage().get()
+          + " "
+          + service.name();
+    }
+    String stack = service.labels().get(StackDeployment.NAMESPACE);
+    return stack == null ? "the image that worked" : "./apiarist stack rollback " + stack;
   }
 
   /** A program that ran says in its log why it ended. */

@@ -8,13 +8,18 @@ import dev.apiarist.cli.release.image.LocalDocker;
 import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.release.settings.Build;
 import dev.apiarist.cli.release.settings.ProjectFiles;
+import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.watch.Failure;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The images of one release, by their variables. */
@@ -74,6 +79,31 @@ final class ProjectImages {
     }
     builds.forEach(
         (it, call) -> obtained.put(it, docker().build(it, project.repositoryOf(it), tag, call)));
+  }
+
+  /**
+   * Refuses a new image of the stack that is not built, and that only this machine has. Its tasks
+   * would fail one after the other.
+   */
+  void requireOthersInRegistries(Function<Image, String> logins) {
+    if (docker == null) {
+      return;
+    }
+    Images local = docker;
+    List<Failure> refusals = new ArrayList<>();
+    for (Spec spec : facts.outline().services()) {
+      Image image = spec.image();
+      if (of(spec.name()).isEmpty() && local.isNewAndHere(image)) {
+        facts
+            .swarm()
+            .registryError(image, logins.apply(image))
+            .ifPresent(
+                it -> refusals.add(new Failure(spec.name(), local.describeUnpushed(image, it))));
+      }
+    }
+    if (!refusals.isEmpty()) {
+      throw Failure.refusal(refusals);
+    }
   }
 
   void push() {

@@ -3,6 +3,7 @@ package dev.apiarist.cli.release;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.release.needs.MissingResource;
+import dev.apiarist.cli.release.site.PageCheck;
 import dev.apiarist.cli.release.site.StackSite;
 import dev.apiarist.cli.run.ShortTask;
 import dev.apiarist.cli.stack.DeployFlags;
@@ -17,11 +18,9 @@ import dev.apiarist.cli.stack.files.RegistryLogins;
 import dev.apiarist.cli.stack.files.StackReader;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
-import dev.apiarist.cli.stack.plan.Step;
+import dev.apiarist.cli.stack.plan.Page;
 import dev.apiarist.cluster.Excerpt;
 import dev.apiarist.cluster.Service;
-import dev.apiarist.cluster.Workload;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,7 @@ final class ReleaseRun {
   void run(Map<String, String> existing) {
     ProjectImages images = new ProjectImages(facts, existing, flags.deploy.isQuiet(), out);
     new StackPreflight(facts, this::warn).requireNoFaults();
-    Optional<Step.Probe> outside = facts.site().check();
+    Optional<PageCheck> outside = facts.site().check();
     List<MissingResource> missing = prerequisites.findMissing(images.repositories());
     if (target.hasQueuePolicies()) {
       checkQueues();
@@ -79,7 +78,10 @@ final class ReleaseRun {
     List<BuiltService> built =
         facts.outline().services().stream().flatMap(it -> built(it, images).stream()).toList();
     new ImageFindings(built, facts.swarm().nodes()).requireRunnable();
-    Optional<Step.Probe> check = outside.map(it -> withTaskCheck(it, built));
+    if (!flags.resolveImage.equals("never")) {
+      images.requireOthersInRegistries(logins());
+    }
+    Optional<Page> page = outside.map(it -> page(it, built, images));
     if (flags.deploy.isDryRun() && !missing.isEmpty()) {
       describe(missing);
       out.line("the services cannot be planned before that");
@@ -90,7 +92,7 @@ final class ReleaseRun {
       prerequisites.create(missing, out);
       images.push();
     }
-    deploy(images, check);
+    deploy(images, page);
   }
 
   private void checkQueues() {
@@ -119,23 +121,14 @@ final class ReleaseRun {
         .forEach(it -> warn("your shell's " + it + " counts only in the local cloud"));
   }
 
-  /** Prefers the image of the service itself, which its node has already. */
-  private Step.Probe withTaskCheck(Step.Probe outside, List<BuiltService> built) {
-    Optional<String> client =
-        built.stream()
-            .filter(BuiltService::canRequestPages)
-            .map(it -> it.spec().service())
-            .filter(it -> !Workload.isMigration(it) && !it.isScheduled())
-            .map(Service::name)
-            .max(Comparator.comparing(outside.service()::equals));
+  private Page page(PageCheck outside, List<BuiltService> built, ProjectImages images) {
     ShortTask tasks = new ShortTask(facts.swarm(), Time.REAL, out::line);
-    Function<Image, String> logins =
-        flags.deploy.sendsLogin() ? new RegistryLogins(Map.of())::of : _ -> "";
-    return facts
-        .site()
-        .directRequest(client.isPresent(), this::warn)
-        .map(it -> new TaskCheck(it, client.orElseThrow(), tasks, logins).after(outside))
-        .orElse(outside);
+    return new ReleasePage(facts.site(), outside, tasks, logins())
+        .of(built, it -> images.of(it).orElseThrow().reference(), this::warn);
+  }
+
+  private Function<Image, String> logins() {
+    return flags.deploy.sendsLogin() ? new RegistryLogins(Map.of())::of : _ -> "";
   }
 
   private Optional<BuiltService> built(Spec spec, ProjectImages images) {
@@ -148,7 +141,7 @@ final class ReleaseRun {
                     spec, it, facts.project().settings().health(), facts.site().access()));
   }
 
-  private void deploy(ProjectImages images, Optional<Step.Probe> check) {
+  private void deploy(ProjectImages images, Optional<Page> page) {
     Map<String, String> found = new HashMap<>(images.variables());
     Optional<String> queues = prerequisites.queues().baseUrl();
     queues.ifPresent(it -> found.put(StackVariables.QUEUES, it));
@@ -170,7 +163,7 @@ final class ReleaseRun {
             swarm -> withAdditions(reader.read(swarm), swarm, images, localAws),
             flags.resolveImage,
             false,
-            check));
+            page));
     StackSite site = facts.site();
     if (!flags.deploy.isDryRun() && site.exists()) {
       out.plain(target.describeAddress(site.access().orElseThrow(), site::isRouted));
@@ -195,12 +188,26 @@ final class ReleaseRun {
             (name, service) -> {
               Spec spec =
                   built(service.spec(), images)
-                      .map(it -> new ServiceAdditions(it, localAws).apply(state.find(name)))
+                      .map(
+                          it ->
+                              new ServiceAdditions(it, localAws, () -> hasHealthPage(it))
+                                  .apply(state.find(name)))
                       .orElse(service.spec());
               images.of(name).ifPresent(it -> volumes.put(spec.image(), it.local().volumes()));
               services.put(name, new WantedService(spec, service.login(), service.dependsOn()));
             });
     return new WantedStack(services, wanted.redaction(), volumes, wanted.doubts());
+  }
+
+  private boolean hasHealthPage(BuiltService service) {
+    String path = service.healthPage().orElseThrow();
+    boolean hasPage = facts.site().servesNow(service.spec().name(), path);
+    if (!hasPage) {
+      warn(
+          "%s does not seem to have its health page %s, so its tasks still count as healthy with 404. Set x-apiarist.health to a page that exists"
+              .formatted(service.spec().name(), path));
+    }
+    return hasPage;
   }
 
   private void warn(String text) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * so a later version can correct it.
  *
  * @param localAws the address of the local cloud for tasks; empty on AWS
+ * @param hasHealthPage asks the running service for its health page
  */
-record ServiceAdditions(BuiltService service, Optional<String> localAws) {
+record ServiceAdditions(
+    BuiltService service, Optional<String> localAws, BooleanSupplier hasHealthPage) {
   private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(5);
   private static final Duration START_PERIOD = Duration.ofMinutes(2);
 
@@ -34,8 +37,20 @@ record ServiceAdditions(BuiltService service, Optional<String> localAws) {
       if (!merger.changes(asDeployed, live.get()).affectsContainers()) {
         return asDeployed;
       }
+      List<String> check = Json.textsAt(container, "Healthcheck", "Test");
+      if (reliesOnMissingPage(check)) {
+        return with(deployed(InlineScript.HEALTH, check), InlineScript.FIRST_SIGNAL);
+      }
     }
     return with(InlineScript.HEALTH, InlineScript.FIRST_SIGNAL);
+  }
+
+  /** Whether its tasks may be healthy only because their script takes 404 for an answer. */
+  private boolean reliesOnMissingPage(List<String> check) {
+    return !deployed(InlineScript.HEALTH, check).text().contains("404")
+        && service.healthArguments().isPresent()
+        && check.contains(service.healthPage().orElseThrow())
+        && !hasHealthPage.getAsBoolean();
   }
 
   private static InlineScript deployed(InlineScript script, List<String> command) {

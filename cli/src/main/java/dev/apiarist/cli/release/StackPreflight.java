@@ -6,6 +6,8 @@ import dev.apiarist.cli.release.needs.Conflicts;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ReleaseSettings;
 import dev.apiarist.cli.stack.plan.AddedLabels;
+import dev.apiarist.cli.stack.plan.DataChecks;
+import dev.apiarist.cli.stack.watch.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,6 +20,11 @@ record StackPreflight(ReleaseFacts facts, Consumer<String> warnings) {
     requireNoConflicts();
     requireCompleteCluster();
     facts.site().routes().requireAccepted();
+    List<Failure> refusals =
+        DataChecks.ofOutline(facts.outline().services(), facts.swarm().state());
+    if (!refusals.isEmpty()) {
+      throw Failure.refusal(refusals);
+    }
     AddedLabels.requireCurrentCluster(
         facts.outline().services(),
         facts.swarm().allServices(),

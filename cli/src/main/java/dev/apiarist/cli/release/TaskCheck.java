@@ -1,95 +1,105 @@
 package dev.apiarist.cli.release;
 
+import static java.util.Comparator.comparing;
+
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.release.site.Answer;
 import dev.apiarist.cli.release.site.DirectRequest;
+import dev.apiarist.cli.release.site.PageCheck;
 import dev.apiarist.cli.run.ShortTask;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.LiveService;
-import dev.apiarist.cli.stack.engine.Spec;
-import dev.apiarist.cli.stack.engine.StackState;
-import dev.apiarist.cli.stack.plan.Step;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Task;
-import dev.apiarist.program.Retry;
-import java.time.Duration;
-import java.util.Comparator;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Requests the site's page from the release's own tasks. The answer at the site's address may be
- * that of an old site, to which the domain or a proxy still leads.
+ * Requests the site's page from the tasks of a service, without a proxy.
  *
- * @param client a service of the stack whose image can run {@link InlineScript#HEALTH}
+ * @param requests returns empty for a page that a proxy would send to another service
+ * @param client an image that can run {@link InlineScript#HEALTH}
  * @param logins returns the registry login for an image
  */
 record TaskCheck(
-    DirectRequest request, String client, ShortTask tasks, Function<Image, String> logins) {
-  private static final int ATTEMPTS = 3;
-  private static final Duration BACKOFF = Duration.ofSeconds(2);
-
-  /** Returns a check that must also pass this one. */
-  Step.Probe after(Step.Probe outside) {
-    return new Step.Probe(
-        outside.address(), outside.service(), () -> outside.request().get().or(this::run));
-  }
+    PageCheck page,
+    Function<URI, Optional<DirectRequest>> requests,
+    Supplier<Image> client,
+    ShortTask tasks,
+    Function<Image, String> logins) {
+  private static final Answer WORKS = Answer.direct(200, "200", Optional.empty());
 
   /** Returns why the page has failed; empty if it works. */
-  Optional<String> run() {
-    return new Retry(ATTEMPTS, BACKOFF, tasks.time()::pause).until(Optional::isEmpty, this::ask);
+  Optional<String> run(String service) {
+    return page.runOn(
+        address -> requests.apply(address).map(it -> ask(service, it)).orElse(WORKS),
+        () -> find(service).flatMap(this::runningTask).isPresent());
   }
 
-  private Optional<String> ask() {
-    StackState state = tasks.swarm().state();
-    Optional<LiveService> service = state.find(request.service());
-    Optional<Task> task =
-        service.stream()
-            .flatMap(it -> it.currentTasks())
-            .filter(it -> it.isRunning() && it.isDesired())
-            .max(Comparator.comparing(it -> takesTasks(state, it)));
+  private Answer ask(String service, DirectRequest request) {
+    Optional<LiveService> live = find(service);
+    Optional<Task> task = live.flatMap(this::runningTask);
     if (task.isEmpty()) {
-      return problem("has no running task");
+      return Answer.direct(0, "no task runs", Optional.empty());
     }
-    Image image = state.find(client).orElseGet(service::orElseThrow).spec().image();
-    Spec spec = service.orElseThrow().spec();
-    int status;
+    Image image = client.get();
+    List<String> command =
+        InlineScript.HEALTH.command(
+            List.of(
+                Integer.toString(request.port()),
+                request.target(),
+                request.page().getHost(),
+                request.page().getScheme(),
+                "tasks." + service));
     try {
-      status = tasks.beside(task.get(), spec, image, logins.apply(image), command());
+      return read(
+          tasks.beside(task.get(), live.orElseThrow().spec(), image, logins.apply(image), command),
+          request);
     } catch (CommandException unknown) {
       throw new CommandException(
           "the check could not ask " + request.service() + " itself: " + unknown.getMessage(),
           unknown);
     }
-    return switch (status) {
-      case 0 -> Optional.empty();
-      case 4 -> request.mayBeRewritten() ? Optional.empty() : problem("answers it with 4xx");
-      case 5 -> problem("answers it with 5xx");
-      default -> problem("gives no answer at port " + request.port());
-    };
   }
 
-  private static boolean takesTasks(StackState state, Task task) {
-    return state.nodes().stream()
-        .anyMatch(
-            it ->
-                task.node().equals(Optional.of(it.id()))
-                    && it.availability() == Node.Availability.ACTIVE);
+  /** The exit statuses are those of {@code health.sh}. */
+  private static Answer read(ShortTask.Result result, DirectRequest request) {
+    int exit = result.status();
+    if (exit == 0) {
+      return WORKS;
+    }
+    if (exit == 3) {
+      Optional<String> location =
+          result.output().lines().findFirst().filter(it -> it.startsWith("location "));
+      return Answer.direct(302, "302", location.map(it -> it.split(" ", 2)[1].strip()));
+    }
+    if (exit >= 10 && exit < 110) {
+      return request.mayBeRewritten() ? WORKS : error(exit + 390);
+    }
+    return exit >= 200
+        ? error(exit + 300)
+        : Answer.direct(0, "nothing listens on 0.0.0.0:" + request.port(), Optional.empty());
   }
 
-  private List<String> command() {
-    return InlineScript.HEALTH.command(
-        List.of(
-            Integer.toString(request.port()),
-            request.target(),
-            request.page().getHost(),
-            request.page().getScheme(),
-            "tasks." + request.service()));
+  private static Answer error(int status) {
+    return Answer.direct(status, Integer.toString(status), Optional.empty());
   }
 
-  private Optional<String> problem(String text) {
-    return Optional.of(
-        "%s works, but that answer is not from this release: %s %s"
-            .formatted(request.page(), request.service(), text));
+  private Optional<LiveService> find(String service) {
+    return tasks.swarm().findWithTasks(service);
+  }
+
+  /** Prefers a node that can start the client. */
+  private Optional<Task> runningTask(LiveService service) {
+    List<Node> nodes = tasks.swarm().nodes();
+    return service
+        .currentTasks()
+        .filter(it -> it.isRunning() && it.isDesired())
+        .max(
+            comparing(
+                task -> nodes.stream().anyMatch(it -> task.runsOn(it) && it.isSchedulable())));
   }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
@@ -52,11 +53,17 @@ final class Run {
     }
   }
 
-  /** Returns the exit status of the task's own program, whose output nobody needs. */
-  int withoutLog() {
+  /**
+   * Returns how the task's own program has ended.
+   *
+   * @param log is read only if the exit status is not 0
+   */
+  ShortTask.Result withResult(Function<Task, String> log) {
     try {
       service.create(login);
-      return exitStatus(await(Task::hasEnded, _ -> {}));
+      Task task = await(Task::hasEnded, _ -> {});
+      int status = exitStatus(task);
+      return new ShortTask.Result(status, status == 0 ? "" : log.apply(task));
     } finally {
       service.remove();
     }

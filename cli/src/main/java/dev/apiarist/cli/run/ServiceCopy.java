@@ -33,7 +33,7 @@ record ServiceCopy(Spec original) {
       Pattern.compile("(?<=[{(\\s])(?:\\.Service\\.Name|index +\\.Service\\.Labels +\"([^\"]*)\")");
 
   /** Refuses a service whose copy would lack its files. */
-  ServiceCopy {
+  private void requireFiles() {
     if (original.image().reference().isEmpty()) {
       throw new CommandException(original.name() + " has no containers");
     }
@@ -72,16 +72,34 @@ record ServiceCopy(Spec original) {
    * @param entrypoint empty for that of the image
    */
   Spec running(List<String> entrypoint, List<String> arguments, Instant until) {
+    requireFiles();
     Map<String, @Nullable Object> template = template();
     Map<String, @Nullable Object> container = Json.objectAt(template, "ContainerSpec");
     container.put("Command", entrypoint);
     container.put("Args", arguments);
+    List.of("TTY", "OpenStdin").forEach(container::remove);
+    // Process 1 ignores signals that it does not handle, and a server's own may mean nothing to it.
+    container.putIfAbsent("Init", true);
+    container.put("StopSignal", "SIGTERM");
+    return service(template, until).withoutHealthCheck();
+  }
+
+  /**
+   * Returns a service that runs the original's program. It reserves nothing, so it buys no node.
+   */
+  Spec serving(Instant until) {
+    Map<String, @Nullable Object> template = template();
+    Json.objectAt(template, "Resources").remove("Reservations");
+    return service(template, until);
+  }
+
+  private Spec service(Map<String, @Nullable Object> template, Instant until) {
     Map<String, @Nullable Object> spec = Json.object("Name", newName(), "TaskTemplate", template);
     spec.put("Labels", Map.of(LabelKeys.RUN_UNTIL, until.toString()));
     // A failed replicated-job would run again after each change of the leader.
     spec.put("Mode", Map.of("Replicated", Map.of("Replicas", 1)));
     spec.put("EndpointSpec", Map.of("Mode", "dnsrr"));
-    return new Spec(spec).withoutHealthCheck().withConstraints(constraints());
+    return new Spec(spec).withConstraints(constraints());
   }
 
   private String newName() {
@@ -107,10 +125,7 @@ record ServiceCopy(Spec original) {
 
   private void adapt(Map<String, @Nullable Object> container) {
     // Other containers can resolve a host name, and proxies find containers by their labels.
-    List.of("Hostname", "Labels", "TTY", "OpenStdin").forEach(container::remove);
-    // Process 1 ignores signals that it does not handle, and a server's own may mean nothing to it.
-    container.putIfAbsent("Init", true);
-    container.put("StopSignal", "SIGTERM");
+    List.of("Hostname", "Labels").forEach(container::remove);
     container.put("Env", Json.textsAt(container, "Env").stream().map(this::asInOriginal).toList());
   }
 

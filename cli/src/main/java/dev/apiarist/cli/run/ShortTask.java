@@ -18,15 +18,23 @@ public record ShortTask(Swarm swarm, Time time, Consumer<String> messages) {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   /**
-   * Runs a program on the node and in the networks of a task, and returns its exit status. It gets
-   * none of that task's variables, secrets and files.
+   * How the program has ended.
+   *
+   * @param output empty with the status 0, because a log takes time to read
+   */
+  public record Result(int status, String output) {}
+
+  /**
+   * Runs a program on the node and in the networks of a task. It gets none of that task's
+   * variables, secrets and files.
    *
    * @throws CommandException if the result is unknown
    */
-  public int beside(Task task, Spec service, Image image, String login, List<String> command) {
+  public Result beside(Task task, Spec service, Image image, String login, List<String> command) {
     Map<String, @Nullable Object> container = Json.object("Image", image.reference());
     Map<String, @Nullable Object> template = Json.object("ContainerSpec", container);
     template.put("Networks", Json.listAt(service.json(), "TaskTemplate", "Networks"));
+    template.put("LogDriver", Map.of("Name", "local"));
     template.put(
         "Placement",
         Map.of("Constraints", List.of("node.id==" + task.node().orElseThrow().value())));
@@ -34,6 +42,6 @@ public record ShortTask(Swarm swarm, Time time, Consumer<String> messages) {
         new ServiceCopy(new Spec(Json.object("Name", service.name(), "TaskTemplate", template)))
             .running(command, List.of(), swarm.now().plus(LIMIT));
     return new Run(new TemporaryService(swarm, time, spec, messages), login, time, messages)
-        .withoutLog();
+        .withResult(swarm::log);
   }
 }

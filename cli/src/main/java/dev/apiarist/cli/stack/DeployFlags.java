@@ -5,7 +5,7 @@ import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.DeploymentPlanner;
-import dev.apiarist.cli.stack.plan.Step;
+import dev.apiarist.cli.stack.plan.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,13 +42,13 @@ public final class DeployFlags {
    *
    * @param files reads the stack files
    * @param resolveImage the value of {@code --resolve-image}
-   * @param probe the page that the release must pass
+   * @param page the one that the release must pass
    */
   public record Request(
       Function<Swarm, WantedStack> files,
       String resolveImage,
       boolean detaches,
-      Optional<Step.Probe> probe) {}
+      Optional<Page> page) {}
 
   /** Acts as with {@code --with-registry-auth}, unless the user has set it to false. */
   public void sendLoginByDefault() {
@@ -98,7 +98,7 @@ public final class DeployFlags {
             prunes,
             request.detaches(),
             check,
-            request.probe());
+            request.page());
     Deployment.run(session, new Deployment.Request(request.files(), options, !keepsFailure));
   }
 }

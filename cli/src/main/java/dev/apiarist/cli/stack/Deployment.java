@@ -102,7 +102,8 @@ final class Deployment {
   private void carryOut(Request request) {
     record.begin();
     Optional<Failure> failure = execute();
-    Stream.concat(executor.execution().faults.stream(), failure.stream()).forEach(this::printLog);
+    Stream.concat(executor.execution().faults.stream(), failure.stream())
+        .forEach(executor::printLog);
     if (failure.isPresent()) {
       record.fail(failure.get());
       String result = new FailedRelease(session, situation, executor).handle(request.rollsBack());
@@ -131,10 +132,6 @@ final class Deployment {
             "Nothing is rolled back, and Swarm continues with what has been written. Deploy again to go on"
                 + orRollBack,
             () -> executor.run(plan));
-  }
-
-  private void printLog(Failure failure) {
-    failure.task().ifPresent(it -> executor.printLog(failure.subject(), it));
   }
 
   /** Returns what is wrong with a release that is not rolled back for it. */

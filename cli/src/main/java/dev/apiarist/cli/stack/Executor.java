@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.engine.SwarmException;
+import dev.apiarist.cli.stack.plan.Page;
 import dev.apiarist.cli.stack.plan.Plan;
 import dev.apiarist.cli.stack.plan.Step;
 import dev.apiarist.cli.stack.plan.Step.Remove.Purpose;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Carries out the plan of a deployment or a rollback, and records what it has done. */
@@ -88,7 +90,10 @@ final class Executor implements Watch.Owner {
         case Step.Write write -> write(write, live);
         case Step.Keep keep -> keep(keep, live);
         case Step.Remove remove -> remove(remove);
-        case Step.Probe probe -> probe(probe);
+        case Step.Trial trial -> tryCandidate(trial);
+        case Step.EarlyProbe(Page page) ->
+            watch.whenServing(page.service(), () -> probe(step, page, page.earlyRequest()));
+        case Step.Probe(Page page) -> probe(step, page, page.request());
         case Step.Check check -> check(check);
         case Step.Skip _ -> live.ifPresent(watch::addBystander);
       }
@@ -116,7 +121,7 @@ final class Executor implements Watch.Owner {
           it.expected().failsRelease() && writer.waitsForRun(live, it.expected().kind());
       case Step.Remove it ->
           it.purpose() == Purpose.MAKE_WAY && writer.waitsForRun(live, it.kind());
-      case Step.Keep _, Step.Skip _, Step.Probe _, Step.Check _ -> false;
+      case Step.Keep _, Step.Skip _, Step.OfPage _, Step.Check _ -> false;
     };
   }
 
@@ -176,13 +181,29 @@ final class Executor implements Watch.Owner {
         });
   }
 
-  private void probe(Step.Probe step) {
-    waiter.waitFor(step.subject(), "requests " + step.address());
-    Optional<String> reason = step.request().get();
+  private void tryCandidate(Step.Trial step) {
+    String service = step.spec().name();
+    Optional<String> reason =
+        step.candidate().test(step.spec(), step.login(), waiter, it -> printLog(service, it));
     if (reason.isPresent()) {
-      newestRunningTasks(step.service()).forEach(it -> printLog(step.service(), it));
-      throw new Stop(new Failure(step.subject(), Excerpt.printable(redact(reason.get()))));
+      throw stop(
+          step,
+          "no user has reached the new version of %s: %s%s"
+              .formatted(service, reason.get(), step.advice()));
     }
+  }
+
+  private void probe(Step step, Page page, Supplier<Optional<String>> request) {
+    waiter.waitFor(step.subject(), "requests " + page.address());
+    Optional<String> reason = request.get();
+    if (reason.isPresent()) {
+      newestRunningTasks(page.service()).forEach(it -> printLog(page.service(), it));
+      throw stop(step, reason.get());
+    }
+  }
+
+  private Stop stop(Step step, String reason) {
+    return new Stop(new Failure(step.subject(), Excerpt.printable(redact(reason))));
   }
 
   /** Only the tasks that have got one of the requests have logged its error. */
@@ -214,8 +235,12 @@ final class Executor implements Watch.Owner {
     }
   }
 
-  /** Prints the last lines of a task's log, unless it has been printed as that of a migration. */
-  void printLog(String service, Task task) {
+  void printLog(Failure failure) {
+    failure.task().ifPresent(it -> printLog(failure.subject(), it));
+  }
+
+  /** Prints an excerpt of a task's log, unless it has been printed as that of a migration. */
+  private void printLog(String service, Task task) {
     if (!migrationLogs.isFinished(task)) {
       String log = redact(session.swarm().log(task));
       output.print(service, task, excerpt.of(log));

@@ -1,7 +1,9 @@
 package dev.apiarist.cli.stack;
 
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.stack.engine.OvertakenException;
 import dev.apiarist.cli.stack.plan.Plan;
+import dev.apiarist.cli.stack.plan.RollbackPlanner;
 import dev.apiarist.cli.stack.plan.RollbackScope;
 import dev.apiarist.cli.stack.plan.Situation;
 import dev.apiarist.cli.stack.plan.Step;
@@ -25,11 +27,7 @@ record FailedRelease(Session session, Situation before, Executor deployer) {
     String advice =
         target
             .map(
-                it ->
-                    "To roll it back: ./apiarist stack rollback --to "
-                        + it.number()
-                        + " "
-                        + session.stack())
+                it -> "To roll it back: " + RollbackPlanner.command(session.stack(), it, List.of()))
             .orElse(
                 "There is no earlier release, so its services stay. To remove them: docker stack rm "
                     + session.stack());
@@ -45,7 +43,8 @@ record FailedRelease(Session session, Situation before, Executor deployer) {
               .orElseGet(() -> Failure.list(advice, jobs.removeAll()))
           + migrations();
     } catch (CommandException failed) {
-      return "The rollback has not succeeded either: " + failed.getMessage() + migrations();
+      String next = failed instanceof OvertakenException ? "" : "\n  " + advice;
+      return "The rollback has not succeeded either: " + failed.getMessage() + next + migrations();
     }
   }
 

@@ -56,7 +56,7 @@ final class ReleaseRecord {
             services.put(it.subject(), entry(situation.complete(it.spec()), it.expected()));
         case Step.Keep it -> services.put(it.subject(), entry(it.spec(), it.expected()));
         case Step.Remove it -> services.remove(it.subject());
-        case Step.Skip _, Step.Probe _, Step.Check _ -> {}
+        case Step.Skip _, Step.OfPage _, Step.Check _ -> {}
       }
     }
     services.values().removeIf(it -> Workload.isMigration(it.spec().service()));

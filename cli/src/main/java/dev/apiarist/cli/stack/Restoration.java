@@ -72,7 +72,7 @@ final class Restoration {
   void run(UnaryOperator<String> redaction) {
     faults.addAll(plan.faults());
     List<Failure> failed = execute(plan, redaction);
-    faults.addAll(failed);
+    failed.stream().map(this::withNextCommand).forEach(faults::add);
     Plan retreat = retreat(failed);
     retreat.lines().forEach(session.out()::line);
     faults.addAll(execute(retreat, redaction));
@@ -81,7 +81,18 @@ final class Restoration {
   private List<Failure> execute(Plan steps, UnaryOperator<String> redaction) {
     Executor executor = new Executor(session, situation.history(), redaction);
     Optional<Failure> last = executor.run(steps);
-    return Stream.concat(executor.execution().faults.stream(), last.stream()).toList();
+    List<Failure> failed =
+        Stream.concat(executor.execution().faults.stream(), last.stream()).toList();
+    failed.forEach(executor::printLog);
+    return failed;
+  }
+
+  private Failure withNextCommand(Failure failure) {
+    String command = RollbackPlanner.command(session.stack(), target, List.of(failure.subject()));
+    return new Failure(
+        failure.subject(),
+        failure.reason() + "\n    Remove that cause, and then run: " + command,
+        failure.task());
   }
 
   /** A version that works is better than one whose image the nodes cannot get. */

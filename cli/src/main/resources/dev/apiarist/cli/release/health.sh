@@ -1,7 +1,8 @@
 #!/bin/sh
 # Usage: health.sh PORT PATH HOST SCHEME [ADDRESS]
-# Asks a page as the router would. An application without that page is healthy too, but 400 means that it refuses the host.
-# With an address, it serves the check of a release: it exits with 4 or 5 for such a status, and with 6 without an answer.
+# Asks a page as the router would. A refusal such as 401 is healthy too, but 400 is about the host, and 404 about the page.
+# With an address, it serves the check of a release, and TaskCheck reads its exit status:
+# 0 for a page, 3 for a redirect, 10 to 109 for 400 to 499, 200 to 255 for 500 to 555, and 6 without an answer.
 address=${5:-127.0.0.1}
 url=http://$address:$1$2
 export no_proxy="$address" http_proxy=
@@ -26,14 +27,27 @@ while :; do
   esac
   case $status in 1*) ;; *) break ;; esac
 done
+status=${status%%[!0-9]*}
 if [ -n "${5:-}" ]; then
-  case $status in [23]*) exit 0 ;; 4*) exit 4 ;; 5*) exit 5 ;; *) exit 6 ;; esac
+  case $status in
+    2??) exit 0 ;;
+    3??)
+      printf '%s\n' "$answer" | while read -r name value; do
+        case $name in [Ll]ocation:) printf 'location %s\n' "$value" && break ;; esac
+      done
+      exit 3
+      ;;
+    4??) exit $((status - 390)) ;;
+    5??) exit $((status <= 555 ? status - 300 : 200)) ;;
+    *) exit 6 ;;
+  esac
 fi
 case $status in
-  400*) problem='400. Does the application allow this host?' ;;
-  [234]*) exit 0 ;;
-  5*) problem=${status%%[!0-9]*} ;;
-  *) problem="no answer. Does the application listen on 0.0.0.0:$1? ${answer##*: }" ;;
+  400) problem='400. Does the application allow this host?' ;;
+  404) problem='404. Set x-apiarist.health to a page that exists' ;;
+  [234]??) exit 0 ;;
+  5??) problem=$status ;;
+  *) problem="no answer. The application is still starting, or does not listen on 0.0.0.0:$1: ${answer##*: }" ;;
 esac
 message="apiarist: the health check of $url for $4://$3 got $problem"
 echo "$message"

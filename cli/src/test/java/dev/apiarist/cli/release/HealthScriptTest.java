@@ -37,6 +37,7 @@ class HealthScriptTest {
               "shop.example.com".equals(headers.getFirst("Host"))
                   && "https".equals(headers.getFirst("X-Forwarded-Proto"));
           int status = Integer.parseInt(exchange.getRequestURI().getPath().substring(1));
+          exchange.getResponseHeaders().add("Location", "/200");
           exchange.sendResponseHeaders(passes ? status : 400, -1);
           exchange.close();
         });
@@ -72,9 +73,13 @@ class HealthScriptTest {
   @ValueSource(strings = {"bash", "curl", "wget"})
   void tellsTheCheckOfAReleaseWhatAnotherAddressHasAnswered(String client) throws IOException {
     String host = "shop.example.com";
-    assertThat(check(client, "/302", host, "localhost").status()).isZero();
-    assertThat(check(client, "/404", host, "localhost").status()).isEqualTo(4);
-    assertThat(check(client, "/500", host, "localhost").status()).isEqualTo(5);
+    assertThat(check(client, "/200", host, "localhost").status()).isZero();
+    assertThat(check(client, "/302", host, "localhost"))
+        .returns(3, Command.Result::status)
+        .returns("location /200", it -> it.output().strip());
+    assertThat(check(client, "/404", host, "localhost").status()).isEqualTo(14);
+    assertThat(check(client, "/503", host, "localhost").status()).isEqualTo(203);
+    assertThat(check(client, "/556", host, "localhost").status()).isEqualTo(200);
     assertThat(check(client, "/200", host, "127.0.0.2").status()).isEqualTo(6);
   }
 
@@ -82,10 +87,11 @@ class HealthScriptTest {
   @ValueSource(strings = {"bash", "curl", "wget"})
   void judgesTheApplicationsOwnAnswer(String client) throws IOException {
     assertThat(check(client, "/200?a=1&b=%20", "shop.example.com").status()).isZero();
-    assertThat(check(client, "/404", "shop.example.com").status()).isZero();
+    assertThat(check(client, "/401", "shop.example.com").status()).isZero();
     assertThat(folder.resolve("log")).doesNotExist();
 
     assertThat(check(client, "/500", "shop.example.com").status()).isOne();
+    assertThat(check(client, "/404", "shop.example.com").status()).isOne();
     assertThat(check(client, "/200", "localhost").status()).isOne();
     application.stop(0);
     assertThat(check(client, "/200", "shop.example.com").status()).isOne();
@@ -94,6 +100,7 @@ class HealthScriptTest {
         .content()
         .containsSubsequence(
             "/500 for https://shop.example.com got 500\n",
+            "got 404. Set x-apiarist.health",
             "allow this host?",
             "listen on 0.0.0.0:");
   }

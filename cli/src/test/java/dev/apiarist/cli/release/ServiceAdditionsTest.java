@@ -35,7 +35,12 @@ class ServiceAdditionsTest {
   }
 
   private static Spec add(Spec spec, Optional<Spec> deployed) {
-    return new ServiceAdditions(built(spec, image(Set.of(), "sh", "bash")), Optional.empty())
+    return add(spec, deployed, true);
+  }
+
+  private static Spec add(Spec spec, Optional<Spec> deployed, boolean hasHealthPage) {
+    return new ServiceAdditions(
+            built(spec, image(Set.of(), "sh", "bash")), Optional.empty(), () -> hasHealthPage)
         .apply(
             deployed.map(
                 it ->
@@ -52,6 +57,18 @@ class ServiceAdditionsTest {
     assertThat(words(add(WEB, Optional.empty()), "Healthcheck", "Test"))
         .startsWith("CMD", "sh", "-c")
         .endsWith("8080", "/up", "shop.example.com", "https");
+  }
+
+  @Test
+  void aServiceThatIsHealthyWith404KeepsItsScriptUntilItHasThePage() {
+    String lenient = Json.write(add(WEB, Optional.empty()).json()).replace("404", "499");
+    Optional<Spec> deployed = Optional.of(new Spec(Json.parseObject(lenient)));
+    Spec next = WEB.withImage(new Image("shop:2"));
+
+    assertThat(words(add(next, deployed, false), "Healthcheck", "Test").get(3))
+        .doesNotContain("404");
+    assertThat(words(add(next, deployed, true), "Healthcheck", "Test"))
+        .contains(InlineScript.HEALTH.text());
   }
 
   @Test
@@ -73,7 +90,8 @@ class ServiceAdditionsTest {
   @Test
   void tasksWithARoleStayInTheLocalCloud() {
     Spec web =
-        new ServiceAdditions(built(WEB, image(Set.of())), Optional.of("http://10.0.0.1:1"))
+        new ServiceAdditions(
+                built(WEB, image(Set.of())), Optional.of("http://10.0.0.1:1"), () -> true)
             .apply(Optional.empty());
 
     assertThat(words(web, "Env")).contains("AWS_ENDPOINT_URL=http://10.0.0.1:1");

@@ -3,40 +3,70 @@ package dev.apiarist.cli.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.release.site.DirectRequest;
+import dev.apiarist.cli.release.site.PageCheck;
+import dev.apiarist.cli.release.site.Proof;
+import dev.apiarist.cli.release.site.Site;
 import dev.apiarist.cli.run.ShortTask;
 import dev.apiarist.cli.stack.TestStack;
+import dev.apiarist.cli.stack.engine.Engine;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.engine.TaskLog;
 import dev.apiarist.cli.stack.fake.FakeEngine;
-import dev.apiarist.cli.stack.plan.Step;
 import dev.apiarist.json.Json;
+import java.io.PrintStream;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The site's address answers, but perhaps not from this release. */
+/** Requests the page from a task, through short tasks with the given exit statuses. */
 class TaskCheckTest {
   private static final URI PAGE = URI.create("https://shop.example.com/orders?a=1");
 
   private final TestStack stack = new TestStack();
   private final FakeEngine engine = stack.engine;
   private final List<String> created = new ArrayList<>();
+  private String location = "";
 
   private Optional<String> check(boolean mayBeRewritten, Integer... exits) {
     engine.containers.oneOffExits.addAll(List.of(exits));
     engine.time.after(1, this::noteTemporaryService);
-    Swarm swarm = Swarm.connect(engine, "shop", engine.time);
-    TaskCheck check =
-        new TaskCheck(
-            new DirectRequest("shop_web", 8080, PAGE, mayBeRewritten),
-            "shop_web",
-            new ShortTask(swarm, engine.time, _ -> {}),
-            _ -> "");
-    return check
-        .after(new Step.Probe(PAGE.toString(), "shop_web", Optional::empty))
-        .request()
-        .get();
+    Site site = new Site.OnAws(URI.create("https://shop.example.com"), Optional.empty());
+    Engine withLog =
+        new Engine() {
+          @Override
+          public Answer send(String method, String path, String login, byte[] body) {
+            return engine.send(method, path, login, body);
+          }
+
+          @Override
+          public String log(String task) {
+            return "location " + location + "\r";
+          }
+
+          @Override
+          public TaskLog openLog(TaskLog.Limits limits, PrintStream out, PrintStream err) {
+            return engine.openLog(limits, out, err);
+          }
+        };
+    return new TaskCheck(
+            new PageCheck(
+                site,
+                "/orders?a=1",
+                Set.of("shop.example.com"),
+                Set.of(),
+                Proof.BACKEND_HEADER,
+                engine.time),
+            page ->
+                page.getPath().startsWith("/auth")
+                    ? Optional.empty()
+                    : Optional.of(new DirectRequest("shop_web", 8080, page, mayBeRewritten)),
+            () -> stack.spec("web").image(),
+            new ShortTask(Swarm.connect(withLog, "shop", engine.time), engine.time, _ -> {}),
+            _ -> "")
+        .run("shop_web");
   }
 
   private void noteTemporaryService() {
@@ -64,25 +94,43 @@ class TaskCheckTest {
   }
 
   @Test
-  void failsIfOnlyAnotherSiteWorks() {
+  void namesTheStatus() {
     deploy("web:1");
 
-    assertThat(check(false, 5, 5, 5).orElse("")).endsWith("shop_web answers it with 5xx");
-    assertThat(check(false, 4, 4, 4).orElse("")).contains("not from this release");
-    assertThat(check(true, 6, 6, 6).orElse("")).endsWith("no answer at port 8080");
+    assertThat(check(false, 200, 200, 200, 200)).contains(PAGE + " answers 500");
+    assertThat(check(false, 14, 14, 14, 14).orElse("")).startsWith(PAGE + " answers 404");
+  }
+
+  @Test
+  void waitsForATaskThatIsStillStarting() {
+    deploy("web:1");
+
+    assertThat(check(false, 6, 6, 6, 203, 203, 203, 0)).isEmpty();
+    assertThat(engine.containers.oneOffExits).isEmpty();
+  }
+
+  @Test
+  void followsARedirectOnlyToTheSameService() {
+    deploy("web:1");
+
+    location = "/login";
+    assertThat(check(false, 3, 200, 3, 200, 3, 200, 3, 200))
+        .contains("https://shop.example.com/login answers 500");
+    location = "/auth/login";
+    assertThat(check(false, 3)).isEmpty();
   }
 
   @Test
   void acceptsARefusalOfARequestThatTheProxyWouldRewrite() {
     deploy("web:1");
 
-    assertThat(check(true, 4)).isEmpty();
+    assertThat(check(true, 14)).isEmpty();
   }
 
   @Test
   void aServiceWithoutTasksHasNotAnswered() {
     deploy("web:1 replicas=0");
 
-    assertThat(check(false).orElse("")).endsWith("has no running task");
+    assertThat(check(false).orElse("")).endsWith("no task runs");
   }
 }

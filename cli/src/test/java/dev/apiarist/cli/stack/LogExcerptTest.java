@@ -1,7 +1,9 @@
 package dev.apiarist.cli.stack;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +26,29 @@ class LogExcerptTest {
 
     assertThat(first).isEqualTo(REQUEST.formatted(1) + "… 9 lines like earlier ones\nRuntimeError");
     assertThat(second).isEqualTo("… 4 lines like earlier ones\nRuntimeError\nout of memory");
+  }
+
+  @Test
+  void showsTheFirstErrorAndTheLastLinesOfALongLog() {
+    String frames = "\tat org.example.Filter.doFilter(Filter.java:7)\n".repeat(199);
+    String log =
+        lines("start", 40)
+            + "ERROR no table\njava.sql.SQLException: purchase\n\tat A.a(A)\n\tat B.b(B)\n"
+            + frames
+            + lines("later", 40)
+            + "the end";
+
+    assertThat(new LogExcerpt().of(log).lines())
+        .startsWith("… 40 other lines", "ERROR no table", "java.sql.SQLException: purchase")
+        .containsSequence("\tat B.b(B)", "… 199 more stack frames")
+        .endsWith("the end")
+        .hasSize(32);
+  }
+
+  private static String lines(String word, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(it -> word + "x".repeat(it) + "\n")
+        .collect(joining());
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.run.Candidate;
 import dev.apiarist.cli.stack.engine.Engine;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.Spec;
@@ -19,7 +20,7 @@ import dev.apiarist.cli.stack.fake.Words;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
 import dev.apiarist.cli.stack.plan.DeploymentPlanner;
-import dev.apiarist.cli.stack.plan.Step;
+import dev.apiarist.cli.stack.plan.Page;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.group.KeptDisk;
@@ -117,14 +118,25 @@ public final class TestStack {
   }
 
   /** The page works while a container such as {@code web:2} runs. */
-  private Step.Probe probe(String container) {
-    return new Step.Probe(
+  private Page probe(String container) {
+    Supplier<Optional<String>> request = () -> answer(running().contains(container));
+    String tag = container.replaceFirst(".*:", ":");
+    Candidate candidate =
+        new Candidate(
+            Swarm.connect(new Ports(), ServiceLine.STACK, engine.time),
+            engine.time,
+            _ -> {},
+            name -> answer(running().contains(name.replace(ServiceLine.PREFIX, "") + tag)));
+    return new Page(
         "http://shop.test/",
         ServiceLine.PREFIX + container.replaceFirst(":.*", ""),
-        () ->
-            running().contains(container)
-                ? Optional.empty()
-                : Optional.of("http://shop.test/ answers 500"));
+        request,
+        request,
+        Optional.of(candidate));
+  }
+
+  private static Optional<String> answer(boolean works) {
+    return works ? Optional.empty() : Optional.of("http://shop.test/ answers 500");
   }
 
   public Result rollBack(String... arguments) {

@@ -186,6 +186,23 @@ class StackReleaseTest extends StackShell {
           deploy: {replicas: 0, endpoint_mode: dnsrr, labels: {apiarist.cronn: "@daily"}}
       """;
 
+  /** After the bad version has run, the good one fails its next start. */
+  private static final String FLAKY =
+      """
+      services:
+        web:
+          image: 127.0.0.1:9/base
+          environment: {BAD: "${BAD:-}"}
+          init: true
+          command: [bash, -c, 'if [ "$$BAD" ]; then touch /tmp/once; elif rm /tmp/once; then exit 1; fi; exec sleep 999']
+          healthcheck: {test: [CMD, "true"], interval: 2s}
+          volumes: [/usr:/usr:ro, /tmp:/tmp]
+          deploy:
+            endpoint_mode: dnsrr
+            update_config: {order: start-first, monitor: 1s}
+            restart_policy: {delay: 1s}
+      """;
+
   @BeforeEach
   void start() throws IOException {
     onNode(IMAGE);
@@ -243,6 +260,21 @@ class StackReleaseTest extends StackShell {
     assertThat(docker("config ls --quiet --filter name=shop_web").lines())
         .as("the versions of the last two releases")
         .hasSize(2);
+  }
+
+  @Test
+  void aRollbackOutlastsAFailedStart() throws IOException {
+    Files.writeString(folder.resolve("stack.yml"), FLAKY);
+    succeed(deploy("--watch=1s"));
+    shell.put("BAD", "yes");
+
+    Command.Result failed = deploy("--watch=1s", "--check=false");
+
+    assertThat(failed.output()).contains("non-zero exit (1)", "shop_web: is resumed");
+    assertThat(failed.error()).endsWith("It is rolled back to release 1");
+    assertThat(docker("service ps --quiet --filter desired-state=running shop_web").lines())
+        .hasSize(1);
+    assertThat(environmentOf("web")).containsExactly("BAD=");
   }
 
   @Test

@@ -14,7 +14,9 @@ public enum DataTrap {
   /** With {@code start-first}, the old and the new task write to the same files. */
   TWO_WRITERS,
   /** Scaling adds replicas without the files, and removes replicas that have some. */
-  SCALED_DATA;
+  SCALED_DATA,
+  /** Replicas on different nodes mount one local volume, so each has its own files. */
+  SEPARATE_COPIES;
 
   static boolean exists(String id) {
     return Stream.of(values()).anyMatch(it -> it.id().equalsIgnoreCase(id));

@@ -106,6 +106,27 @@ public record Images(
     return new Image(reference);
   }
 
+  /** Whether this machine has an image that the stack does not run yet. */
+  public boolean isNewAndHere(Image image) {
+    return deployed.stream().noneMatch(it -> it.imageInFile().equals(Optional.of(image)))
+        && docker.succeeds("image", "inspect", "--", image.reference());
+  }
+
+  /**
+   * Says how an image of this machine gets to the nodes.
+   *
+   * @param error why a manager cannot get it
+   */
+  public String describeUnpushed(Image image, String error) {
+    Image pushed = new Image(registry.host() + "/" + image.name().replaceFirst(".*/", ""));
+    return "only this machine has its image %1$s. A manager gets: %2$s\n    Push it to a registry, and name it there:\n      docker tag %1$s %3$s && docker push %3$s\n      image: %4$s\n    If the nodes have it already, add --resolve-image never"
+        .formatted(
+            image.reference(),
+            error,
+            registry.forThisMachine(pushed).reference(),
+            pushed.reference());
+  }
+
   /** Pushes an image if the registry lacks it, and returns it with its digest. */
   public ReleaseImage push(ReleaseImage image) {
     if (!image.needsPush()) {

@@ -29,7 +29,7 @@ import org.apache.hc.core5.util.Timeout;
  * @param location has one character for each byte of the header
  * @param service the one to which the router has sent the request; empty if it does not say so
  */
-record Answer(int status, String text, Optional<String> location, Optional<String> service) {
+public record Answer(int status, String text, Optional<String> location, Optional<String> service) {
   private static final int LIMIT_SECONDS = 30;
 
   /** It leaves time for another address of the load balancer. */
@@ -39,6 +39,11 @@ record Answer(int status, String text, Optional<String> location, Optional<Strin
   /** An application may send more than the defaults allow, such as a long security policy. */
   private static final Http1Config HEADERS =
       Http1Config.custom().setMaxLineLength(1 << 17).setMaxHeaderCount(1000).build();
+
+  /** Returns an answer that has come without a proxy. */
+  public static Answer direct(int status, String text, Optional<String> location) {
+    return new Answer(status, text, location, Optional.empty());
+  }
 
   /** Uses HttpClient, because Java's client cannot ask another address than the page's host. */
   static Answer ask(Site site, URI page) {

@@ -2,13 +2,14 @@ package dev.apiarist.cli.release.site;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.engine.Time;
-import dev.apiarist.cli.stack.plan.Step;
 import dev.apiarist.program.Retry;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -22,6 +23,9 @@ public record PageCheck(
   /** A new route takes a moment to reach the routers, and a new router the load balancer. */
   private static final Duration TIME_TO_REACH = Duration.ofMinutes(2);
 
+  /** The routers find a new task within seconds. Nothing watches the tasks meanwhile. */
+  private static final Duration TIME_TO_FIND_TASK = Duration.ofSeconds(10);
+
   private static final Duration BACKOFF = Duration.ofSeconds(2);
   private static final int ATTEMPTS = 4;
   private static final int MOST_REDIRECTS = 10;
@@ -29,13 +33,17 @@ public record PageCheck(
   /**
    * Why a request has failed.
    *
-   * @param hasReached whether the application itself has answered
+   * @param status 0 if the request has not reached the application
    */
-  private record Problem(String text, boolean hasReached) {}
+  private record Problem(String text, int status) {
+    boolean hasReached() {
+      return status != 0;
+    }
 
-  /** Returns it as a step of a plan, which prints the log of this service after a failure. */
-  public Step.Probe asStep(String service) {
-    return new Step.Probe(page().toString(), service, this::run);
+    /** A gateway also answers with these two while the application does not listen yet. */
+    boolean isCertain() {
+      return hasReached() && status != 502 && status != 504;
+    }
   }
 
   /**
@@ -79,23 +87,50 @@ public record PageCheck(
   }
 
   /** Returns why the page has failed; empty if it works. */
-  Optional<String> run() {
-    Instant deadline = time.instant().plus(TIME_TO_REACH);
+  public Optional<String> run() {
+    return repeat(it -> Answer.ask(site, it), within(TIME_TO_REACH)).map(Problem::text);
+  }
+
+  /** Returns only an error that the application itself has answered with. */
+  public Optional<String> runEarly() {
+    return repeat(it -> Answer.ask(site, it), within(TIME_TO_FIND_TASK))
+        .filter(Problem::isCertain)
+        .map(Problem::text);
+  }
+
+  /**
+   * Like {@link #run}, but the requests go to a task, and not through a proxy.
+   *
+   * @param isRunning whether it is still worth waiting for the task
+   */
+  public Optional<String> runOn(Function<URI, Answer> task, BooleanSupplier isRunning) {
+    BooleanSupplier hasTime = within(TIME_TO_REACH);
+    return new PageCheck(site, path, hosts, services, Proof.EXISTING_ROUTE, time)
+        .repeat(task, () -> hasTime.getAsBoolean() && isRunning.getAsBoolean())
+        .map(Problem::text);
+  }
+
+  private BooleanSupplier within(Duration limit) {
+    Instant deadline = time.instant().plus(limit);
+    return () -> !time.instant().isAfter(deadline);
+  }
+
+  private Optional<Problem> repeat(Function<URI, Answer> client, BooleanSupplier mayWait) {
     int answers = 0;
     while (true) {
-      Optional<Problem> problem = visit(page(), 0);
+      Optional<Problem> problem = visit(client, page(), 0);
       if (problem.isPresent() && problem.get().hasReached()) {
         answers++;
       }
-      if (problem.isEmpty() || answers == ATTEMPTS || time.instant().isAfter(deadline)) {
-        return problem.map(Problem::text);
+      if (problem.isEmpty() || answers == ATTEMPTS || !mayWait.getAsBoolean()) {
+        return problem;
       }
       time.pause(BACKOFF);
     }
   }
 
-  private Optional<Problem> visit(URI page, int redirects) {
-    Answer answer = Answer.ask(site, page);
+  private Optional<Problem> visit(Function<URI, Answer> client, URI page, int redirects) {
+    Answer answer = client.apply(page);
     if (answer.status() == 0) {
       return unreached(page + " gives no answer: " + answer.text());
     }
@@ -107,7 +142,7 @@ public record PageCheck(
     if (!answer.isSuccess()) {
       // The router answers with 503 until it knows a task.
       String problem = page + " answers " + answer.text() + advice(answer.status());
-      return answer.status() == 503 ? unreached(problem) : failed(problem);
+      return answer.status() == 503 ? unreached(problem) : failed(answer, problem);
     }
     if (redirects == 0 && proof == Proof.BACKEND_HEADER && answer.service().isEmpty()) {
       return unreached(page + " gets an answer that is not from this cluster's router");
@@ -115,14 +150,16 @@ public record PageCheck(
     if (answer.status() < 300 || answer.location().isEmpty()) {
       return Optional.empty();
     }
-    return follow(page, answer.location().get(), redirects + 1);
+    return follow(client, page, answer, redirects + 1);
   }
 
   /** Follows a redirect within the site. One to another site, such as a login, is a success. */
-  private Optional<Problem> follow(URI from, String location, int redirects) {
+  private Optional<Problem> follow(
+      Function<URI, Answer> client, URI from, Answer answer, int redirects) {
+    String location = answer.location().orElseThrow();
     Optional<Redirect> redirect = Redirect.read(from, location);
     if (redirect.isEmpty()) {
-      return failed("%s redirects to %s, which is no address".formatted(from, location));
+      return failed(answer, "%s redirects to %s, which is no address".formatted(from, location));
     }
     if (!redirect.get().staysWithin(hosts)) {
       return Optional.empty();
@@ -130,23 +167,25 @@ public record PageCheck(
     URI next = redirect.get().target();
     if (Site.portOf(next) == Site.HTTPS && !site.hasHttps()) {
       return failed(
+          answer,
           "%s redirects to %s, but a destination without a domain has no HTTPS. Give it a domain in x-apiarist"
               .formatted(from, next));
     }
     if (redirects > MOST_REDIRECTS) {
       return failed(
+          answer,
           "%s redirects again and again, last to %s. Does the application trust X-Forwarded-Proto?"
               .formatted(page(), next));
     }
-    return visit(next, redirects);
+    return visit(client, next, redirects);
   }
 
   private static Optional<Problem> unreached(String text) {
-    return Optional.of(new Problem(text, false));
+    return Optional.of(new Problem(text, 0));
   }
 
-  private static Optional<Problem> failed(String text) {
-    return Optional.of(new Problem(text, true));
+  private static Optional<Problem> failed(Answer answer, String text) {
+    return Optional.of(new Problem(text, answer.status()));
   }
 
   private static String advice(int status) {

@@ -3,7 +3,6 @@ package dev.apiarist.cli.release.site;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.release.settings.ReleaseSettings;
 import dev.apiarist.cli.stack.engine.Time;
-import dev.apiarist.cli.stack.plan.Step;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
@@ -48,12 +47,12 @@ public record StackSite(
    *
    * @throws CommandException when its request would not reach this stack
    */
-  public Optional<Step.Probe> check() {
+  public Optional<PageCheck> check() {
     if (page().isEmpty()) {
       return Optional.empty();
     }
     URI address = address();
-    String service = serviceFor(address);
+    var _ = service();
     Set<String> hosts = new HashSet<>(domains);
     hosts.addAll(routes.hosts());
     hosts.add(address.getHost());
@@ -69,7 +68,7 @@ public record StackSite(
       check.requireConnection();
     }
     check.requireOwnAnswer();
-    return Optional.of(check.asStep(service));
+    return Optional.of(check);
   }
 
   /**
@@ -105,6 +104,30 @@ public record StackSite(
     }
     warnings.accept(problem + ". It relies on the proxy and the labels");
     return Optional.empty();
+  }
+
+  /**
+   * Returns the service that gets the check's page.
+   *
+   * @throws CommandException if the stack has none
+   */
+  public String service() {
+    return serviceFor(address());
+  }
+
+  /** Returns how that service gets a page; empty if the page is another's, or its port unclear. */
+  public Optional<DirectRequest> requestFor(URI page) {
+    Optional<String> receiver =
+        routes.useRouter() ? routes.serviceFor(page) : routes.serviceForOtherProxy(page);
+    return receiver.filter(service()::equals).flatMap(it -> routes.directRequest(it, page));
+  }
+
+  /** Whether a service is seen to answer a path with a page or a redirect now. */
+  public boolean servesNow(String service, String path) {
+    return access
+        .map(it -> Answer.ask(it, URI.create(it.address() + path)))
+        .filter(it -> it.isSuccess() && it.service().orElse(service).equals(service))
+        .isPresent();
   }
 
   private URI address() {

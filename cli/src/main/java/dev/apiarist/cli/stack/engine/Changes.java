@@ -69,6 +69,12 @@ public record Changes(Set<String> paths) {
     return paths.stream().allMatch(it -> it.startsWith("Labels."));
   }
 
+  /** Whether a label differs that Docker has not derived from the image. */
+  public boolean affectsOwnLabels() {
+    return paths.stream()
+        .anyMatch(it -> it.startsWith("Labels.") && !it.equals("Labels.com.docker.stack.image"));
+  }
+
   /** Whether the tasks differ in more than the nodes on which they may run. */
   public boolean affectsContainers() {
     return paths.stream()

@@ -87,7 +87,7 @@ public final class DockerContext implements Engine, AutoCloseable {
   public String log(String task) {
     try {
       ProcessBuilder logs =
-          new ProcessBuilder(command("service", "logs", "--raw", "--tail=200", task));
+          new ProcessBuilder(command("service", "logs", "--raw", "--tail=2000", task));
       return Command.run(LIMIT, List.of(logs.redirectErrorStream(true))).output().strip();
     } catch (ProgramException hung) {
       // docker service logs can hang: https://github.com/moby/moby/issues/38640

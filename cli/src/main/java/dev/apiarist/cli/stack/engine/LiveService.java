@@ -182,6 +182,18 @@ public final class LiveService {
         .anyMatch(it -> it.isRunning() && !isCurrent(it) && pausedNodeOf(it).isEmpty());
   }
 
+  /** Whether a task of an earlier version is meant to run, although the update has ended. */
+  public boolean hasForgottenTask() {
+    return !service.isUpdating()
+        && tasks.stream()
+            .anyMatch(
+                it ->
+                    it.isRunning()
+                        && it.isDesired()
+                        && !isCurrent(it)
+                        && pausedNodeOf(it).isEmpty());
+  }
+
   private Set<NodeId> suitableNodes() {
     return nodes.stream()
         .filter(it -> it.isSchedulable() && Constraint.areMet(it, service.constraints()))

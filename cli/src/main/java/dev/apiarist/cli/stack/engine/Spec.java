@@ -9,6 +9,7 @@ import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.docker.DataPinFields;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -78,6 +79,12 @@ public final class Spec {
   /** Returns the bytes of its {@code Limits} or {@code Reservations}; 0 if it has none. */
   public long memory(String kind) {
     return Json.longAt(json, 0, TEMPLATE, "Resources", kind, "MemoryBytes");
+  }
+
+  /** Returns how long a new task may fail its health check, as far as the service says that. */
+  public Duration startPeriod() {
+    return Duration.ofNanos(
+        Json.longAt(json, 0, TEMPLATE, "ContainerSpec", "Healthcheck", "StartPeriod"));
   }
 
   public boolean hasUpdateConfig() {
@@ -291,6 +298,12 @@ public final class Spec {
               .previousImageLabel()
               .ifPresent(it -> labels.put(Service.PREVIOUS_IMAGE, it));
         });
+  }
+
+  /** Notes that a rollback writes it, so that nothing recommends the image that it replaces. */
+  public Spec asRestored() {
+    String value = service().noPreviousImageLabel();
+    return edit(it -> Json.objectAt(it, "Labels").put(Service.PREVIOUS_IMAGE, value));
   }
 
   /** Returns a changed copy. */

@@ -97,10 +97,13 @@ public record SpecMerger(ServiceDefaults scaling) {
         .edit(
             json -> {
               Map<String, @Nullable Object> labels = Json.objectAt(json, "Labels");
-              labels
-                  .keySet()
-                  .removeAll(
-                      Set.of(Surge.LABEL, Relief.Last.LABEL, Service.PREVIOUS_IMAGE, Spec.RESUMED));
+              labels.keySet().removeAll(Set.of(Surge.LABEL, Relief.Last.LABEL, Spec.RESUMED));
+              if (!wanted
+                  .service()
+                  .noPreviousImageLabel()
+                  .equals(labels.get(Service.PREVIOUS_IMAGE))) {
+                labels.remove(Service.PREVIOUS_IMAGE);
+              }
               surge.ifPresent(it -> labels.put(Surge.LABEL, it.labelValue()));
               relief.ifPresent(it -> labels.put(Relief.Last.LABEL, it));
             });

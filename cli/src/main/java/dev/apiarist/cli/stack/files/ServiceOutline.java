@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a service's specification that say what it needs: its labels, image, program,
- * variables, mounts, secrets, ports and constraints. It is never written to a swarm.
+ * variables, mounts, secrets, ports, replicas and constraints. It is never written to a swarm.
  *
  * @param key the service's name in the files
  */
@@ -23,8 +23,14 @@ record ServiceOutline(StackModel model, String stack, String key) {
     Map<String, ?> placement =
         Map.of("Constraints", Json.textsAt(at("deploy"), "placement", "constraints"));
     Map<String, @Nullable Object> spec = Json.object("Name", inStack(key), "Labels", labels);
-    spec.put("Mode", Map.of(mode(), Map.of()));
-    spec.put("TaskTemplate", Map.of("ContainerSpec", container(), "Placement", placement));
+    Map<String, ?> restarts =
+        Map.of("Condition", Json.textAt(at("deploy"), "any", "restart_policy", "condition"));
+    spec.put("Mode", Map.of(mode(), Map.of("Replicas", Json.longAt(at("deploy"), 1, "replicas"))));
+    spec.put(
+        "UpdateConfig", Map.of("Order", Json.textAt(at("deploy"), "", "update_config", "order")));
+    spec.put(
+        "TaskTemplate",
+        Map.of("ContainerSpec", container(), "Placement", placement, "RestartPolicy", restarts));
     spec.put("EndpointSpec", Map.of("Ports", list("ports").stream().map(this::port).toList()));
     return new Spec(Json.parseObject(Json.write(spec)));
   }

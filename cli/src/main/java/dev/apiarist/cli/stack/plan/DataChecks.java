@@ -4,6 +4,7 @@ import dev.apiarist.cli.stack.engine.DeclaredMount;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Disposable;
@@ -11,7 +12,9 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate.Mount;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.data.NodeData;
+import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
 import dev.apiarist.snapshot.MountReader;
+import dev.apiarist.status.BlockVolumeFault;
 import dev.apiarist.status.checklist.DataTrap;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +30,7 @@ import java.util.stream.Collectors;
  * Refuses the new and changed services of a deployment that would lose or damage files. A rollback
  * is not checked. {@link LocalVolumes} checks the nodes on which a service may start.
  */
-final class DataChecks {
+public final class DataChecks {
   /** Begins a further line of one refusal. */
   static final String NEXT_LINE = "\n    ";
 
@@ -43,6 +46,9 @@ final class DataChecks {
   /** The services that get new tasks: the changed ones, and those that start from 0 replicas. */
   private final List<Service> starting = new ArrayList<>();
 
+  /** The otherwise unchanged services that get a second replica. */
+  private final List<Service> multiplied = new ArrayList<>();
+
   DataChecks(Situation situation, List<Step> steps) {
     this.situation = situation;
     situation.state().services().forEach((name, live) -> stack.put(name, live.spec()));
@@ -54,6 +60,8 @@ final class DataChecks {
         }
         if (isChanged(write.spec())) {
           changed.add(new WantedService(situation.complete(write.spec()), write.login(), Set.of()));
+        } else if (getsSecondReplica(write.spec())) {
+          multiplied.add(situation.complete(write.spec()).service());
         }
       } else if (step instanceof Step.Remove) {
         stack.remove(step.subject());
@@ -71,6 +79,25 @@ final class DataChecks {
     pruned.removeIf(it -> Workload.isMigration(it.service()));
   }
 
+  /** Returns the refusals of new services that need neither their images nor their secrets. */
+  public static List<Failure> ofOutline(List<Spec> outline, StackState state) {
+    List<Service> created =
+        outline.stream()
+            .map(Spec::service)
+            .filter(it -> state.find(it.name()).isEmpty() && !Workload.isMigration(it))
+            .toList();
+    Set<String> names = created.stream().map(Service::name).collect(Collectors.toSet());
+    DataTraps traps = new DataTraps(state, ServiceDefaults.STANDARD, outline, names);
+    return created.stream()
+        .flatMap(next -> traps.refusals(next).stream().map(it -> new Failure(next.name(), it)))
+        .toList();
+  }
+
+  private boolean getsSecondReplica(Spec spec) {
+    return situation.complete(spec).service().replicas().orElse(0) > 1
+        && situation.live(spec).filter(it -> it.replicasWhenAwake().orElse(0) <= 1).isPresent();
+  }
+
   /** A migration is new in each deployment, also when its file is unchanged. */
   private boolean isChanged(Spec spec) {
     return !Workload.isMigration(spec.service()) && situation.changes(spec);
@@ -84,7 +111,8 @@ final class DataChecks {
   void run(ImageVolumes images, KeptData kept, Consumer<Failure> refused, Consumer<String> warned) {
     Set<String> names = changed.stream().map(WantedService::name).collect(Collectors.toSet());
     AbandonedData abandoned = new AbandonedData(situation, stack.values());
-    DataTraps traps = new DataTraps(situation, stack.values(), names);
+    DataTraps traps =
+        new DataTraps(situation.state(), situation.merger().scaling(), stack.values(), names);
     // A job's files are not meant to outlive it.
     List<WantedService> servers =
         changed.stream().filter(it -> !it.spec().service().runsToCompletion()).toList();
@@ -105,8 +133,13 @@ final class DataChecks {
       if (servers.contains(service)) {
         lostFiles(next, volumes.getOrDefault(next.image(), Set.of())).ifPresent(reasons::add);
       }
-      traps.find(next.service()).ifPresent(reasons::add);
+      reasons.addAll(traps.refusals(next.service()));
       reasons.forEach(it -> refused.accept(new Failure(next.name(), it)));
+      BlockVolumeFault.of(next.service())
+          .forEach(it -> warned.accept(next.name() + ": " + it.text()));
+    }
+    for (Service next : multiplied) {
+      traps.refusals(next).forEach(it -> refused.accept(new Failure(next.name(), it)));
     }
     kept.check(starting, refused, warned);
     String unread =

@@ -1,11 +1,14 @@
 package dev.apiarist.cli.stack.plan;
 
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.engine.StackState;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.change.DataPin;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.data.NodeData;
+import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
+import dev.apiarist.status.BlockVolumeFault;
 import dev.apiarist.status.checklist.Checklist;
 import dev.apiarist.status.checklist.DataTrap;
 import java.util.Collection;
@@ -14,18 +17,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Finds the {@link DataTrap traps} that a new or changed service has not accepted.
  *
+ * @param scaling knows the keys of the labels with the bounds
  * @param stack all services as they will be after the deployment
  * @param changed the names of the new and changed ones
  */
-record DataTraps(Situation situation, Collection<Spec> stack, Set<String> changed) {
+record DataTraps(
+    StackState state, ServiceDefaults scaling, Collection<Spec> stack, Set<String> changed) {
+  private static final Pattern OWN_CHOICE =
+      Pattern.compile("^\\s*node\\.(id|hostname|labels\\.(?!apiarist\\.)[^!=]+)\\s*==");
+
+  /** Returns why a service cannot work with its volumes, or would harm their files. */
+  List<String> refusals(Service next) {
+    return Stream.concat(
+            BlockVolumeFault.of(next).stream()
+                .filter(BlockVolumeFault::isCertain)
+                .map(BlockVolumeFault::text),
+            find(next).stream())
+        .toList();
+  }
+
   /** Returns a refusal with all traps of a service, and the one label that accepts them. */
-  Optional<String> find(Service next) {
+  private Optional<String> find(Service next) {
     Map<DataTrap, String> traps = new EnumMap<>(DataTrap.class);
     for (DataTrap trap : DataTrap.values()) {
       if (!trap.isAcceptedBy(next)) {
@@ -50,6 +69,7 @@ record DataTraps(Situation situation, Collection<Spec> stack, Set<String> change
       case SHARED_VOLUME -> sharedVolume(next);
       case TWO_WRITERS -> twoWriters(next);
       case SCALED_DATA -> scaledData(next);
+      case SEPARATE_COPIES -> separateCopies(next);
     };
   }
 
@@ -68,7 +88,7 @@ record DataTraps(Situation situation, Collection<Spec> stack, Set<String> change
         || !next.isOn("autoscale", true)) {
       return Optional.empty();
     }
-    ScalingLabels labels = situation.merger().scaling().labelsOf(next);
+    ScalingLabels labels = scaling.labelsOf(next);
     int most = Math.max(labels.min().orElse(0), labels.max().orElse(0));
     if (most <= 1 || labels.min().equals(labels.max())) {
       return Optional.empty();
@@ -76,6 +96,28 @@ record DataTraps(Situation situation, Collection<Spec> stack, Set<String> change
     return Optional.of(
         "its labels scale it, but a replica on another node lacks the files in %s, and a removed replica leaves its files behind. Remove these labels, or use the file system: docs/data.md#the-file-system"
             .formatted(next.localData().getFirst().source()));
+  }
+
+  /** A volume that is named by its slot is meant to be a replica's own. */
+  private Optional<String> separateCopies(Service next) {
+    if (next.replicas().orElse(1) <= 1 || scaledData(next).isPresent() || hasOneNode(next)) {
+      return Optional.empty();
+    }
+    return DataHomes.localVolumes(next).stream()
+        .filter(it -> next.localData().stream().anyMatch(mount -> mount.source().equals(it)))
+        .filter(it -> !it.contains("{{"))
+        .findFirst()
+        .map(
+            it ->
+                "its %d replicas would have a separate copy of the local volume %s on each node, so one would lack the files of another. Set replicas to 1, or use the file system: docs/data.md#the-file-system"
+                    .formatted(next.replicas().getAsInt(), it));
+  }
+
+  /** A group may grow, unless the user's own constraint singles out a node. */
+  private boolean hasOneNode(Service service) {
+    return volumes().candidates(service).size() == 1
+        && (!state.hasInstances()
+            || service.constraints().stream().anyMatch(OWN_CHOICE.asPredicate()));
   }
 
   /** A global service is on each node, so it sees the files of the others there. */
@@ -108,8 +150,8 @@ record DataTraps(Situation situation, Collection<Spec> stack, Set<String> change
     List<Node> used =
         changed.contains(service.name()) || !DataPin.isNeededBy(service)
             ? List.of()
-            : situation.state().find(service.name()).map(homes()::of).orElse(List.of());
-    return used.isEmpty() ? situation.volumes().candidates(service) : used;
+            : state.find(service.name()).map(homes()::of).orElse(List.of());
+    return used.isEmpty() ? volumes().candidates(service) : used;
   }
 
   private String describeSharing(
@@ -123,7 +165,7 @@ record DataTraps(Situation situation, Collection<Spec> stack, Set<String> change
     String remedy =
         homes.size() > 1
             ? "Its files are on %s already. Move them to the file system"
-                .formatted(situation.volumes().names(homes))
+                .formatted(volumes().names(homes))
             : "Give all of them the constraint %s, or use the file system"
                 .formatted(DataPin.to((homes.isEmpty() ? nodes : homes).getFirst()).constraint());
     return "it shares the local volume %s with %s, but they could run on different nodes, each with its own files. %s: docs/data.md#the-file-system"
@@ -131,6 +173,10 @@ record DataTraps(Situation situation, Collection<Spec> stack, Set<String> change
   }
 
   private DataHomes homes() {
-    return new DataHomes(situation.state());
+    return new DataHomes(state);
+  }
+
+  private LocalVolumes volumes() {
+    return new LocalVolumes(state, false);
   }
 }

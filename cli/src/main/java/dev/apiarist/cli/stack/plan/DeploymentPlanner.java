@@ -23,21 +23,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Plans a deployment: what migrations need, the migrations, the other services, and the rest. */
+/** Plans a deployment: the migrations, a trial of the new version, the services, and the rest. */
 public final class DeploymentPlanner {
   /**
    * What the user has asked for.
    *
    * @param resolvesImages whether Docker has asked the registries for digests
    * @param check the command that must succeed after the watch
-   * @param probe the page that must work after the watch, before the command runs
+   * @param page must work before the command runs
    */
   public record Options(
       boolean resolvesImages,
       boolean prunes,
       boolean detaches,
       Optional<String> check,
-      Optional<Step.Probe> probe) {}
+      Optional<Page> page) {}
 
   private final Situation situation;
   private final Options options;
@@ -86,10 +86,14 @@ public final class DeploymentPlanner {
     planEarlierServices();
     checkRoutes();
     MigrationOrder.of(unplanned, refusals::add).forEach(this::planEarlyStage);
-    List<WantedService> services =
-        unplanned.values().stream().filter(it -> !isWrittenLast(it)).toList();
-    addStage("The services", steps(services), !options.detaches());
-    options.probe().ifPresent(it -> addStage("The site", List.of(it), true));
+    Optional<PageSteps> page =
+        options.page().map(it -> new PageSteps(situation, it, new TreeMap<>(unplanned)));
+    page.ifPresent(this::planTrial);
+    List<Step> services =
+        steps(unplanned.values().stream().filter(it -> !isWrittenLast(it)).toList());
+    page.flatMap(PageSteps::earlyProbe).ifPresent(services::add);
+    addStage("The services", services, !options.detaches());
+    options.page().ifPresent(it -> addStage("The site", List.of(new Step.Probe(it)), true));
     options.check().ifPresent(it -> addStage("Your check", List.of(new Step.Check(it)), true));
     addStage("Scheduled jobs", steps(List.copyOf(unplanned.values())), false);
     addStage(
@@ -182,6 +186,11 @@ public final class DeploymentPlanner {
                 .formatted(step.subject(), situation.watch().toSeconds()));
       }
     }
+  }
+
+  private void planTrial(PageSteps page) {
+    addStage("What the new version needs", steps(page.beforeTrial()), true);
+    addStage("The new version", page.trial().stream().toList(), false);
   }
 
   /** So the run of a scheduled job holds no other service back, and it keeps no failed release. */

@@ -19,6 +19,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plans the return to an earlier release. A fault skips only the services that it affects. */
@@ -124,7 +125,8 @@ public final class RollbackPlanner {
     }
     warnOfLeftData(saved.spec(), live);
     Spec spec = withItsData(saved.spec(), live).withReplicas(replicas(saved.spec(), live));
-    Step step = stepTo(spec, saved, isSame && situation.works(live) ? "" : login(spec));
+    Spec noted = spec.image().equals(live.spec().image()) ? spec : spec.asRestored();
+    Step step = stepTo(noted, saved, isSame && situation.works(live) ? "" : login(spec));
     if (step instanceof Step.Write write) {
       warnOfEmptyStart(situation.complete(write.spec()), live);
     }
@@ -335,8 +337,16 @@ public final class RollbackPlanner {
   }
 
   private String command(String service) {
-    return "./apiarist stack rollback --to %d --service %s %s"
-        .formatted(target.number(), service, situation.stack());
+    return command(situation.stack(), target, List.of(service));
+  }
+
+  /** Returns the command that restores these services, or else all that are safe to restore. */
+  public static String command(String stack, Release target, List<String> services) {
+    return "./apiarist stack rollback --to %d %s%s"
+        .formatted(
+            target.number(),
+            services.stream().map("--service %s "::formatted).collect(Collectors.joining()),
+            stack);
   }
 
   private void fault(Failure cause) {

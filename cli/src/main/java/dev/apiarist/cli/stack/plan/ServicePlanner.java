@@ -104,7 +104,7 @@ record ServicePlanner(
             .obstacle(next.service(), restarts || !live.hasContainerAtWork())
             .or(() -> situation.volumes().risk(next, live, restarts))
             .or(() -> situation.volumes().riskOfReturn(next)));
-    Change change = withPin.affectsTasks() ? Change.UPDATE : Change.START;
+    Change change = withPin.affectsTasks() ? orRestore(Change.UPDATE, kind) : Change.START;
     boolean keepsLogin = !restarts && !withPin.affectsTasks() && mustKeepLogin(live);
     return new Step.Write(
         spec,
@@ -191,10 +191,11 @@ record ServicePlanner(
           spec,
           wanted.login(),
           isForced,
-          expect(wanted, kind, Change.START, failsRelease),
+          expect(wanted, kind, orRestore(Change.START, kind), failsRelease),
           "is unchanged, and will be tried again: " + retry.get());
     }
-    Expectation expected = expect(wanted, kind, changeUnderWay(live, isReleased), failsRelease);
+    Expectation expected =
+        expect(wanted, kind, changeUnderWay(live, kind, isReleased), failsRelease);
     return new Step.Keep(live.spec(), wanted.login(), expected, describe(live, progress));
   }
 
@@ -218,7 +219,9 @@ record ServicePlanner(
       return Optional.of("its nodes may need your login");
     }
     boolean isAbandoned =
-        !isReleased(live) && !live.service().isUpdating() && live.hasOutdatedTask();
+        isReleased(live)
+            ? isRollback && live.hasForgottenTask()
+            : !live.service().isUpdating() && live.hasOutdatedTask();
     return Optional.of("its update has stopped")
         .filter(_ -> isAbandoned || progress.isSafeToResume(live));
   }
@@ -242,11 +245,20 @@ record ServicePlanner(
     return kind != Kind.SCHEDULED_JOB && live.neededTasks() > 0 && live.givenUp(kind).isPresent();
   }
 
-  private static Change changeUnderWay(LiveService live, boolean isReleased) {
+  private Change changeUnderWay(LiveService live, Kind kind, boolean isReleased) {
     if (live.isUpdateInProgress()) {
-      return live.isReverted() ? Change.START : Change.UPDATE;
+      return live.isReverted() ? Change.START : orRestore(Change.UPDATE, kind);
     }
-    return isReleased ? Change.NONE : Change.START;
+    Change change = isReleased ? Change.NONE : Change.START;
+    return live.service().isUpdating() ? orRestore(change, kind) : change;
+  }
+
+  /** A rollback does not give up at the first failure. But a further write would repeat a job. */
+  private Change orRestore(Change change, Kind kind) {
+    return switch (kind) {
+      case SERVER, WORKER, SERVER_OR_JOB -> isRollback ? Change.RESTORE : change;
+      case JOB, REPEATING_JOB, SCHEDULED_JOB -> change;
+    };
   }
 
   private static String describe(LiveService live, Progress progress) {

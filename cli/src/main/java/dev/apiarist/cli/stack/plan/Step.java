@@ -3,8 +3,6 @@ package dev.apiarist.cli.stack.plan;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.watch.Expectation;
 import dev.apiarist.cluster.Workload.Kind;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /** One step of a plan. */
 public sealed interface Step {
@@ -61,21 +59,39 @@ public sealed interface Step {
   /** Leaves a service out of a rollback. */
   record Skip(String subject, String text) implements Step {}
 
-  /**
-   * Requests a page of the deployed stack.
-   *
-   * @param service the service whose log may explain a failure
-   * @param request returns why the page has failed, with the address and the answer
-   */
-  record Probe(String address, String service, Supplier<Optional<String>> request) implements Step {
+  /** A step about the page that a release must pass. */
+  sealed interface OfPage extends Step {
     @Override
-    public String subject() {
+    default String subject() {
       return "the check";
     }
+  }
 
+  /**
+   * Requests the page from a temporary task of a service's new version, which no user reaches.
+   *
+   * @param advice follows the reason of a failure
+   */
+  record Trial(Page.Candidate candidate, Spec spec, String login, String advice) implements OfPage {
     @Override
     public String text() {
-      return "will request " + address;
+      return "will first try a temporary task of " + spec.name();
+    }
+  }
+
+  /** Requests the page during the watch, as soon as the new tasks serve. */
+  record EarlyProbe(Page page) implements OfPage {
+    @Override
+    public String text() {
+      return "will begin as soon as " + page.service() + " serves";
+    }
+  }
+
+  /** Requests the page of the deployed stack. */
+  record Probe(Page page) implements OfPage {
+    @Override
+    public String text() {
+      return "will request " + page.address();
     }
   }
 

@@ -19,6 +19,11 @@ public record Expectation(Kind kind, Change change, Set<String> dependsOn, boole
     /** It keeps its containers, or is tried again. Its tasks get several attempts. */
     START,
     /** Its tasks are replaced. The first failure counts. */
-    UPDATE
+    UPDATE,
+    /**
+     * It returns to a version that has worked. Its tasks get several attempts, and an update that
+     * Swarm stops is resumed.
+     */
+    RESTORE
   }
 }

@@ -32,7 +32,7 @@ public record ProgressCheck(
     List<Task> attempts,
     Duration shortestWatch,
     Instant now) {
-  private static final int ATTEMPTS = 3;
+  static final int ATTEMPTS = 3;
 
   /** Judges a service as it is, before any write. */
   public static Progress asItIs(
@@ -71,8 +71,12 @@ public record ProgressCheck(
   private Optional<Progress> stoppedUpdate() {
     boolean isPaused =
         live.service().updateStatus() == Service.UpdateStatus.PAUSED && !isQuickRun();
-    if (!isPaused && !(change == Change.UPDATE && live.isReverted())) {
+    if (!isPaused && !(replacesTasks() && live.isReverted()) && !hasLeftOldTask()) {
       return Optional.empty();
+    }
+    Optional<Progress> end = change == Change.RESTORE ? failedTask() : Optional.empty();
+    if (end.isPresent()) {
+      return end;
     }
     String stalled =
         live.updateMessage()
@@ -82,8 +86,29 @@ public record ProgressCheck(
         live.tasks().stream()
             .filter(this::isFailure)
             .min(Comparator.comparing(Task::created))
-            .map(it -> failure(it, " (" + live.updateMessage() + ")"))
+            .map(this::stoppedBy)
             .orElseGet(() -> result(State.STALLED, stalled, Optional.empty())));
+  }
+
+  private boolean replacesTasks() {
+    return change == Change.UPDATE || change == Change.RESTORE;
+  }
+
+  /**
+   * With {@code start-first}, an old task stays if its successor fails, also after the end of the
+   * update (moby/swarmkit {@code manager/orchestrator/update/updater.go}: {@code updateTask}).
+   */
+  private boolean hasLeftOldTask() {
+    return change == Change.RESTORE
+        && live.hasForgottenTask()
+        && slots(this::hasPassed) >= live.neededTasks();
+  }
+
+  private Progress stoppedBy(Task task) {
+    Progress failure = failure(task, " (" + live.updateMessage() + ")");
+    return change == Change.RESTORE
+        ? result(State.STALLED, failure.text(), failure.failed())
+        : failure;
   }
 
   /** Swarm also pauses an update after a task that ends as it should, or that is tried again. */
@@ -174,7 +199,7 @@ public record ProgressCheck(
         .formatted(
             started,
             needed,
-            change == Change.UPDATE ? "updated tasks" : "tasks",
+            replacesTasks() ? "updated tasks" : "tasks",
             haveRun ? "have completed" : "run");
   }
 
@@ -220,7 +245,7 @@ public record ProgressCheck(
   private Progress failure(Task task, String more) {
     return result(
         counts.test(task) ? State.FAILED : State.STALLED,
-        TaskTexts.failure(task) + more + TaskTexts.advice(task, live.service()),
+        TaskTexts.failure(task) + more + TaskTexts.advice(task, live.spec()),
         Optional.of(task));
   }
 

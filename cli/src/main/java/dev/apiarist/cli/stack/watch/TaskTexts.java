@@ -1,6 +1,7 @@
 package dev.apiarist.cli.stack.watch;
 
 import dev.apiarist.cli.stack.engine.LiveService;
+import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.Ending;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
@@ -54,10 +55,25 @@ public final class TaskTexts {
         : ". Set its label apiarist.kind to job if it is meant to end, or to server so that a deployment starts it again";
   }
 
-  static String advice(Task failed, Service service) {
+  /** Returns advice to append to the text of a {@link #failure}. */
+  public static String advice(Task failed, Spec spec) {
     return failed.failedBy(TaskError.PULL_REFUSED)
-        ? ". A private image needs a login, as from stack deploy --with-registry-auth"
-        : ifMeantToEnd(failed, service);
+        ? ". A private image needs a login, as from stack deploy --with-registry-auth. An image that only your machine has must be pushed"
+        : ifMeantToEnd(failed, spec.service()) + ifSlow(failed, spec);
+  }
+
+  /** Returns advice to append if the health check may have stopped a task that was starting. */
+  static String ifSlow(Task failed, Spec spec) {
+    Duration allowed = spec.startPeriod();
+    boolean wasStopped =
+        TaskError.isUnhealthy(failed.error())
+            || (failed.isComplete() && spec.service().hasHealthCheck());
+    // Within its start period, only a task that has been healthy once can become unhealthy.
+    if (!wasStopped || failed.created().plus(allowed).isAfter(failed.changed())) {
+      return "";
+    }
+    return ". If it was still starting, allow more than %d s for that. Write under the service: healthcheck: {start_period: %dm}"
+        .formatted(allowed.toSeconds(), Math.max(2, allowed.multipliedBy(2).toMinutes()));
   }
 
   /** Says which kind the tasks of a service have shown. */

@@ -24,6 +24,7 @@ public final class Watch {
   private final Owner owner;
   private final Map<String, WatchedService> watched = new TreeMap<>();
   private final Map<String, WatchedService> bystanders = new TreeMap<>();
+  private Optional<EarlyCheck> earlyCheck = Optional.empty();
 
   /** The run that has written the services. */
   public interface Owner {
@@ -77,6 +78,11 @@ public final class Watch {
         live.name(), new WatchedService(live.spec(), nothing, Optional.of(live), length));
   }
 
+  /** Runs a check once, as soon as the new version of a service can answer it. */
+  public void whenServing(String service, Runnable check) {
+    earlyCheck = Optional.of(new EarlyCheck(service, check));
+  }
+
   public void remove(String name) {
     watched.remove(name);
   }
@@ -103,8 +109,13 @@ public final class Watch {
         isOver &= look(service, state, needed.or(() -> guessed));
       }
       if (isOver) {
+        earlyCheck = Optional.empty();
         failServicesWithoutNode(state);
         return state;
+      }
+      if (earlyCheck.isPresent() && earlyCheck.get().isDue(watched, dependencies, state)) {
+        earlyCheck.get().request().run();
+        earlyCheck = Optional.empty();
       }
     }
   }
@@ -187,7 +198,9 @@ public final class Watch {
           service.counts(task)
               ? TaskTexts.ifMeantToEnd(task, service.spec().service())
               : ". That does not count, because a service that it may need was starting";
-      waiter.show(service.spec().name(), owner.redact(TaskTexts.failure(task)) + remark);
+      waiter.show(
+          service.spec().name(),
+          owner.redact(TaskTexts.failure(task)) + remark + TaskTexts.ifSlow(task, service.spec()));
       if (!service.counts(task) && service.spreadsFailure(state)) {
         waiter.show(
             service.spec().name(),
@@ -198,7 +211,10 @@ public final class Watch {
 
   private void resumeIfSafe(
       WatchedService service, LiveService live, Progress progress, Optional<String> starting) {
-    boolean isSafe = live.isReverted() ? !live.isUpdateInProgress() : progress.isSafeToResume(live);
+    boolean isSafe =
+        live.isReverted()
+            ? !live.isUpdateInProgress()
+            : progress.isSafeToResume(live) || service.hasHealthyRestoredTask(live);
     if (starting.isEmpty() && isSafe) {
       waiter.waitFor(live.name(), "is resumed");
       service.resumed();

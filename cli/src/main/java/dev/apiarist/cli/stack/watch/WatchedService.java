@@ -103,9 +103,20 @@ final class WatchedService {
 
   ProgressCheck check(StackState state) {
     LiveService live = in(state);
-    Change change = isChanged(live) ? Change.UPDATE : expected.change();
+    Change change = isChanged(live) && !isRestored() ? Change.UPDATE : expected.change();
     return new ProgressCheck(
         live, expected.kind(), change, this::counts, List.copyOf(attempts), proof, state.now());
+  }
+
+  private boolean isRestored() {
+    return expected.change() == Change.RESTORE;
+  }
+
+  /** Whether a rollback can go on before the end of the watch, while the bad version serves. */
+  boolean hasHealthyRestoredTask(LiveService live) {
+    return isRestored()
+        && spec.service().hasHealthCheck()
+        && live.currentTasks().anyMatch(Task::isRunning);
   }
 
   /** No dependency explains why a node has rejected a task. */
@@ -265,6 +276,10 @@ final class WatchedService {
 
   /** Whether a stopped update gets another attempt. An operator may have asked for a rollback. */
   boolean mayBeResumed(LiveService live) {
+    if (isRestored()) {
+      // The failed tasks of a reverted update are not current, so they count as no attempts.
+      return !isChanged(live) || (!failed.isEmpty() && failed.size() < ProgressCheck.ATTEMPTS);
+    }
     if (wasOnlyCancelled()) {
       return !live.isReverted() && resumesAfterCancellation < RESUMES_AFTER_CANCELLATION;
     }

@@ -73,6 +73,18 @@ class PageCheckTest {
   }
 
   @Test
+  void anEarlyRequestFailsOnlyForAnErrorOfTheApplication() {
+    for (String answer : List.of("503 shop_web", "502 shop_web", "500 shop_web")) {
+      answers.clear();
+      answers.add(answer);
+
+      assertThat(pageCheck("https://shop.example.com").runEarly().isPresent())
+          .as(answer)
+          .isEqualTo(answer.startsWith("500"));
+    }
+  }
+
+  @Test
   void sendsTheSitesHost() {
     assertThat(check("https://shop.example.com", "200 shop_web")).isEmpty();
     assertThat(requests).containsExactly("shop.example.com/health?db=1&queue=1");

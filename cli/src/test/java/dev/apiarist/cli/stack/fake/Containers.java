@@ -52,6 +52,9 @@ public final class Containers implements Agent {
   /** The exit statuses of the next one-off commands, in place of what their words say. */
   public final Deque<Integer> oneOffExits = new ArrayDeque<>();
 
+  /** The next starts of these programs fail, such as {@code web:1}, one for each entry. */
+  public final List<String> failingStarts = new ArrayList<>();
+
   /** What a task runs. The name of its service lacks that of the stack. */
   public record Program(String service, Image image, Words words, boolean hasHealthCheck) {
     public static Program of(Map<String, @Nullable Object> spec) {
@@ -130,6 +133,9 @@ public final class Containers implements Agent {
       return status == 0
           ? Report.of(Task.State.COMPLETE)
           : Report.of(Task.State.FAILED, "task: non-zero exit (" + status + ")");
+    }
+    if (task.state() == Task.State.STARTING && failingStarts.remove(program.toString())) {
+      return CRASH;
     }
     return switch (task.state()) {
       case ASSIGNED -> isCancelled(task) ? CANCELLED : pull(task, program.image());

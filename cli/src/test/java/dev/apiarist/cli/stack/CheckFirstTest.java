@@ -1,0 +1,155 @@
+package dev.apiarist.cli.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.json.Json;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The page of a release is requested as early as its service allows. */
+class CheckFirstTest extends StackScenario {
+  private static final String WEB = " health start-first";
+
+  /** Returns the programs that have started since the first release, without random names. */
+  private List<String> startedAfter(int earlier) {
+    return stack.started().stream()
+        .skip(earlier)
+        .map(it -> it.replaceAll("-run-\\w+", "?"))
+        .toList();
+  }
+
+  private Duration timeOf(Runnable command) {
+    Instant start = stack.engine.time.instant();
+    command.run();
+    return Duration.between(start, stack.engine.time.instant());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"start-first", "replicas=2", "health start-first replicas=2"})
+  void aVersionThatFailsThePageNeverReachesItsService(String words) {
+    deploy("web:1 " + words, "worker:1 image=web");
+    List<String> before = stack.running();
+
+    assertThat(failToDeploy("web:2 " + words, "worker:2 image=web", "--probe=web:1"))
+        .containsSubsequence(
+            "shop_web has logged",
+            "no user has reached the new version of shop_web: http://shop.test/ answers 500",
+            "No server has changed, and release 1")
+        .doesNotContain("depends_on");
+
+    stack.pass(20);
+    assertThat(startedAfter(before.size())).containsExactly("web?:2");
+    assertThat(stack.running()).isEqualTo(before);
+    assertThat(stack.services()).containsExactly("web", "worker");
+  }
+
+  @Test
+  void triesTheVersionAfterItsMigration() {
+    deploy("web:1" + WEB);
+
+    deploy("web:2" + WEB, "migrate:2 migration completes", "--probe=web:2");
+
+    assertThat(startedAfter(1)).containsExactly("migrate:2", "web?:2", "web:2");
+    assertThat(stack.services()).containsExactly("web");
+  }
+
+  @Test
+  void theTemporaryTaskHasItsSecretsButNoRoutePortOrReservation() {
+    String words = WEB + " port=80 memory=64 secret=db label=traefik.enable=true";
+    deploy("web:1" + words);
+    List<String> created = new ArrayList<>();
+    stack.intercept(
+        call -> {
+          if (call.path().equals("/services/create")) {
+            created.add(Json.write(Json.parse(call.body())));
+          }
+          return call.sendTo(stack.engine);
+        });
+
+    deploy("web:2" + words, "--probe=web:2");
+
+    assertThat(created)
+        .singleElement()
+        .asString()
+        .contains("shop_db", "apiarist.runUntil", "\"CMD\",\"check\"")
+        .doesNotContain("traefik", "PublishedPort", "Reservations", "Init");
+  }
+
+  @Test
+  void aHealthyReleaseTakesOneStartLonger() {
+    String words = WEB + " starts=20";
+    deploy("web:1" + words);
+
+    Duration unchecked = timeOf(() -> deploy("web:2" + words));
+    Duration checked = timeOf(() -> deploy("web:3" + words, "--probe=web:3"));
+
+    assertThat(checked.minus(unchecked).toSeconds()).isBetween(20L, 26L);
+  }
+
+  @Test
+  void aVersionThatCrashesTouchesNothing() {
+    deploy("web:1 replicas=2");
+
+    assertThat(failToDeploy("web:2 replicas=2 health needs=nothing", "--probe=web:2"))
+        .contains("no user has reached the new version of shop_web: a task has failed");
+
+    assertThat(startedAfter(2)).containsExactly("web?:2");
+  }
+
+  @Test
+  void aNewServiceWithAnotherImageStartsFirst() {
+    deploy("web:1" + WEB);
+
+    deploy("web:2 needs=cache" + WEB, "cache:1", "worker:2 image=web", "--probe=web:2");
+
+    assertThat(startedAfter(1)).startsWith("cache:1", "web?:2").contains("worker:2");
+  }
+
+  @Test
+  void aChangedServiceStartsFirstIfTheFileNamesIt() {
+    deploy("web:1" + WEB, "api:1");
+    String web = "web:2 needs=api:2" + WEB;
+
+    assertThat(failToDeploy(web, "api:2", "--probe=web:2")).contains("depends_on: [api]");
+    deploy(web + " depends_on=api", "api:2", "--probe=web:2");
+
+    assertThat(stack.running()).containsExactly("api:2", "web:2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"health", "health volume=data", "health replicas=2 label=apiarist.evacuate=false"})
+  void otherServicesGetThePageBeforeTheEndOfTheWatch(String words) {
+    deploy("web:1 " + words);
+    Instant start = stack.engine.time.instant();
+
+    String output = failToDeploy("web:2 " + words, "--probe=web:1", "--watch=60", "--no-rollback");
+
+    assertThat(output).contains("the check: http://shop.test/ answers 500");
+    assertThat(stack.started()).containsOnly("web:1", "web:2");
+    assertThat(stack.engine.time.instant()).isBefore(start.plusSeconds(40));
+  }
+
+  @Test
+  void thePageWaitsForAServiceThatItMayNeed() {
+    deploy("web:1 health", "api:1 health");
+    Instant start = stack.engine.time.instant();
+
+    failToDeploy("web:2 health", "api:2 health starts=50", "--probe=web:1", "--no-rollback");
+
+    assertThat(stack.engine.time.instant()).isAfter(start.plusSeconds(50));
+  }
+
+  @Test
+  void aSlowStartIsNamedWithItsSetting() {
+    deploy("web:1 health");
+
+    assertThat(failToDeploy("web:2 health unhealthy starts=30"))
+        .contains("If it was still starting", "healthcheck: {start_period: 2m}");
+  }
+}
