@@ -26,7 +26,7 @@ final class RequestChooser implements RemovalOrder.Chooser {
   private final Optional<Buyback> buyback;
   private final Set<InstanceId> taken = new HashSet<>();
   private final List<String> buybacks = new ArrayList<>();
-  private boolean hasSparedOne;
+  private final List<InstanceId> spared = new ArrayList<>();
 
   /**
    * @param buyback present if only unneeded instances may leave
@@ -82,7 +82,7 @@ final class RequestChooser implements RemovalOrder.Chooser {
   @Override
   public boolean takes(Candidate candidate, RemovalCheck check) {
     if (requester != Requester.FORCED_CALL && !candidate.fitting()) {
-      hasSparedOne = true;
+      spared.add(candidate.instance());
       return false;
     }
     if (buybacks.size() == MAX_BUYBACKS) {
@@ -99,9 +99,13 @@ final class RequestChooser implements RemovalOrder.Chooser {
 
   /** Returns why no more instances were chosen. */
   String whyFewer(RemovalOrder order, RemovalOrder.Choice choice) {
-    if (requester == Requester.CALL && hasSparedOne) {
-      return choice.whyFewer().map(it -> it + "; ").orElse("")
-          + order.obstacle().orElse("the tasks of its nodes do not fit elsewhere")
+    if (requester == Requester.CALL && !spared.isEmpty()) {
+      String kept = choice.whyFewer().map(it -> it + "; ").orElse("");
+      return kept
+          + order
+              .obstacle()
+              .filter(it -> !kept.contains(it))
+              .orElse("the tasks of " + spared.getFirst() + " do not fit elsewhere")
           + ". To remove a node anyway, add force=true";
     }
     return choice

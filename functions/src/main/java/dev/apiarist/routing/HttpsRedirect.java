@@ -32,8 +32,8 @@ final class HttpsRedirect {
         if (labels.text("httpsOnly").isEmpty()) {
           throw new IllegalArgumentException(
               "its password would travel over plain HTTP, because the cluster has no known certificate."
-                  + " Set ingress.domain, or add the label apiarist.httpsOnly: \"true\" if your"
-                  + " own proxy terminates TLS. To accept plain HTTP, add apiarist.httpsOnly: \"false\"");
+                  + " Set ingress.domain, or set the label apiarist.httpsOnly: \"true\" if your"
+                  + " own proxy terminates TLS. To accept plain HTTP, set apiarist.httpsOnly: \"false\"");
         }
         yield false;
       }

@@ -76,6 +76,13 @@ public final class ServiceRoutes {
     return !of(service).isEmpty();
   }
 
+  /** Returns the names of the secrets from which the router reads the users of its routes. */
+  public static List<String> secretsWithUsers(Service service) {
+    return of(service).stream()
+        .flatMap(it -> UserList.secretIn(it.backend().text()).stream())
+        .toList();
+  }
+
   /** Returns why its labels leave it without any route. */
   public static Optional<String> refusal(Service service) {
     return refusal(service, Certificate.UNKNOWN);

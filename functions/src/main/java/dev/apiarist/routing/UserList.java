@@ -19,6 +19,7 @@ import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
  * @param text the list's section in HAProxy's configuration
  */
 record UserList(String name, String text) {
+  private static final Pattern OF_SECRET = Pattern.compile("(?m)^userlist (dfp_users_\\S+)$");
   private static final Pattern USER = Pattern.compile("([\\w.@+-]{1,100})\\s*:\\s*(.+)");
 
   /**
@@ -69,6 +70,11 @@ record UserList(String name, String text) {
     StringBuilder text = new StringBuilder("userlist " + name + "\n");
     users.forEach((user, hash) -> text.append("  user " + user + " password " + hash + "\n"));
     return Optional.of(new UserList(name, text.toString()));
+  }
+
+  /** Returns the secret whose list a backend's sections name. */
+  static Optional<String> secretIn(String backend) {
+    return OF_SECRET.matcher(backend).results().map(it -> it.group(1)).findFirst();
   }
 
   /**

@@ -104,6 +104,7 @@ record ServiceProblemDetector(
         swarm.state().services().stream()
             .filter(it -> it.mode() == Service.Mode.REPLICATED && !it.image().isEmpty())
             .filter(it -> !it.image().contains("sha256:") && !it.isOneOff())
+            .filter(it -> it.replicas().orElse(0) > 0)
             .map(Service::name)
             .sorted()
             .toList();

@@ -57,8 +57,8 @@ class HaproxyBackendTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ABSENT, balance, source, 'add apiarist.httpsOnly: \"false\"'",
-    "ABSENT, httpsOnly, '', 'add apiarist.httpsOnly: \"false\"'",
+    "ABSENT, balance, source, 'set apiarist.httpsOnly: \"false\"'",
+    "ABSENT, httpsOnly, '', 'set apiarist.httpsOnly: \"false\"'",
     "ABSENT, srcPort, 443, the cluster has no known certificate",
     "PRESENT, srcPort, 80, srcPort would let its password travel over plain HTTP"
   })

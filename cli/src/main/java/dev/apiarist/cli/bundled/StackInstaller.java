@@ -14,6 +14,7 @@ import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.DemoImages;
 import dev.apiarist.local.engine.Docker;
 import dev.apiarist.local.engine.ImageRegistry;
+import dev.apiarist.program.ShellWord;
 import dev.apiarist.store.StackLogin;
 import java.util.HashMap;
 import java.util.Map;
@@ -53,12 +54,20 @@ public record StackInstaller(Checkout checkout, Cluster cluster, Map<String, Str
 
   /** Does not show the password, because the output may be in a pipeline's log. */
   private String describe(StackLogin login, Settings settings) {
-    return "Log in as %s. For the password, run: aws --region %s ssm get-parameter --name %s/%s --with-decryption --query Parameter.Value --output text"
+    return "Log in as %s. For the password, run: %s ssm get-parameter --name %s/%s --with-decryption --query Parameter.Value --output text"
         .formatted(
             settings.variables().getOrDefault(LoggingStack.USER, StackLogin.USER),
-            cluster.aws().region(),
+            awsCommand(),
             cluster.names().parameters(),
             login.parameter());
+  }
+
+  private String awsCommand() {
+    String variables = ShellWord.quote(checkout.environmentFile().toString());
+    return cluster
+        .local()
+        .map(it -> ". %s && aws --endpoint-url %s".formatted(variables, it.awsEndpoint()))
+        .orElseGet(() -> "aws --region " + cluster.aws().region());
   }
 
   /** Removes a stack. Its volumes stay. */

@@ -1,13 +1,12 @@
 package dev.apiarist.cli.stack;
 
 import dev.apiarist.cli.access.MinorVersion;
-import dev.apiarist.cluster.group.KeptDisk;
+import dev.apiarist.cli.stack.plan.ClusterQuestions;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
-import java.util.List;
 import java.util.Optional;
 
 /** What Apiarist knows about a swarm, and the swarm does not. */
-interface ClusterFacts {
+interface ClusterFacts extends ClusterQuestions {
   /** Returns the settings for services, with the keys of the labels for their bounds. */
   ServiceDefaults scaling();
 
@@ -16,10 +15,4 @@ interface ClusterFacts {
 
   /** Returns the version of the functions; empty if it is unknown, or the swarm has none. */
   Optional<MinorVersion> version();
-
-  /** Returns the disks that outlive their nodes; empty if they cannot be listed. */
-  Optional<List<KeptDisk>> keptDisks();
-
-  /** Whether the cluster's load balancer is known to have a certificate. */
-  boolean hasCertificate();
 }

@@ -3,18 +3,22 @@ package dev.apiarist.cli.stack;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.DeployedSettings;
 import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.plan.ClusterQuestions;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.cluster.group.KeptDisk;
+import dev.apiarist.cluster.load.LoadPermissions;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.json.Json;
 import dev.apiarist.request.BoundKeys;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
+import dev.apiarist.settings.Section;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * The cluster for which {@code ./apiarist connect} has created a Docker context. For any other
- * context, AWS is asked only for the version, the certificate and the kept disks, and only if the
+ * context, AWS is asked only for the version and the {@link ClusterQuestions}, and only if the
  * context's host names a cluster.
  */
 final class ContextFacts implements ClusterFacts {
@@ -73,6 +77,20 @@ final class ContextFacts implements ClusterFacts {
       return anyCluster.get().filter(it -> it.stack().hasCertificate()).isPresent();
     } catch (CommandException | DependencyException unknown) {
       return false;
+    }
+  }
+
+  @Override
+  public Optional<LoadPermissions> loadPermissions() {
+    try {
+      return anyCluster
+          .get()
+          .map(it -> it.stack().template())
+          .filter(it -> Json.parseOrNull(it) != null)
+          .map(it -> new DeployedSettings(it).section("services"))
+          .map(it -> LoadPermissions.read(Section.lenient("services", it)));
+    } catch (CommandException | DependencyException unknown) {
+      return Optional.empty();
     }
   }
 

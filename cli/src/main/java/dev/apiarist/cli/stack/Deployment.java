@@ -74,13 +74,7 @@ final class Deployment {
     ImageReader images =
         new ImageReader(session, wanted.imageVolumes(), request.options().resolvesImages());
     Plan plan =
-        DeploymentPlanner.plan(
-            wanted,
-            situation,
-            request.options(),
-            images,
-            session.cluster()::keptDisks,
-            session.cluster()::hasCertificate);
+        DeploymentPlanner.plan(wanted, situation, request.options(), images, session.cluster());
     plan.lines().forEach(session.out()::line);
     if (session.options().isDryRun()) {
       session.concludeDryRun(plan);

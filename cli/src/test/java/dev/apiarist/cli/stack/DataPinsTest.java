@@ -140,9 +140,10 @@ class DataPinsTest extends StackScenario {
 
   @Test
   void severalReplicasGetNoPin() {
-    deploy("db:1 replicas=2" + DATA);
+    String words = " replicas=2 label=apiarist.accept=separate-copies" + DATA;
+    deploy("db:1" + words);
 
-    deploy("db:2 replicas=2" + DATA);
+    deploy("db:2" + words);
 
     assertThat(service("db").constraints()).isEmpty();
   }

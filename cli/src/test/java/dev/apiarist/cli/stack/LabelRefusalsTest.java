@@ -3,7 +3,10 @@ package dev.apiarist.cli.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.stack.watch.Failure;
+import dev.apiarist.cluster.load.LoadPermissions;
+import dev.apiarist.json.Json;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +26,55 @@ class LabelRefusalsTest extends StackScenario {
     assertThat(stack.services()).containsExactly("web");
   }
 
+  /** The bundled router is in the network {@code proxy}, and has the users {@code staff}. */
+  private void deployRouter() {
+    String json =
+        """
+        {"Name": "ingress_router", "Mode": {"Replicated": {"Replicas": 0}},
+         "TaskTemplate": {"Networks": [{"Target": "proxy"}], "ContainerSpec": {"Image": "haproxy:3",
+           "Secrets": [{"SecretID": "dfp_users_staff", "SecretName": "dfp_users_staff"}]}}}
+        """;
+    stack.engine.provideSecret("dfp_users_staff");
+    stack.engine.services.put(Json.parseObject(json));
+  }
+
+  @Test
+  void refusesARouteThatTheRouterCannotReach() {
+    deployRouter();
+
+    assertThat(failToDeploy("web:1 network=back" + ROUTE))
+        .contains("shop_web: ", "Add proxy to its networks");
+    deploy("web:1 network=back network=proxy" + ROUTE, "--dry-run");
+    deploy("web:1 network=back" + ROUTE, "own:1 network=back port=443", "--dry-run");
+  }
+
+  @Test
+  void refusesUsersThatTheRouterLacks() {
+    deployRouter();
+    String web =
+        "web:1 network=proxy"
+            + ROUTE
+            + " label=apiarist.httpsOnly=false label=apiarist.usersSecret=";
+
+    assertThat(failToDeploy(web + "stuff")).contains("lacks the secret dfp_users_stuff");
+    deploy(web + "staff", "--dry-run");
+  }
+
+  @Test
+  void refusesAQueueThatTheControllerMayNotRead() {
+    stack.loadPermissions = Optional.of(new LoadPermissions(List.of("shop-jobs"), false));
+    String worker = "worker:1" + BOUNDS + " label=apiarist.queue=";
+
+    assertThat(failToDeploy(worker + "shop-jbos")).contains("did you mean shop-jobs?");
+    deploy(worker + "shop-jobs");
+  }
+
+  @Test
+  void refusesBoundsThatContradictEachOther() {
+    assertThat(failToDeploy("web:1 label=apiarist.scaleMin=4 label=apiarist.scaleMax=1"))
+        .contains("apiarist.scaleMin must be at most scaleMax");
+  }
+
   @Test
   void takesNoSiteOfflineForAMistypedLabel() {
     deploy("web:1" + ROUTE);
@@ -37,7 +89,7 @@ class LabelRefusalsTest extends StackScenario {
     String web = "web:1" + ROUTE + " label=apiarist.users=ann:secret";
 
     assertThat(failToDeploy(web))
-        .contains("shop_web: the router would refuse", "add apiarist.httpsOnly: \"false\"")
+        .contains("shop_web: the router would refuse", "set apiarist.httpsOnly: \"false\"")
         .doesNotContain("secret");
     assertThat(deploy(web + " label=apiarist.httpsOnly=false")).doesNotContain("warning");
   }

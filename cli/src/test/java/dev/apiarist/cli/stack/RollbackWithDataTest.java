@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which servers with a writable volume a rollback restores, and what it says of the others. */
 class RollbackWithDataTest extends StackScenario {
-  private static final String START_FIRST = " start-first label=apiarist.accept=two-writers";
+  private static final String START_FIRST =
+      " start-first label=apiarist.accept=two-writers,separate-copies";
   private static final String EMPTY = "--allow-empty-volumes";
 
   @Test
@@ -71,7 +72,7 @@ class RollbackWithDataTest extends StackScenario {
                   Map<String, Object> driver = Map.of("Options", Map.of("type", type));
                   Json.objectAt(mount).put("VolumeOptions", Map.of("DriverConfig", driver));
                 });
-    deploy("web:1 replicas=2 volume=uploads");
+    deploy("web:1 replicas=2 volume=uploads label=apiarist.accept=separate-copies");
     stack.engine.services.put(edit.apply(stack.spec("web")).json());
     stack.pass(60);
 

@@ -110,6 +110,7 @@ class SleepingServiceTest extends StackScenario {
     deploy("web:2" + SLEEPS);
     letWebSleep();
     stack.engine.registry.fail("web");
+    stack.engine.containers.forgetImage("web:1");
 
     assertThat(failToRollBack("--service=web")).contains("will return to");
     assertWebRuns(1, "web:2");

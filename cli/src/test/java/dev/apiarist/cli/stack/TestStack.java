@@ -24,6 +24,7 @@ import dev.apiarist.cli.stack.plan.Page;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.group.KeptDisk;
+import dev.apiarist.cluster.load.LoadPermissions;
 import dev.apiarist.fake.FunctionKilledError;
 import dev.apiarist.json.Json;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
@@ -70,6 +71,9 @@ public final class TestStack {
 
   /** Returns empty if the cluster cannot be asked. */
   public Supplier<Optional<List<KeptDisk>>> keptDisks = () -> Optional.of(List.of());
+
+  /** Empty if the cluster's settings cannot be read. */
+  public Optional<LoadPermissions> loadPermissions = Optional.empty();
 
   /** Gets each question of a command. By default, the user agrees. */
   public Consumer<String> confirmation = _ -> {};
@@ -327,6 +331,11 @@ public final class TestStack {
     @Override
     public Optional<List<KeptDisk>> keptDisks() {
       return keptDisks.get();
+    }
+
+    @Override
+    public Optional<LoadPermissions> loadPermissions() {
+      return loadPermissions;
     }
 
     @Override

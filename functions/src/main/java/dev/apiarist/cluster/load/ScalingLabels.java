@@ -66,6 +66,8 @@ public final class ScalingLabels {
     whyOneTask(service).ifPresent(labels::reportBoundAboveOne);
     if (!labels.sources.isEmpty()) {
       labels.checkBounds(labels.sources.getFirst());
+    } else if (min.orElse(0) > max.orElse(Integer.MAX_VALUE)) {
+      labels.report("scaleMin", "must be at most scaleMax");
     }
     return labels;
   }

@@ -1,13 +1,14 @@
 package dev.apiarist.cli.release.needs;
 
+import dev.apiarist.cli.access.DeployedSettings;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.load.LoadSource;
 import dev.apiarist.json.Json;
+import dev.apiarist.settings.KeySuggestion;
 import dev.apiarist.settings.Section;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,13 +70,9 @@ public record ClusterGaps(Set<String> groups, Optional<String> template) {
 
   /** Returns the ARN of a role that the user has created, as far as the template is known. */
   public Optional<String> ownArnOf(String role) {
-    if (template.isEmpty()) {
-      return Optional.empty();
-    }
-    return resources("AWS::Lambda::Function").stream()
-        .map(it -> Json.textAt(settingsOf(it), "", "roles", role, "arn"))
-        .filter(it -> !it.isEmpty())
-        .findFirst();
+    return template
+        .map(_ -> Json.textAt(setting("roles"), "", role, "arn"))
+        .filter(it -> !it.isEmpty());
   }
 
   private static List<String> groupsOf(Service service) {
@@ -85,16 +84,23 @@ public record ClusterGaps(Set<String> groups, Optional<String> template) {
   }
 
   private Optional<String> missingQueues(List<Service> services) {
-    Set<String> queues = new LinkedHashSet<>(Json.textsAt(setting("services"), "queues"));
-    boolean isLacking =
-        queues.addAll(
-            services.stream()
-                .flatMap(it -> Queues.of(it).stream())
-                .map(LoadSource.Queue::name)
-                .toList());
-    return isLacking
-        ? Optional.of("services: {queues: [%s]}".formatted(String.join(", ", queues)))
-        : Optional.empty();
+    List<String> listed = Json.textsAt(setting("services"), "queues");
+    List<String> missing =
+        services.stream()
+            .flatMap(it -> Queues.of(it).stream())
+            .map(LoadSource.Queue::name)
+            .filter(it -> !listed.contains(it))
+            .distinct()
+            .toList();
+    if (missing.isEmpty()) {
+      return Optional.empty();
+    }
+    String typo =
+        KeySuggestion.nearest(missing.getFirst(), listed)
+            .map("   # unless the label apiarist.queue means %s"::formatted)
+            .orElse("");
+    String all = Stream.concat(listed.stream(), missing.stream()).collect(Collectors.joining(", "));
+    return Optional.of("services: {queues: [%s]}%s".formatted(all, typo));
   }
 
   private List<String> missingRoles(List<Service> services) {
@@ -116,17 +122,8 @@ public record ClusterGaps(Set<String> groups, Optional<String> template) {
         && !Section.lenient("storage", setting("storage")).isTrue("volumes", false);
   }
 
-  /** Each function has only the sections of the cluster's file that it needs. */
   private Map<String, @Nullable Object> setting(String section) {
-    return resources("AWS::Lambda::Function").stream()
-        .map(it -> Json.objectAt(settingsOf(it), section))
-        .max(Comparator.comparingInt(Map::size))
-        .orElse(Map.of());
-  }
-
-  private static @Nullable Object settingsOf(Object function) {
-    return Json.parseOrNull(
-        Json.textAt(function, "", "Environment", "Variables", "APIARIST_SETTINGS"));
+    return new DeployedSettings(template.orElseThrow()).section(section);
   }
 
   private List<Map<String, @Nullable Object>> resources(String type) {

@@ -62,7 +62,8 @@ public final class Interpolation {
   }
 
   static String describeUnset(String name) {
-    return "the variable %1$s is not set. If it may be empty, write ${%1$s:-}".formatted(name);
+    return "the variable %1$s is not set. If it may be empty, write ${%1$s:-}. For a $ in a password or a command, write $$"
+        .formatted(name);
   }
 
   /**

@@ -11,7 +11,6 @@ import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.Workload.Kind;
-import dev.apiarist.cluster.group.KeptDisk;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Plans a deployment: the migrations, a trial of the new version, the services, and the rest. */
@@ -41,7 +38,7 @@ public final class DeploymentPlanner {
 
   private final Situation situation;
   private final Options options;
-  private final BooleanSupplier hasCertificate;
+  private final ClusterQuestions cluster;
   private final Ports ports;
   private final Map<String, WantedService> unplanned = new TreeMap<>();
   private final List<LiveService> pruned = new ArrayList<>();
@@ -49,9 +46,9 @@ public final class DeploymentPlanner {
   private final List<String> warnings = new ArrayList<>();
   private final List<Failure> refusals = new ArrayList<>();
 
-  private DeploymentPlanner(Situation situation, Options options, BooleanSupplier hasCertificate) {
+  private DeploymentPlanner(Situation situation, Options options, ClusterQuestions cluster) {
     this.situation = situation;
-    this.hasCertificate = hasCertificate;
+    this.cluster = cluster;
     this.options = options;
     ports = new Ports(situation.allServices());
   }
@@ -59,8 +56,6 @@ public final class DeploymentPlanner {
   /**
    * Returns the plan.
    *
-   * @param keptDisks asks the cluster for its kept disks; empty if it cannot be asked
-   * @param hasCertificate asks whether the cluster is known to have a certificate
    * @throws CommandException with all faults that can be known beforehand
    */
   public static Plan plan(
@@ -68,10 +63,9 @@ public final class DeploymentPlanner {
       Situation situation,
       Options options,
       ImageVolumes images,
-      Supplier<Optional<List<KeptDisk>>> keptDisks,
-      BooleanSupplier hasCertificate) {
-    return new DeploymentPlanner(situation, options, hasCertificate)
-        .plan(wanted, images, new KeptData(situation, keptDisks));
+      ClusterQuestions cluster) {
+    return new DeploymentPlanner(situation, options, cluster)
+        .plan(wanted, images, new KeptData(situation, cluster::keptDisks));
   }
 
   private Plan plan(WantedStack wanted, ImageVolumes images, KeptData kept) {
@@ -84,7 +78,10 @@ public final class DeploymentPlanner {
           .ifPresent(it -> refuseIfChanged(it, doubt.reason()));
     }
     planEarlierServices();
-    checkRoutes();
+    List<Spec> all = unplanned.values().stream().map(WantedService::spec).toList();
+    List<Spec> changed = all.stream().filter(situation::changes).toList();
+    checkRoutes(all, changed);
+    refusals.addAll(SpecChecks.unreadableLoad(changed, cluster));
     MigrationOrder.of(unplanned, refusals::add).forEach(this::planEarlyStage);
     Optional<PageSteps> page =
         options.page().map(it -> new PageSteps(situation, it, new TreeMap<>(unplanned)));
@@ -142,14 +139,13 @@ public final class DeploymentPlanner {
     }
   }
 
-  private void checkRoutes() {
-    List<Spec> all = unplanned.values().stream().map(WantedService::spec).toList();
-    List<Spec> changed = all.stream().filter(situation::changes).toList();
+  private void checkRoutes(List<Spec> all, List<Spec> changed) {
     Set<String> removed = pruned.stream().map(LiveService::name).collect(Collectors.toSet());
     Instant now = situation.state().now();
     refusals.addAll(Routes.obstacles(changed, removed, situation.allServices(), now));
     List<Service> after = Routes.after(changed, removed, situation.allServices(), now);
-    refusals.addAll(Routes.exposedPasswords(changed, after, hasCertificate));
+    refusals.addAll(Routes.exposedPasswords(changed, after, cluster::hasCertificate));
+    refusals.addAll(RouterReach.obstacles(changed, situation.allServices()));
     Routes.refused(all, removed, situation.allServices(), now)
         .forEach(it -> warnings.add("Apiarist refuses the route of " + it.text()));
   }

@@ -2,11 +2,15 @@ package dev.apiarist.cli.stack.plan;
 
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
+import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cluster.Hostnames;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.Workload;
 import dev.apiarist.cluster.load.CronLabel;
+import dev.apiarist.cluster.load.LoadPermissions;
+import dev.apiarist.cluster.load.LoadSource;
+import dev.apiarist.cluster.load.LoadTarget;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.controller.labels.IneffectiveLabels;
 import dev.apiarist.scheduler.Constraint;
@@ -123,6 +127,34 @@ record SpecChecks(Situation situation) {
     service.awsRole().flatMap(ServiceRole::problemOfPath).ifPresent(mistakes::add);
     service.misspeltRoleVariable().map(ServiceRole::problemOfName).ifPresent(mistakes::add);
     return mistakes;
+  }
+
+  /** Returns the services that scale by a queue or metric which the controller may not read. */
+  static List<Failure> unreadableLoad(List<Spec> specs, ClusterQuestions cluster) {
+    if (specs.stream().allMatch(it -> sourcesInAws(it.service()).isEmpty())) {
+      return List.of();
+    }
+    Optional<LoadPermissions> permissions = cluster.loadPermissions();
+    List<Failure> refusals = new ArrayList<>();
+    for (Spec spec : specs) {
+      for (LoadSource source : sourcesInAws(spec.service())) {
+        permissions
+            .flatMap(it -> it.refusal(source))
+            .ifPresent(it -> refusals.add(new Failure(spec.name(), it)));
+      }
+    }
+    return refusals;
+  }
+
+  private static List<LoadSource> sourcesInAws(Service service) {
+    if (!LoadTarget.problems(service).isEmpty()) {
+      return List.of();
+    }
+    return LoadTarget.labelsOf(service).stream()
+        .flatMap(it -> LoadTarget.of(service, it).stream())
+        .map(LoadTarget::source)
+        .filter(it -> it instanceof LoadSource.Queue || it instanceof LoadSource.Metric)
+        .toList();
   }
 
   Stream<String> warnings(Spec spec) {

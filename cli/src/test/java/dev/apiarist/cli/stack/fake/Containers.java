@@ -109,6 +109,11 @@ public final class Containers implements Agent {
     pulled.clear();
   }
 
+  /** Removes an image, such as {@code web:1}, from the nodes. */
+  public void forgetImage(String name) {
+    pulled.removeIf(it -> it.contains(" " + name + "@"));
+  }
+
   /** Rejects the next task in so many slots, as if Swarm had cancelled its preparation. */
   public void cancelOneTaskIn(int slots) {
     slotsToCancel = slots;

@@ -81,6 +81,7 @@ public record ServiceLine(String name, String tag, Words words) {
               spec,
               "EndpointSpec/Ports",
               Json.object("Protocol", "tcp", "PublishedPort", Integer.parseInt(value)));
+      case "network" -> add(spec, "TaskTemplate/Networks", Json.object("Target", value));
       case "volume" -> add(spec, CONTAINER + "Mounts", volume(value));
       case "anonymous" ->
           add(spec, CONTAINER + "Mounts", Json.object("Type", "volume", "Target", value));
