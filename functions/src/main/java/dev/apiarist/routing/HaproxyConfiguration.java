@@ -70,7 +70,7 @@ final class HaproxyConfiguration {
         nameserver dns 127.0.0.11:53
         accepted_payload_size 8192
         hold valid 1s
-      defaults
+      defaults common
         mode http
         balance "${BALANCE-roundrobin}"
         timeout connect 5s
@@ -89,6 +89,7 @@ final class HaproxyConfiguration {
       """
               .formatted(CLIENT_TIMEOUT)
           + LongConnections.DEFAULTS
+          + WaitingBackend.BEFORE_FRONTEND
           + """
       userlist dfp_users_statistics
       frontend web
@@ -121,6 +122,9 @@ final class HaproxyConfiguration {
   private static final String NOT_FOUND =
       """
         default_backend not.found
+      """
+          + WaitingBackend.AFTER_FRONTEND
+          + """
       backend not.found
         http-request return status 404
       backend ambiguous.path

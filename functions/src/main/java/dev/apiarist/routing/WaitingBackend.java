@@ -28,6 +28,26 @@ final class WaitingBackend {
         hold other 1s
       """;
 
+  /**
+   * Before 2.9, HAProxy notices that a client has left only if the frontend has the option too, and
+   * a frontend can get it only from its defaults: https://github.com/haproxy/haproxy/issues/2344.
+   */
+  static final String BEFORE_FRONTEND =
+      """
+      .if version_before(2.9)
+      defaults from common
+        option abortonclose
+      .endif
+      """;
+
+  /** Other backends serve a client that closes only its side of the connection. */
+  static final String AFTER_FRONTEND =
+      """
+      .if version_before(2.9)
+      defaults from common
+      .endif
+      """;
+
   private static final int SECONDS = 25;
   private static final int MOST_REQUESTS = 250;
 
