@@ -24,7 +24,7 @@ final class LeftOut {
       parts.add("daily snapshots");
     }
     if (config.efs()) {
-      parts.add("the file system");
+      parts.add("the file system's backups");
     }
     if (!Json.objectAt(config.settings(), "roles").isEmpty()) {
       parts.add("the policies of roles");

@@ -135,6 +135,18 @@ class DockerMachinesTest {
   class WhileAMachineRuns {
 
     @Test
+    void itSharesAFolderWithOtherMachines() throws IOException {
+      try (UserDataServer metadata = new UserDataServer(network.gateway(), "#!/bin/sh\n")) {
+        boot("i-000000f1", "ami-trixie", metadata);
+        on("i-000000f1", "echo honey >" + SharedFolder.PATH + "/note");
+        machines.stop("i-000000f1");
+        boot("i-000000f2", "ami-trixie", metadata);
+
+        assertThat(on("i-000000f2", "cat " + SharedFolder.PATH + "/note")).isEqualTo("honey");
+      }
+    }
+
+    @Test
     void itsUserDataRunsOnlyOnceAndItsOutputIsKept() throws IOException {
       String userData = START_THE_ENGINE + "echo \"hello from $(hostname)\"\n";
       try (UserDataServer metadata = new UserDataServer(network.gateway(), userData)) {

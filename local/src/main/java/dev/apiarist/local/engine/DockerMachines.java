@@ -194,6 +194,7 @@ public final class DockerMachines implements Machines {
     options.addAll(List.of("--label", INSTANCE_LABEL + "=" + spec.instanceId()));
     options.addAll(List.of("--network", network.name(), "--ip", network.newAddress()));
     options.addAll(List.of("--volume", "/var/lib/docker"));
+    options.addAll(SharedFolder.mount(network.installation()));
     options.addAll(List.of("--env", "APIARIST_IMDS=" + requireReachable(spec.metadataService())));
     options.addAll(List.of("--env", "APIARIST_LINK_LOCAL=" + linkLocal));
     options.addAll(List.of("--env", "AWS_ENDPOINT_URL_ECR=" + spec.ecr()));

@@ -42,6 +42,7 @@ record KeptDisks(Docker docker, Installation installation) {
       String path = change.substring(2);
       if (change.startsWith("A ")
           && !SYSTEM.matcher(path).matches()
+          && !path.equals(SharedFolder.PATH)
           && paths.stream().noneMatch(parent -> path.startsWith(parent + "/"))) {
         paths.add(path);
       }

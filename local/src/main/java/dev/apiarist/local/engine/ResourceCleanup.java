@@ -23,11 +23,12 @@ public record ResourceCleanup(List<String> containers, List<String> networks) {
         docker.run("network", "ls", "--filter", filter, "--format", "{{.Name}}").lines().toList());
   }
 
-  /** Removes all containers and networks of an installation. Idempotent. */
+  /** Removes all containers, networks and files of an installation. Idempotent. */
   public static void remove(Docker docker, Installation installation) {
     LoopDisks.remove(docker, installation);
     ResourceCleanup found = of(docker, installation);
     docker.removeContainers(found.containers);
+    SharedFolder.remove(docker, installation);
     if (!found.networks.isEmpty()) {
       docker.run(Stream.concat(Stream.of("network", "rm"), found.networks.stream()).toList());
     }
