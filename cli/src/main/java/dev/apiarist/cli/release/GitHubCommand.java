@@ -74,7 +74,7 @@ public final class GitHubCommand implements Callable<Integer> {
 
   private List<String> secretSources(ProjectFiles project, ResolvedDestination target) {
     target.requireCluster();
-    var variables = new StackVariables(project, Variables.read(envFiles), target.groups());
+    var variables = StackVariables.read(project, Variables.read(envFiles), target);
     return List.copyOf(variables.outline(target.destination()).sources().values());
   }
 

@@ -36,7 +36,7 @@ record ReleaseFacts(
       Swarm swarm,
       DeployFlags flags) {
     StackVariables variables =
-        new StackVariables(project, Variables.read(flags.envFiles()), target.groups());
+        StackVariables.read(project, Variables.read(flags.envFiles()), target);
     StackOutline outline = variables.outline(target.destination());
     StackRoutes routes =
         new StackRoutes(

@@ -196,6 +196,10 @@ final class ReleaseRun {
               images.of(name).ifPresent(it -> volumes.put(spec.image(), it.local().volumes()));
               services.put(name, new WantedService(spec, service.login(), service.dependsOn()));
             });
+    facts
+        .variables()
+        .fileSystem(target.destination())
+        .ifPresent(it -> new FolderCreation(it, target.stack(), state).addTo(services));
     return new WantedStack(services, wanted.redaction(), volumes, wanted.doubts());
   }
 

@@ -23,16 +23,31 @@ import java.util.stream.Collectors;
  *
  * @param fromUser those of the shell and of {@code --env-file}
  * @param groups those of the cluster
+ * @param fileSystemAddress empty if the cluster has no file system
  */
-record StackVariables(ProjectFiles project, Variables fromUser, List<Group> groups) {
+record StackVariables(
+    ProjectFiles project,
+    Variables fromUser,
+    List<Group> groups,
+    Optional<String> fileSystemAddress) {
   /** They replace public images in a local trial. A leftover must not reach production. */
-  private static final List<String> ONLY_FOR_LOCAL = List.of("BASE_IMAGE", "POSTGRES_IMAGE");
+  private static final List<String> ONLY_FOR_LOCAL =
+      List.of("BASE_IMAGE", "POSTGRES_IMAGE", "MARIADB_IMAGE");
 
   static final String QUEUES = "SQS_URL";
 
   private static final String ZONE = "_ZONE";
   private static final Pattern MISSING_ZONE =
       Pattern.compile("required variable (\\w+)" + ZONE + " is missing");
+  private static final Pattern MISSING_FILE_SYSTEM =
+      Pattern.compile(
+          "required variable " + ClusterFileSystem.VARIABLE + "_(ROOT|OPTIONS) is missing");
+
+  /** Asks the cluster for its part. */
+  static StackVariables read(ProjectFiles project, Variables fromUser, ResolvedDestination target) {
+    String address = target.cluster().stack().outputs().get("FileSystemDnsName");
+    return new StackVariables(project, fromUser, target.groups(), Optional.ofNullable(address));
+  }
 
   /**
    * Returns the variables of a destination.
@@ -41,10 +56,22 @@ record StackVariables(ProjectFiles project, Variables fromUser, List<Group> grou
    */
   Variables of(Destination destination, Map<String, String> found) {
     Map<String, String> fixed = new HashMap<>(zones());
+    fileSystem(destination).ifPresent(it -> fixed.putAll(it.variables()));
     ignoredFor(destination).forEach(it -> fixed.put(it, ""));
     fixed.putAll(destination.variables());
     fixed.putAll(found);
     return fromUser.with(fixed);
+  }
+
+  /** A destination may name another file system than the cluster's, such as an earlier one's. */
+  Optional<ClusterFileSystem> fileSystem(Destination destination) {
+    return Optional.ofNullable(destination.ownVariables().get(ClusterFileSystem.VARIABLE))
+        .or(() -> fileSystemAddress)
+        .map(
+            it ->
+                destination.isLocal()
+                    ? ClusterFileSystem.IN_LOCAL_CLOUD
+                    : ClusterFileSystem.onAws(it));
   }
 
   /** Returns the variables of the shell that do not count for a destination. */
@@ -60,7 +87,7 @@ record StackVariables(ProjectFiles project, Variables fromUser, List<Group> grou
     try {
       return StackOutline.read(project.files(), withPlaceholders(destination), destination.stack());
     } catch (CommandException invalid) {
-      throw explainZone(invalid).orElse(invalid);
+      throw explainZone(invalid).or(() -> explainFileSystem(invalid)).orElse(invalid);
     }
   }
 
@@ -84,6 +111,16 @@ record StackVariables(ProjectFiles project, Variables fromUser, List<Group> grou
         new CommandException(
             "%s%s is the zone of a group that has only one. The cluster's file lacks this line:\n    groups: {%s: {zone: 1}}\n  Or use the variable of another group"
                 .formatted(missing.group(1), ZONE, missing.group(1).toLowerCase(Locale.ROOT)),
+            invalid));
+  }
+
+  private static Optional<CommandException> explainFileSystem(CommandException invalid) {
+    if (!MISSING_FILE_SYSTEM.matcher(String.valueOf(invalid.getMessage())).find()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new CommandException(
+            "the stack needs a file system. The cluster's file lacks this line:\n    storage: {efs: true}\n  Merge it into its apiarist.yaml, and run ./apiarist deploy. The local cloud needs ./apiarist down and ./apiarist up, which deletes its data",
             invalid));
   }
 

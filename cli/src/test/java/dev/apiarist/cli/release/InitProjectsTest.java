@@ -11,6 +11,7 @@ import dev.apiarist.controller.labels.IneffectiveLabels;
 import dev.apiarist.request.ScalingPolicy.ServiceDefaults;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +25,7 @@ class InitProjectsTest {
     ProjectFiles project = ProjectFiles.read(List.of("../" + folder + "/stack.yml"));
     Variables shell =
         Variables.read(List.of()).with(Map.of("DATA_ZONE", "eu-west-1a", "SLEEP_AFTER", "30m"));
-    StackVariables variables = new StackVariables(project, shell, List.of());
+    StackVariables variables = new StackVariables(project, shell, List.of(), Optional.empty());
     Destination local = project.settings().destination("local");
 
     variables.requireClearValues(local, new StubEngine().swarm(local.stack()));
