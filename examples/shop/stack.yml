@@ -4,7 +4,7 @@ version: "3.8"
 x-apiarist:
   repository: "shop"                 # of the image, in ECR
   platform: linux/amd64
-  health: /up                        # a task is healthy if this page answers below 500; it must not need the database
+  health: "/up"                      # a task is replaced if this page fails or is missing, so it should not need the database
   check: "/"                         # a release is rolled back if this page fails, so choose one that needs everything
   generated: [db_owner, db_app]      # these secrets get random values before the first release
   destinations:

@@ -2,7 +2,6 @@ package dev.apiarist.cli.init;
 
 import dev.apiarist.cli.access.AwsLogin;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,13 +14,24 @@ import java.util.stream.Stream;
  * Suggests answers from a project's folder, the shell and the AWS profile. It starts no program,
  * and calls nothing.
  */
-record Defaults(Path folder, Map<String, String> shell) {
+record Defaults(ProjectFolder folder, Map<String, String> shell) {
   /** What a repository has before it has an application. */
   private static final Pattern NO_APPLICATION =
       Pattern.compile("(?i)\\..*|(readme|licen[cs]e|copying).*|.*\\.md|cdk\\.out");
 
-  /** Returns nothing if only the user can know the answer. */
-  Optional<String> of(Question question) {
+  /** Returns the project for some answers. A sample takes the place of the folder's application. */
+  Project project(Map<Question, String> answers) {
+    boolean isSample = !answers.getOrDefault(Question.SAMPLE, "").isEmpty();
+    return new Project(answers, isSample ? Application.SAMPLE : Application.in(folder));
+  }
+
+  /**
+   * Returns nothing if only the user can know the answer.
+   *
+   * @param soFar has the earlier answers
+   */
+  Optional<String> of(Question question, Project soFar) {
+    Application application = soFar.application();
     return switch (question) {
       case NAME -> ifValid(question, Optional.of(folderName()));
       case SAMPLE -> sample();
@@ -29,24 +39,36 @@ record Defaults(Path folder, Map<String, String> shell) {
       case ARCHITECTURE ->
           Optional.of(System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64");
       case PORT ->
-          Optional.of(ifValid(question, Dockerfile.exposedPort(read("Dockerfile"))).orElse("8080"));
+          Optional.of(
+              ifValid(question, folder.dockerfile().exposedPort())
+                  .orElse(application.isWordPress() ? "80" : "8080"));
+      case POSTGRES -> Optional.of(application.needsMariaDb() ? "no" : "yes");
+      case MARIADB ->
+          Optional.of(application.needsMariaDb() && !soFar.has(Question.POSTGRES) ? "yes" : "no");
+      case UPLOADS -> Optional.of(application.isWordPress() ? WordPress.UPLOADS : "none");
+      case HEALTH -> ifValid(question, application.healthPage()).or(() -> checkedPage(soFar));
       case GITHUB -> Optional.of(ifValid(question, origin()).orElse("none"));
       case BRANCH -> Optional.of(branch());
       case MAIL -> Optional.empty();
-      case CLUSTER, SIZE, DOMAIN, ZONE, POSTGRES, MIGRATE, WORKER, WORKER_COMMAND, SECRETS, CHECK ->
+      case CLUSTER, SIZE, DOMAIN, ZONE, MIGRATE, WORKER, WORKER_COMMAND, SECRETS, CHECK ->
           Optional.of(question.byDefault);
     };
   }
 
+  /** A page that answers 404 is not healthy, and only this one is known to exist. */
+  private static Optional<String> checkedPage(Project soFar) {
+    return Optional.of(soFar.has(Question.CHECK) ? soFar.get(Question.CHECK) : "none");
+  }
+
   private Optional<String> sample() {
-    if (Files.exists(folder.resolve("Dockerfile"))) {
+    if (folder.has("Dockerfile")) {
       return Optional.of("no");
     }
     return hasApplication() ? Optional.empty() : Optional.of("yes");
   }
 
   private boolean hasApplication() {
-    try (Stream<Path> entries = Files.list(folder)) {
+    try (Stream<Path> entries = Files.list(folder.path())) {
       return entries.anyMatch(it -> !NO_APPLICATION.matcher(it.getFileName().toString()).matches());
     } catch (IOException missing) {
       return false;
@@ -58,18 +80,18 @@ record Defaults(Path folder, Map<String, String> shell) {
   }
 
   private Optional<String> origin() {
-    return first(
+    return folder.first(
         ".git/config", "\\[remote \"origin\"][^\\[]*?\\surl = (\\S*github\\S*[:/]\\S+/\\S+)");
   }
 
   private String branch() {
-    return ifValid(Question.BRANCH, first(".git/refs/remotes/origin/HEAD", "origin/(\\S+)"))
-        .or(() -> first(".git/HEAD", "heads/(master)$"))
+    return ifValid(Question.BRANCH, folder.first(".git/refs/remotes/origin/HEAD", "origin/(\\S+)"))
+        .or(() -> folder.first(".git/HEAD", "heads/(master)$"))
         .orElse("main");
   }
 
   private String folderName() {
-    return Objects.toString(folder.toAbsolutePath().normalize().getFileName(), "");
+    return Objects.toString(folder.path().toAbsolutePath().normalize().getFileName(), "");
   }
 
   private static Optional<String> ifValid(Question question, Optional<String> found) {
@@ -77,23 +99,6 @@ record Defaults(Path folder, Map<String, String> shell) {
       return found.map(question::read);
     } catch (IllegalArgumentException invalid) {
       return Optional.empty();
-    }
-  }
-
-  private Optional<String> first(String file, String pattern) {
-    return Pattern.compile(pattern)
-        .matcher(read(file))
-        .results()
-        .map(it -> it.group(1))
-        .findFirst();
-  }
-
-  /** Returns a file's text, which is empty if the folder has no such file. */
-  String read(String file) {
-    try {
-      return Files.readString(folder.resolve(file), StandardCharsets.ISO_8859_1);
-    } catch (IOException missing) {
-      return "";
     }
   }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the port that the image of a Dockerfile exposes. */
+/** Finds the base and the port of the image that a Dockerfile builds. */
 final class Dockerfile {
   private static final Pattern FROM =
       Pattern.compile("(?i)FROM\\s+(?:--\\S+\\s+)*(\\S+)(?:\\s+AS\\s+(\\S+))?");
@@ -18,6 +18,7 @@ final class Dockerfile {
 
   private static final class Stage {
     private final Map<String, String> variables = new HashMap<>();
+    private String baseImage = "";
     private Optional<String> ownPort = Optional.empty();
     private Optional<String> inheritedPort = Optional.empty();
 
@@ -42,17 +43,26 @@ final class Dockerfile {
 
   private Dockerfile() {}
 
-  /**
-   * Returns the first port of the last stage, or else of the stage that it builds on. Later ports
-   * are usually for debuggers and metrics.
-   */
-  static Optional<String> exposedPort(String text) {
+  static Dockerfile parse(String text) {
     Dockerfile file = new Dockerfile();
     text.replaceAll("(?m)^[ \\t]*#.*\\R?", "")
         .replaceAll("\\\\[ \\t]*\\R", " ")
         .lines()
         .forEach(it -> file.read(it.strip()));
-    return file.current.port();
+    return file;
+  }
+
+  /** Returns the image that the last stage builds on, also through other stages. */
+  String baseImage() {
+    return current.baseImage;
+  }
+
+  /**
+   * Returns the first port of the last stage, or else of the stage that it builds on. Later ports
+   * are usually for debuggers and metrics.
+   */
+  Optional<String> exposedPort() {
+    return current.port();
   }
 
   private void read(String instruction) {
@@ -78,6 +88,7 @@ final class Dockerfile {
     Stage parent = stages.getOrDefault(base.toLowerCase(Locale.ROOT), preamble);
     current = new Stage();
     current.variables.putAll(parent.variables);
+    current.baseImage = parent.baseImage.isEmpty() ? base : parent.baseImage;
     current.inheritedPort = parent.port();
   }
 }

@@ -75,15 +75,16 @@ public final class InitCommand implements Callable<Integer> {
     Map<Question, String> flags = flags();
     // Nobody should answer all questions in vain.
     String cluster = flags.getOrDefault(Question.CLUSTER, "");
-    files.requireAbsent(new Project(Map.of(Question.CLUSTER, cluster)).deploymentFiles());
+    files.requireAbsent(
+        new Project(Map.of(Question.CLUSTER, cluster), Application.SAMPLE).deploymentFiles());
 
-    Defaults defaults = new Defaults(folder, System.getenv());
-    Project project = new Project(new Interview(flags, defaults, user()).run());
+    Defaults defaults = new Defaults(new ProjectFolder(folder), System.getenv());
+    Project project = defaults.project(new Interview(flags, defaults, user()).run());
     Map<String, String> texts = project.files();
     Project.OPTIONAL.stream().filter(files::exists).forEach(texts::remove);
     files.write(texts);
     List<String> notIgnored =
-        new DockerIgnore(defaults.read(DockerIgnore.PATH)).lacks(project.dockerIgnore());
+        new DockerIgnore(defaults.folder().read(DockerIgnore.PATH)).lacks(project.dockerIgnore());
     String next = new NextSteps(project, folder, texts.keySet(), notIgnored).text();
     spec.commandLine().getOut().append(next).flush();
     return 0;

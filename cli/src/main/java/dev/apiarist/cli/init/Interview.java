@@ -9,6 +9,10 @@ import java.util.function.UnaryOperator;
 
 /** Collects the answers: from the flags, or else from the user, or else from the defaults. */
 final class Interview {
+  /** Its own databases and logins. The application's have the project's name. */
+  private static final String NAMES_OF_MARIADB =
+      "mysql|sys|(information|performance)-schema|root|healthcheck";
+
   private final Map<Question, String> answers = new EnumMap<>(Question.class);
   private final Map<Question, String> flags;
   private final Defaults defaults;
@@ -30,6 +34,13 @@ final class Interview {
    */
   Map<Question, String> run() {
     flags.forEach(this::accept);
+    // A flag for one database answers for both, so that `--postgres no` means no database.
+    if (flags.containsKey(Question.POSTGRES) && !flags.containsKey(Question.MARIADB)) {
+      accept(Question.MARIADB, "no");
+    }
+    if (has(Question.MARIADB)) {
+      answers.putIfAbsent(Question.POSTGRES, "");
+    }
     if (has(Question.WORKER_COMMAND)) {
       answers.putIfAbsent(Question.WORKER, "yes");
     }
@@ -40,30 +51,36 @@ final class Interview {
       if (user.isPresent() && applies(question)) {
         ask(question, user.get());
       } else if (question != Question.MAIL) {
-        accept(question, defaults.of(question).orElseThrow(() -> missingFlag(question)));
+        accept(question, suggest(question).orElseThrow(() -> missingFlag(question)));
       }
     }
     return answers;
   }
 
+  private Optional<String> suggest(Question question) {
+    return defaults.of(question, defaults.project(answers));
+  }
+
   private boolean applies(Question question) {
     boolean hasOwnImage = !has(Question.SAMPLE);
     return switch (question) {
-      case SAMPLE -> defaults.of(question).isEmpty();
+      case SAMPLE -> suggest(question).isEmpty();
       case ZONE -> has(Question.DOMAIN) && !has(Question.CLUSTER);
       case MAIL -> !has(Question.CLUSTER);
       case BRANCH -> has(Question.GITHUB);
-      case PORT, SECRETS, CHECK -> hasOwnImage;
-      case MIGRATE -> hasOwnImage && has(Question.POSTGRES);
+      case PORT, UPLOADS, SECRETS, CHECK, HEALTH -> hasOwnImage;
+      case MARIADB -> !has(Question.POSTGRES);
+      case MIGRATE -> hasOwnImage && (has(Question.POSTGRES) || has(Question.MARIADB));
       case WORKER_COMMAND -> hasOwnImage && has(Question.WORKER);
       case NAME, CLUSTER, SIZE, REGION, ARCHITECTURE, DOMAIN, GITHUB, POSTGRES, WORKER -> true;
     };
   }
 
-  private static CommandException missingFlag(Question question) {
+  private CommandException missingFlag(Question question) {
     if (question == Question.SAMPLE) {
       return new CommandException(
-          "nothing was written, because the folder has files, but no Dockerfile\n  Add your application's Dockerfile. Or pass --sample=no to add it later, or --sample for a sample in Python");
+          "nothing was written, because the folder has files, but no Dockerfile\n  Add your application's Dockerfile. Or pass --sample=no to add it later, or --sample for a sample in Python"
+              + ComposeFile.in(defaults.folder()).map(it -> "\n  " + it.asItIs()).orElse(""));
     }
     return new CommandException(
         "nothing was written, because the folder's name cannot name a project\n  Pass --name NAME");
@@ -84,8 +101,7 @@ final class Interview {
   }
 
   private void ask(Question question, UnaryOperator<String> terminal) {
-    Optional<String> suggestion =
-        question == Question.ZONE ? Optional.empty() : defaults.of(question);
+    Optional<String> suggestion = question == Question.ZONE ? Optional.empty() : suggest(question);
     String prompt = question.text + suggestion.map(" [%s]: "::formatted).orElse(": ");
     String complaint = "";
     while (true) {
@@ -136,11 +152,22 @@ final class Interview {
     if (region != null && zone.startsWith("arn:") && !zone.contains(":" + region + ":")) {
       return Optional.of("--zone: the certificate must be in the region " + region);
     }
-    if (has(Question.MIGRATE) && isDeclined(Question.POSTGRES)) {
-      return Optional.of("--migrate needs --postgres");
-    }
     if (has(Question.WORKER_COMMAND) && isDeclined(Question.WORKER)) {
       return Optional.of("--worker-command needs --worker");
+    }
+    return databaseConflict();
+  }
+
+  private Optional<String> databaseConflict() {
+    if (has(Question.POSTGRES) && has(Question.MARIADB)) {
+      return Optional.of("--postgres and --mariadb exclude each other");
+    }
+    if (has(Question.MIGRATE) && isDeclined(Question.POSTGRES) && isDeclined(Question.MARIADB)) {
+      return Optional.of("--migrate needs --postgres or --mariadb");
+    }
+    String name = answers.getOrDefault(Question.NAME, "");
+    if (has(Question.MARIADB) && name.matches(NAMES_OF_MARIADB)) {
+      return Optional.of("MariaDB reserves the name %s, so choose another --name".formatted(name));
     }
     return Optional.empty();
   }

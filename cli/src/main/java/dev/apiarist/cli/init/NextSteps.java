@@ -58,9 +58,12 @@ record NextSteps(
     needs.add(
         "a group web for %s images, with room for more tasks"
             .formatted(project.get(Question.ARCHITECTURE)));
-    if (project.has(Question.POSTGRES)) {
+    if (project.hasDatabase()) {
       needs.add("a group %s with `zone: 1`, for the database".formatted(project.databaseGroup()));
       needs.add("storage: {volumes: true}");
+    }
+    if (project.has(Question.UPLOADS)) {
+      needs.add("storage: {efs: true}");
     }
     if (project.has(Question.WORKER)) {
       needs.add("services: {queues: [%s-jobs]}".formatted(name));
@@ -71,31 +74,6 @@ record NextSteps(
     }
     return "The project shares the cluster %s. Besides what it has, that cluster's apiarist.yaml needs:\n%s"
         .formatted(project.clusterName(), String.join("\n", needs).indent(2));
-  }
-
-  private List<String> aboutOwnImage() {
-    List<String> notes = new ArrayList<>();
-    if (Files.notExists(folder.resolve("Dockerfile"))) {
-      notes.add("Add your application's Dockerfile, or name it under `build` in stack.yml.");
-    }
-    notes.add("Your image needs sh, and bash, wget or curl.");
-    notes.add(
-        "It must listen on 0.0.0.0:%s (--port). For another port, change PORT and apiarist.port in stack.yml."
-            .formatted(project.get(Question.PORT)));
-    if (project.has(Question.POSTGRES)) {
-      notes.add("It gets DATABASE_URL.");
-    }
-    if (project.has(Question.POSTGRES) && !project.has(Question.MIGRATE)) {
-      notes.add("Without --migrate, stack.yml has no migration. To add one, see docs/releases.md.");
-    }
-    if (project.has(Question.WORKER)) {
-      notes.add("It gets QUEUE_URL.");
-    }
-    if (project.has(Question.WORKER) && !project.has(Question.WORKER_COMMAND)) {
-      notes.add(
-          "Without --worker-command, the worker runs `work`. Write your own command in stack.yml.");
-    }
-    return notes;
   }
 
   private List<String> aboutAddresses() {
@@ -143,7 +121,11 @@ record NextSteps(
   }
 
   private String notes() {
-    List<String> notes = new ArrayList<>(project.hasOwnImage() ? aboutOwnImage() : List.of());
+    List<String> notes = new ArrayList<>();
+    if (project.hasOwnImage()) {
+      notes.addAll(new ImageNotes(project, new ProjectFolder(folder)).lines());
+    }
+    ComposeFile.in(new ProjectFolder(folder)).ifPresent(it -> notes.addAll(it.advice(project)));
     if (project.has(Question.SAMPLE)) {
       notes.add("Dockerfile and hello.py are a sample. Replace them with your application.");
     }

@@ -8,13 +8,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The files for a set of answers. */
-record Project(Map<Question, String> answers) {
+/** The files for an application and a set of answers. */
+record Project(Map<Question, String> answers, Application application) {
   private static final String CLUSTER = "apiarist.yaml";
   static final String ATTRIBUTES = "deploy/.gitattributes";
 
@@ -54,6 +57,26 @@ record Project(Map<Question, String> answers) {
 
   boolean hasOwnImage() {
     return !has(Question.SAMPLE);
+  }
+
+  boolean hasDatabase() {
+    return has(Question.POSTGRES) || has(Question.MARIADB);
+  }
+
+  /** Returns the names of the variables by which a Java application gets its database. */
+  Optional<Application.Jdbc> jdbc() {
+    return hasDatabase() ? application.jdbc() : Optional.empty();
+  }
+
+  boolean hasWordPressDatabase() {
+    return application.isWordPress() && has(Question.MARIADB);
+  }
+
+  /**
+   * Whether all that lasts is in the database and the uploads, and nothing in the image's volume.
+   */
+  boolean hasDisposableWordPress() {
+    return application.isWordPress() && get(Question.UPLOADS).equals(WordPress.UPLOADS);
   }
 
   String clusterName() {
@@ -133,15 +156,17 @@ record Project(Map<Question, String> answers) {
   }
 
   private boolean hasDatabaseInWeb() {
-    return has(Question.POSTGRES) && !isForProduction();
+    return hasDatabase() && !isForProduction();
   }
 
   private Map<String, Object> secrets() {
-    List<String> own =
-        has(Question.SECRETS) ? List.of(get(Question.SECRETS).split(",", -1)) : List.of();
+    Set<String> own = new LinkedHashSet<>(application.isWordPress() ? WordPress.KEYS : List.of());
+    if (has(Question.SECRETS)) {
+      own.addAll(List.of(get(Question.SECRETS).split(",", -1)));
+    }
     List<String> ofApp = new ArrayList<>(own);
     List<String> generated = new ArrayList<>(own);
-    if (has(Question.POSTGRES)) {
+    if (hasDatabase()) {
       ofApp.addFirst("db_app");
       generated.addAll(0, List.of("db_owner", "db_app"));
     }
@@ -151,18 +176,32 @@ record Project(Map<Question, String> answers) {
         "generated", String.join(", ", generated));
   }
 
+  private Map<String, Object> framework() {
+    Map<String, Object> values = new HashMap<>();
+    values.put("java", application.jdbc().isPresent());
+    values.put("jdbc", jdbc().map(Application.Jdbc::values).stream().toList());
+    values.put("driver", application.hasMySqlDriver() ? "mysql" : "mariadb");
+    values.put("springBoot", application.framework() == Application.Framework.SPRING_BOOT);
+    values.put("wordPressDatabase", hasWordPressDatabase());
+    values.put("wordPressFiles", hasDisposableWordPress() ? WordPress.VOLUME : "");
+    values.put("taskMemory", application.jdbc().isPresent() ? "384M" : "256M");
+    values.put("taskMemoryLimit", application.jdbc().isPresent() ? "1G" : "512M");
+    return values;
+  }
+
   private String command(Question question, String byDefault) {
     return has(question) ? new ContainerCommand(get(question)).yaml() : byDefault;
   }
 
   private Map<String, Object> values() {
     boolean isArm = get(Question.ARCHITECTURE).equals("arm64");
-    boolean migratesSample = has(Question.SAMPLE) && has(Question.POSTGRES);
+    boolean migratesSample = has(Question.SAMPLE) && hasDatabase();
     String staging = get(Question.NAME) + "-staging";
     Map<String, Object> values = new HashMap<>();
     Stream.of(Question.values()).forEach(it -> values.put(it.key(), get(it)));
     values.putAll(maximums());
     values.putAll(secrets());
+    values.putAll(framework());
     values.put("cluster", clusterName());
     values.put("noMail", declinesMail());
     values.put("production", isForProduction());
@@ -170,6 +209,8 @@ record Project(Map<Question, String> answers) {
     values.put("arm", isArm);
     values.put("family", isArm ? "t4g" : "t3");
     values.put("certificateKey", hasOwnCertificate() ? "certificate" : "zone");
+    values.put("hasDatabase", hasDatabase());
+    values.put("hasVolumes", hasDatabase() || has(Question.UPLOADS));
     values.put("database", get(Question.NAME).replace('-', '_'));
     values.put("databaseGroup", databaseGroup());
     values.put("databaseInWeb", hasDatabaseInWeb());

@@ -30,12 +30,21 @@ enum Question {
   MAIL("The address that gets the alarms", "no answer, so `deploy` asks for one"),
   GITHUB("The GitHub repository that deploys, as OWNER/NAME", "Git's origin, or else none"),
   BRANCH("The branch that deploys", "the default branch of Git's origin, or else main"),
-  POSTGRES("Whether to add PostgreSQL: yes or no", "yes"),
+  POSTGRES(
+      "Whether to add PostgreSQL: yes, or no for MariaDB or no database",
+      "yes, unless the application needs MariaDB or MySQL"),
+  MARIADB("Whether to add MariaDB: yes or no", "yes if the application needs it, or MySQL"),
   MIGRATE("The command that migrates the database, after the image's ENTRYPOINT", "none"),
   WORKER("Whether to add a worker for an SQS queue: yes or no", "no"),
   WORKER_COMMAND("The worker's command, after the image's ENTRYPOINT", "none"),
+  UPLOADS(
+      "The container's folder for uploads, which all replicas share",
+      "that of WordPress, or else none"),
   SECRETS("The variables that get a generated secret, such as SECRET_KEY_BASE", "none"),
-  CHECK("The page that each release must pass, or none", "/");
+  CHECK("The page that each release must pass, or none", "/"),
+  HEALTH(
+      "The page that shows that a task works, best without the database, or none",
+      "the framework's own, or else the page of --check");
 
   static final String YES_OR_NO = "(?i)y|yes|true|n|no|false";
 
@@ -77,23 +86,34 @@ enum Question {
   /** Returns the word for the flag's value in the help. */
   String label() {
     return switch (this) {
-      case SAMPLE, POSTGRES, WORKER -> "ANSWER";
+      case SAMPLE, POSTGRES, MARIADB, WORKER -> "ANSWER";
       case MIGRATE, WORKER_COMMAND -> "COMMAND";
       case SECRETS -> "NAMES";
-      case CHECK -> "PATH";
+      case UPLOADS, CHECK, HEALTH -> "PATH";
       default -> name();
     };
   }
 
   private boolean isOptional() {
     return switch (this) {
-      case CLUSTER, DOMAIN, ZONE, MAIL, GITHUB, MIGRATE, WORKER_COMMAND, SECRETS, CHECK -> true;
+      case CLUSTER,
+          DOMAIN,
+          ZONE,
+          MAIL,
+          GITHUB,
+          MIGRATE,
+          WORKER_COMMAND,
+          UPLOADS,
+          SECRETS,
+          CHECK,
+          HEALTH ->
+          true;
       default -> false;
     };
   }
 
   boolean isSwitch() {
-    return this == SAMPLE || this == POSTGRES || this == WORKER;
+    return this == SAMPLE || this == POSTGRES || this == MARIADB || this == WORKER;
   }
 
   /**
@@ -140,11 +160,16 @@ enum Question {
               answer.replaceFirst("^(refs/heads/|(refs/)?(remotes/)?origin/)", ""),
               Addresses.BRANCH,
               "one branch, with only letters, digits and . _ / -");
-      case SAMPLE, POSTGRES, WORKER ->
+      case SAMPLE, POSTGRES, MARIADB, WORKER ->
           require(lower, YES_OR_NO, "yes or no").matches("y|yes|true") ? "yes" : "";
       case MIGRATE, WORKER_COMMAND -> new ContainerCommand(answer).typed();
       case SECRETS -> readVariables(answer);
-      case CHECK -> readPage(answer);
+      case UPLOADS ->
+          require(
+              answer.replaceFirst("/$", ""),
+              "(/(?!\\.\\.?(/|$))[\\w.-]+)+",
+              "a full path in the container, such as /app/uploads");
+      case CHECK, HEALTH -> readPage(answer);
     };
   }
 

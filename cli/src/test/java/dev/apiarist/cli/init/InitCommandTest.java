@@ -100,12 +100,12 @@ class InitCommandTest {
 
   @Test
   void saysWhatASharedClusterNeeds() throws IOException {
-    String output = init(folder, "--cluster=main", "--zone=none", "--mail=none");
+    String output = init(folder, "--cluster=main", "--zone=none", "--mail=none", "--uploads=/up");
 
     assertThat(files(folder)).doesNotContainKey("apiarist.yaml");
     assertThat(files(folder).get("stack.yml")).contains("cluster: \"main\"", "stack: \"shop\"");
     assertThat(output)
-        .contains("a group data", "[shop-jobs]", "shop-worker", "--aws main")
+        .contains("a group data", "[shop-jobs]", "shop-worker", "{efs: true}", "--aws main")
         .doesNotContain("bootstrap", "a month");
   }
 
@@ -151,6 +151,12 @@ class InitCommandTest {
         "--secrets=A-B",
         "--secrets=DATABASE_URL",
         "--check=/$a",
+        "--health=/$a",
+        "--mariadb=yes",
+        "--uploads=uploads",
+        "--uploads=/",
+        "--uploads=/app/..",
+        "--uploads=/a:ro",
         "--name=apiarist",
         "--name=a",
         "--size=large",
@@ -198,6 +204,7 @@ class InitCommandTest {
     "CHECK, health?a=1&b=2, /health?a=1&b=2",
     "CHECK, https://shop.example.com, /",
     "CHECK, none, ''",
+    "UPLOADS, /app/.data/, /app/.data",
     "POSTGRES, N, ''"
   })
   void readsAnswersAsPeopleTypeThem(Question question, String typed, String meant) {

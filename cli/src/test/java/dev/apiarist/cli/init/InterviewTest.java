@@ -42,7 +42,8 @@ class InterviewTest {
     assertThat(run().values()).contains("my-blog", "eu-north-1", "3000", "me/blog");
     assertThat(asked)
         .contains(Question.BRANCH, Question.MIGRATE, Question.SECRETS, Question.CHECK)
-        .doesNotContain(Question.SAMPLE, Question.WORKER_COMMAND);
+        .contains(Question.UPLOADS, Question.HEALTH)
+        .doesNotContain(Question.SAMPLE, Question.MARIADB, Question.WORKER_COMMAND);
   }
 
   @Test
@@ -80,15 +81,14 @@ class InterviewTest {
   void asksForAnAddressUntilItIsGivenOrDeclined() {
     type(Question.MAIL, "", "none");
 
-    assertThat(new Project(run()).cluster().decidesAboutAlarms()).isTrue();
+    assertThat(defaults().project(run()).cluster().decidesAboutAlarms()).isTrue();
     assertThat(asked).containsSequence(Question.MAIL, Question.MAIL);
     assertThat(prompts).contains(Question.MAIL.text + ": ");
   }
 
   @Test
   void leavesTheAddressOpenWithoutATerminal() {
-    Defaults defaults = new Defaults(folder, Map.of("HOME", home.toString()));
-    Project project = new Project(new Interview(flags, defaults, Optional.empty()).run());
+    Project project = defaults().project(new Interview(flags, defaults(), Optional.empty()).run());
 
     assertThat(project.cluster().decidesAboutAlarms()).isFalse();
   }
@@ -111,6 +111,31 @@ class InterviewTest {
   }
 
   @Test
+  void offersMariaDbInPlaceOfPostgres() {
+    Checkout.writePrivately(folder.resolve("Dockerfile"), "FROM a");
+    type(Question.POSTGRES, "no");
+    type(Question.MARIADB, "yes");
+
+    assertThat(run()).containsEntry(Question.POSTGRES, "").containsEntry(Question.MARIADB, "yes");
+    assertThat(asked).containsSequence(Question.POSTGRES, Question.MARIADB, Question.MIGRATE);
+  }
+
+  @Test
+  void addsOneDatabaseIfTheUserPrefersPostgres() {
+    Checkout.writePrivately(folder.resolve("Dockerfile"), "FROM wordpress");
+    type(Question.POSTGRES, "yes");
+
+    assertThat(run()).containsEntry(Question.POSTGRES, "yes").containsEntry(Question.MARIADB, "");
+  }
+
+  @Test
+  void refusesANameOfMariaDb() {
+    flags.putAll(Map.of(Question.NAME, "mysql", Question.MARIADB, "yes"));
+
+    assertThatThrownBy(this::run).hasMessageContaining("MariaDB reserves the name mysql");
+  }
+
+  @Test
   void addsAWorkerForItsCommand() {
     flags.put(Question.WORKER_COMMAND, "bin/jobs");
 
@@ -122,7 +147,8 @@ class InterviewTest {
   void refusesACommandWithoutItsServiceBeforeItAsks(Question command, Question service) {
     flags.putAll(Map.of(command, "run", service, "no"));
 
-    assertThatThrownBy(this::run).hasMessage(command.flag() + " needs " + service.flag());
+    assertThatThrownBy(this::run)
+        .hasMessageStartingWith(command.flag() + " needs " + service.flag());
     assertThat(asked).isEmpty();
   }
 
@@ -148,8 +174,11 @@ class InterviewTest {
   }
 
   private Map<Question, String> run() {
-    Defaults defaults = new Defaults(folder, Map.of("HOME", home.toString()));
-    return new Interview(flags, defaults, Optional.of(this::answer)).run();
+    return new Interview(flags, defaults(), Optional.of(this::answer)).run();
+  }
+
+  private Defaults defaults() {
+    return new Defaults(new ProjectFolder(folder), Map.of("HOME", home.toString()));
   }
 
   private String answer(String prompt) {

@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +55,15 @@ class ProjectTest {
               Map.entry(Question.GITHUB, List.of("", "a/b")),
               Map.entry(Question.BRANCH, List.of("main", "1.10")),
               Map.entry(Question.POSTGRES, List.of("yes", "")),
+              Map.entry(Question.MARIADB, List.of("", "yes")),
+              Map.entry(Question.UPLOADS, List.of("", "/app/uploads")),
+              Map.entry(Question.HEALTH, List.of("/a?b=c&d", "")),
               Map.entry(Question.WORKER, List.of("", "yes"))));
 
   private static final String CHECK =
       """
       cd "$0"
+      export FILE_SYSTEM_ROOT=: FILE_SYSTEM_OPTIONS=o
       IMAGE=a STACK=s SQS_URL=q DATA_ZONE=b WEB_ZONE=b AWS_REGION=d docker stack config --compose-file stack.yml
       shellcheck deploy/*.sh >&2
       [ ! -e hello.py ] || python3 -m py_compile hello.py
@@ -73,10 +78,19 @@ class ProjectTest {
               VALUES.forEach(
                   (question, values) ->
                       answers.put(question, values.get(((answers.size() >> (row / 2)) + row) % 2)));
-              if (answers.getOrDefault(Question.POSTGRES, "").isEmpty()) {
+              Application.Framework[] frameworks = Application.Framework.values();
+              Project project =
+                  new Project(
+                      answers,
+                      new Application(
+                          frameworks[row % frameworks.length], Optional.empty(), false, false));
+              if (project.has(Question.MARIADB)) {
+                answers.put(Question.POSTGRES, "");
+              }
+              if (!project.hasDatabase()) {
                 answers.put(Question.MIGRATE, "");
               }
-              return new Project(answers);
+              return project;
             });
   }
 
@@ -195,7 +209,7 @@ class ProjectTest {
                     .sum();
     Object stack = parse(project.files().get("stack.yml"));
 
-    double reserved = project.has(Question.POSTGRES) && !project.isForProduction() ? 0.25 : 0;
+    double reserved = project.hasDatabase() && !project.isForProduction() ? 0.25 : 0;
     for (Object service : Json.objectAt(stack, "services").values()) {
       reserved +=
           Double.parseDouble(Json.textAt(service, "0", "deploy", "labels", "apiarist.scaleMax"))
@@ -217,7 +231,7 @@ class ProjectTest {
     VALUES.forEach((question, values) -> answers.put(question, values.getFirst()));
     answers.put(Question.WORKER, "yes");
     answers.putAll(others);
-    return new Project(answers);
+    return new Project(answers, Application.SAMPLE);
   }
 
   /** Docker prints the variables' values, and each dollar sign once. */
