@@ -6,6 +6,7 @@ import dev.apiarist.cli.bundled.StackInstaller;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.Docker;
+import dev.apiarist.local.engine.ImageRegistry;
 import dev.apiarist.local.engine.PostgresImage;
 import dev.apiarist.program.ShellWord;
 import java.io.IOException;
@@ -61,8 +62,17 @@ final class InstalledRelease implements AutoCloseable {
     assertThat(project.succeed("apiarist up"))
         .contains("left out here: the domain")
         .doesNotContain("./apiarist");
-    var registry = StackInstaller.images(EndpointsFile.read(checkout).orElseThrow()).registry();
-    variables.put("POSTGRES_IMAGE", PostgresImage.publish(new Docker(), registry));
+    variables.put("POSTGRES_IMAGE", PostgresImage.publish(new Docker(), registry()));
+  }
+
+  /** Returns the registry of the local cloud that runs. */
+  ImageRegistry.Address registry() {
+    return StackInstaller.images(EndpointsFile.read(checkout).orElseThrow()).registry();
+  }
+
+  /** Removes the local cloud, if one runs. */
+  void down() {
+    new OperatorShell(home, variables).succeed("apiarist down");
   }
 
   /** Sets a variable in the shells of all projects. */
@@ -79,6 +89,6 @@ final class InstalledRelease implements AutoCloseable {
 
   @Override
   public void close() {
-    new OperatorShell(home, variables).succeed("apiarist down");
+    down();
   }
 }

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -18,9 +20,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Installs a release, and takes Rails, Miniflux and Next.js to one local cloud. The folder {@code
- * applications} has all that the test adds to them. Each method also runs alone. {@code ./apiarist
- * test --week RealApplicationsIT} runs this class.
+ * Installs a release, and takes Rails, Miniflux and Next.js to one local cloud. Spring Boot and
+ * WordPress then get one each. The folder {@code applications} has all that the test adds to them.
+ * Each method also runs alone. {@code ./apiarist test --week RealApplicationsIT} runs this class.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealApplicationsIT {
@@ -38,112 +40,206 @@ class RealApplicationsIT {
   private static final String NEW_NEXT =
       "find /app -mindepth 1 -maxdepth 1 ! -name node_modules -exec cp -R {} . ';'";
 
+  private static final String PACKAGE_JAR =
+      "JAVA_HOME=%s \"$(command -v mvn || echo %s)\" --batch-mode --quiet package"
+          .formatted(
+              ShellWord.quote(System.getProperty("java.home")),
+              ShellWord.quote(InstalledRelease.ROOT + "/mvnw"));
+
   @AutoClose private static InstalledRelease apiarist;
-  private static OperatorShell blog;
-  private static OperatorShell cloud;
-  private static URI blogSite;
+  private static @Nullable Blog released;
+
+  /** The application in Rails, with a shell in its folder and one that reaches its swarm. */
+  private record Blog(OperatorShell shell, OperatorShell cloud, URI site) {}
 
   @BeforeAll
-  static void releaseRails(@TempDir Path home) throws IOException {
-    ApplicationImages.provide();
+  static void install(@TempDir Path home) {
     apiarist = new InstalledRelease(home);
-    blog = apiarist.newProject("blog");
-    generate(blog, "apiarist-rails", NEW_RAILS);
-    init(
-        blog,
-        "--domain blog.example.com --zone Z1 --migrate './bin/rails db:migrate' --secrets SECRET_KEY_BASE");
-    apiarist.up(blog);
-    cloud = apiarist.withCloud(blog);
-    blogSite = release(blog, "local");
+  }
+
+  /** Returns the blog. The first test that needs it starts the shared cloud with it. */
+  private static Blog blog() throws IOException {
+    if (released == null) {
+      ApplicationImages.provide("rails");
+      OperatorShell blog = apiarist.newProject("blog");
+      generate(blog, "apiarist-rails", NEW_RAILS);
+      init(
+          blog,
+          "--domain blog.example.com --zone Z1 --migrate './bin/rails db:migrate' --secrets SECRET_KEY_BASE");
+      OperatorShell cloud = startOwnCloud(blog);
+      released = new Blog(blog, cloud, release(blog, "local"));
+    }
+    return released;
   }
 
   @Test
   @Order(1)
-  void railsServesAPageFromItsDatabase() {
-    assertThat(blog.succeed("curl -fsSi " + blogSite))
+  void railsServesAPageFromItsDatabase() throws IOException {
+    Blog blog = blog();
+
+    assertThat(blog.shell().succeed("curl -fsSi " + blog.site()))
         .contains(BLOG_PAGE)
         .as("the header of force_ssl")
         .containsIgnoringCase("strict-transport-security");
-    assertThat(cloud.succeed("apiarist exec blog_web -- id -u")).isEqualTo("1000");
+    assertThat(blog.cloud().succeed("apiarist exec blog_web -- id -u")).isEqualTo("1000");
   }
 
   /** Rails 8 needs three more, for its cache, its queue and its WebSockets. */
   @Test
   @Order(2)
-  void railsCanCreateAFurtherDatabase() {
-    cloud.succeed(
-        "apiarist run blog_web -- ./bin/rails runner 'ApplicationRecord.connection.create_database(:blog_cache)'");
+  void railsCanCreateAFurtherDatabase() throws IOException {
+    Blog blog = blog();
 
-    assertThat(cloud.succeed("apiarist exec blog_db -- psql -Atl")).contains("blog_cache|blog|");
+    blog.cloud()
+        .succeed(
+            "apiarist run blog_web -- ./bin/rails runner 'ApplicationRecord.connection.create_database(:blog_cache)'");
+
+    assertThat(blog.cloud().succeed("apiarist exec blog_db -- psql -Atl"))
+        .contains("blog_cache|blog|");
   }
 
   @Test
   @Order(3)
-  void aReleaseWithoutAChangeRestartsNothing() {
-    String tasks = cloud.succeed(BLOG_TASKS);
+  void aReleaseWithoutAChangeRestartsNothing() throws IOException {
+    Blog blog = blog();
+    String tasks = blog.cloud().succeed(BLOG_TASKS);
 
-    blog.succeed("apiarist release local");
+    blog.shell().succeed("apiarist release local");
 
-    assertThat(cloud.succeed(BLOG_TASKS)).isNotEmpty().isEqualTo(tasks);
+    assertThat(blog.cloud().succeed(BLOG_TASKS)).isNotEmpty().isEqualTo(tasks);
   }
 
   @Test
   @Order(4)
   void minifluxJoinsTheCluster() throws IOException {
+    Blog blog = blog();
+    ApplicationImages.provide("miniflux");
     OperatorShell feeds = apiarist.newProject("feeds");
 
     init(feeds, "--cluster blog --domain feeds.example.com --migrate 'miniflux -migrate'");
     URI site = release(feeds, "local");
 
     assertThat(feeds.succeed("curl -fsS " + site)).contains("<title>Sign In - Miniflux</title>");
-    assertThat(blog.succeed("curl -fsS " + blogSite)).isEqualTo(BLOG_PAGE);
+    assertThat(blog.shell().succeed("curl -fsS " + blog.site())).isEqualTo(BLOG_PAGE);
   }
 
   @Test
   @Order(5)
   void nextJsJoinsTheCluster() throws IOException {
+    Blog blog = blog();
+    ApplicationImages.provideNext();
     OperatorShell store = apiarist.newProject("store");
     generate(store, "apiarist-next", NEW_NEXT);
 
-    init(store, "--cluster blog --domain store.example.com --check /visits");
+    init(store, "--cluster blog --domain store.example.com --check /visits --health /");
     URI site = release(store, "local");
 
     assertThat(store.succeed("curl -fsS " + site)).contains("Hello World!");
     assertThat(store.succeed("curl -fsS " + site.resolve("/visits")))
         .isEqualTo("This is visit 2 of the store.");
-    assertThat(blog.succeed("curl -fsS " + blogSite)).isEqualTo(BLOG_PAGE);
+    assertThat(blog.shell().succeed("curl -fsS " + blog.site())).isEqualTo(BLOG_PAGE);
   }
 
-  /** Last, because it breaks the application's code. */
+  /** The last with the blog, because it breaks the blog's code. */
   @Test
   @Order(6)
   void aBrokenReleaseOfAStagingCopyCostsProductionNoRequest() throws IOException {
+    Blog blog = blog();
     String destinations = "  destinations:\n";
-    blog.edit(
-        "stack.yml",
-        destinations,
-        destinations
-            + "    staging: {region: local, stack: staging, domain: staging.example.com}\n");
-    String visit = "curl -fsS " + release(blog, "staging");
+    blog.shell()
+        .edit(
+            "stack.yml",
+            destinations,
+            destinations
+                + "    staging: {region: local, stack: staging, domain: staging.example.com}\n");
+    String visit = "curl -fsS " + release(blog.shell(), "staging");
     String page = "The blog was visited at staging.example.com and staging.localhost.";
-    assertThat(blog.succeed(visit)).isEqualTo(page);
-    String tasks = cloud.succeed(BLOG_TASKS);
-    blog.edit("app/controllers/visits_controller.rb", "Visit.create!", "Visit.misspelled");
+    assertThat(blog.shell().succeed(visit)).isEqualTo(page);
+    String tasks = blog.cloud().succeed(BLOG_TASKS);
+    blog.shell().edit("app/controllers/visits_controller.rb", "Visit.create!", "Visit.misspelled");
 
     Command.Result broken;
-    ConstantLoad load = new ConstantLoad(blogSite.getPort(), List.of(blogSite.getHost()));
+    ConstantLoad load = new ConstantLoad(blog.site().getPort(), List.of(blog.site().getHost()));
     try (load) {
-      broken = blog.run("apiarist release --watch 5s staging 2>&1");
+      broken = blog.shell().run("apiarist release --watch 5s staging 2>&1");
     }
 
     assertThat(broken.status()).isOne();
     assertThat(broken.output())
         .contains("staging.example.com/", "500", "NoMethodError", "It is rolled back to release 1");
-    assertThat(blog.succeed(visit)).isEqualTo(page);
+    assertThat(blog.shell().succeed(visit)).isEqualTo(page);
     assertThat(load.failures()).isEmpty();
     assertThat(load.answered()).isGreaterThan(100);
-    assertThat(blog.succeed("curl -fsS " + blogSite)).isEqualTo(BLOG_PAGE);
-    assertThat(cloud.succeed(BLOG_TASKS)).containsSubsequence(tasks.lines().toList());
+    assertThat(blog.shell().succeed("curl -fsS " + blog.site())).isEqualTo(BLOG_PAGE);
+    assertThat(blog.cloud().succeed(BLOG_TASKS)).containsSubsequence(tasks.lines().toList());
+  }
+
+  @Test
+  @Order(7)
+  void springBootServesFromPostgresAndItsBrokenReleaseCostsNoRequest() throws IOException {
+    ApplicationImages.provide("openjdk-25-jre-headless");
+    OperatorShell orders = apiarist.newProject("orders");
+    init(orders, "--domain orders.example.com --zone Z1");
+    orders.succeed(PACKAGE_JAR);
+    OperatorShell swarm = startOwnCloud(orders);
+
+    URI site = release(orders, "local");
+
+    String page = "Ordered by https: honey";
+    assertThat(orders.succeed("curl -fsS " + site)).isEqualTo(page);
+    assertThat(swarm.succeed("docker service inspect orders_web"))
+        .contains("/actuator/health/readiness");
+
+    String listTasks = "docker service ps --quiet --filter desired-state=running orders_web | sort";
+    String tasks = swarm.succeed(listTasks);
+    orders.edit("app/example/Orders.java", "SELECT item", "SELECT misspelled");
+    orders.succeed(PACKAGE_JAR);
+
+    Command.Result broken;
+    ConstantLoad load = new ConstantLoad(site.getPort(), List.of(site.getHost()));
+    try (load) {
+      broken = orders.run("apiarist release --watch 5s local 2>&1");
+    }
+
+    assertThat(broken.status()).isOne();
+    assertThat(broken.output()).contains("500", "misspelled");
+    assertThat(load.failures()).isEmpty();
+    assertThat(load.answered()).isGreaterThan(100);
+    assertThat(swarm.succeed(listTasks)).hasLineCount(2).isEqualTo(tasks);
+    assertThat(orders.succeed("curl -fsS " + site)).isEqualTo(page);
+  }
+
+  @Test
+  @Order(8)
+  void wordPressSharesItsUploadsAndLoginsBetweenReplicasAndReleases() throws IOException {
+    ApplicationImages.provideWordPress();
+    OperatorShell press = apiarist.newProject("press");
+    init(press, "--domain press.example.com --zone Z1");
+    startOwnCloud(press);
+    apiarist.export("MARIADB_IMAGE", ApplicationImages.publishMariaDb(apiarist.registry()));
+
+    URI site = release(press, "local");
+
+    WordPressVisitor visitor = new WordPressVisitor(press, "press.example.com", site.getPort());
+    visitor.installAndLogIn("Beekeeping");
+    String upload = visitor.upload("Bees make honey.");
+    assertThat(visitor.get("/")).contains("<title>Beekeeping");
+    assertThat(visitor.statusOf("/wp-admin/plugin-install.php")).isEqualTo("403");
+    Set<String> tasks = visitor.askTasks(2, upload, "Bees make honey.");
+    assertThat(visitor.askTasks(2, WordPressVisitor.NONCE, "")).isEqualTo(tasks);
+
+    press.succeed("echo 'ENV RELEASE=2' >>Dockerfile");
+    assertThat(press.succeed("apiarist release --watch 5s local")).doesNotContain("create-folders");
+
+    assertThat(visitor.askTasks(2, upload, "Bees make honey.")).doesNotContainAnyElementsOf(tasks);
+    assertThat(visitor.statusOf(WordPressVisitor.NONCE)).isEqualTo("200");
+  }
+
+  /** Replaces the local cloud with that of a project's own file, and returns a shell for it. */
+  private static OperatorShell startOwnCloud(OperatorShell project) {
+    apiarist.down();
+    apiarist.up(project);
+    return apiarist.withCloud(project);
   }
 
   private static void generate(OperatorShell project, String image, String command) {

@@ -25,17 +25,53 @@ public final class ApplicationImages {
 
   private ApplicationImages() {}
 
+  /** Provides {@code apiarist-NAME}, for {@code rails} or the name of a package of Debian. */
+  public static void provide(String name) {
+    new Docker().run("tag", fromDebian(name), "apiarist-" + name);
+  }
+
   /**
-   * Provides the images that the tests' Dockerfiles name: {@code apiarist-rails}, {@code
-   * apiarist-miniflux}, {@code apiarist-nodejs} and {@code apiarist-next}. The last has a new
-   * Next.js project with its packages in {@code /app}.
+   * Provides {@code apiarist-nodejs}, and {@code apiarist-next}, which has a new Next.js project
+   * with its packages in {@code /app}.
    */
-  public static void provide() {
+  public static void provideNext() {
+    provide("nodejs");
     Docker docker = new Docker();
-    for (String name : List.of("rails", "miniflux", "nodejs")) {
-      docker.run("tag", fromDebian(name), "apiarist-" + name);
-    }
     docker.run("tag", next(docker), "apiarist-next");
+  }
+
+  /** Provides {@code wordpress:apiarist}, which has the settings of the official image. */
+  public static void provideWordPress() {
+    buildLikeOfficial(
+        "wordpress",
+        "wordpress:apiarist",
+        """
+        WORKDIR /var/www/html
+        VOLUME /var/www/html
+        EXPOSE 80
+        STOPSIGNAL SIGWINCH
+        CMD ["apache2-foreground"]
+        """);
+  }
+
+  /** Publishes MariaDB with the settings of the official image, and returns its name for nodes. */
+  public static String publishMariaDb(ImageRegistry.Address registry) {
+    String pushed = registry.forThisHost() + "/mariadb:11";
+    buildLikeOfficial("mariadb", pushed, "VOLUME /var/lib/mysql\nCMD [\"mariadbd\"]");
+    new Docker().run("push", "--quiet", pushed);
+    new Docker().run("rmi", pushed);
+    return registry.forMachines() + "/mariadb:11";
+  }
+
+  private static void buildLikeOfficial(String name, String image, String instructions) {
+    String base =
+        new RecipeImage(name, List.of(name + "-image.sh", "application-image.sh")).onThisHost();
+    String dockerfile =
+        "FROM %s\nENTRYPOINT [\"docker-entrypoint.sh\"]\n%s".formatted(base, instructions);
+    String build = "docker build --quiet --tag \"$IMAGE\" - <<<\"$DOCKERFILE\"";
+    Command.run(
+            LIMIT, Map.of("IMAGE", image, "DOCKERFILE", dockerfile), List.of("bash", "-euc", build))
+        .required("cannot build " + image);
   }
 
   private static String fromDebian(String name) {

@@ -1,0 +1,2 @@
+CREATE TABLE purchase (item text NOT NULL);
+INSERT INTO purchase VALUES ('honey');
