@@ -2,7 +2,7 @@ package dev.apiarist.cli.bundled;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
-import dev.apiarist.cli.deploy.ContextSetup;
+import dev.apiarist.cli.access.ContextSetup;
 import dev.apiarist.local.checkout.Checkout;
 import java.util.Map;
 import java.util.concurrent.Callable;

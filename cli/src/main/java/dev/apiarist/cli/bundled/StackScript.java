@@ -1,6 +1,6 @@
 package dev.apiarist.cli.bundled;
 
-import dev.apiarist.cli.deploy.ContextSetup;
+import dev.apiarist.cli.access.ContextSetup;
 import dev.apiarist.local.checkout.Checkout;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.apiarist.cli.deploy;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
+import dev.apiarist.cli.access.ContextSetup;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

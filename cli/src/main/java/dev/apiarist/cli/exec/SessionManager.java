@@ -1,7 +1,7 @@
 package dev.apiarist.cli.exec;
 
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.deploy.ConnectScript;
+import dev.apiarist.cli.access.ConnectScript;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.Node;

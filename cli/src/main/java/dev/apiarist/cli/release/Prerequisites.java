@@ -4,6 +4,7 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.bundled.RouterStack;
 import dev.apiarist.cli.bundled.StackInstaller;
+import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.needs.Queues;
 import dev.apiarist.cli.release.needs.Secrets;

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.release.image.EnvFiles;
 import dev.apiarist.cli.release.image.ImageTag;
 import dev.apiarist.cli.release.image.Images;

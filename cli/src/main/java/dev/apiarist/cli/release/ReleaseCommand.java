@@ -2,6 +2,8 @@ package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.destination.ProjectOptions;
+import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.release.site.Site;
 import dev.apiarist.cli.stack.engine.DockerContext;

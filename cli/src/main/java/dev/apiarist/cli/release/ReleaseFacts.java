@@ -1,6 +1,8 @@
 package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.bundled.ClusterTemplate;
+import dev.apiarist.cli.destination.ResolvedDestination;
+import dev.apiarist.cli.destination.StackVariables;
 import dev.apiarist.cli.release.needs.ClusterGaps;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.release.site.Site;

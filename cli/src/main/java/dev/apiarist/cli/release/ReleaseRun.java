@@ -1,6 +1,8 @@
 package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.destination.ResolvedDestination;
+import dev.apiarist.cli.destination.StackVariables;
 import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.site.StackSite;

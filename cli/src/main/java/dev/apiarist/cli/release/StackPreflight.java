@@ -2,6 +2,7 @@ package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.MinorVersion;
+import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.release.needs.Conflicts;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ReleaseSettings;

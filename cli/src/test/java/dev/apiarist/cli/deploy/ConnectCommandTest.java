@@ -3,6 +3,7 @@ package dev.apiarist.cli.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.SavedFormats;
+import dev.apiarist.cli.access.ContextSetup;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ConnectCommandTest {
   private static final Path SCRIPT =
-      Path.of("src/main/resources/dev/apiarist/cli/deploy/connect.sh");
+      Path.of("src/main/resources/dev/apiarist/cli/access/connect.sh");
   private static final String HOST = "shop.eu-central-1.123456789012.apiarist";
 
   @TempDir private Path home;

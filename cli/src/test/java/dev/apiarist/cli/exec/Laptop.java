@@ -3,7 +3,7 @@ package dev.apiarist.cli.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.CliProcess;
-import dev.apiarist.cli.deploy.ConnectScript;
+import dev.apiarist.cli.access.ConnectScript;
 import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Files;

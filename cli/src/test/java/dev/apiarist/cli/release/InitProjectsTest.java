@@ -2,6 +2,7 @@ package dev.apiarist.cli.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.destination.StackVariables;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.stack.engine.Spec;

@@ -1,4 +1,4 @@
-package dev.apiarist.cli.deploy;
+package dev.apiarist.cli.access;
 
 import dev.apiarist.settings.PackagedText;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.apiarist.cli.release;
+package dev.apiarist.cli.destination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,5 @@
-package dev.apiarist.cli.deploy;
+package dev.apiarist.cli.access;
 
-import dev.apiarist.cli.access.Cluster;
-import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.local.checkout.EndpointsFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +33,7 @@ public final class ContextSetup {
   }
 
   /** Runs the script; its messages go to the terminal, and its exit status is the result. */
-  static int run(String... arguments) {
+  public static int run(String... arguments) {
     return run(Map.of(), arguments);
   }
 

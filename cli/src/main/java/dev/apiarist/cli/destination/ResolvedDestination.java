@@ -1,4 +1,4 @@
-package dev.apiarist.cli.release;
+package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;
@@ -20,7 +20,8 @@ import java.util.function.Predicate;
  * A destination, with the account and the cluster that it means now. Its two implementations hold
  * all that a release does differently on AWS and in the local cloud.
  */
-sealed interface ResolvedDestination extends SwarmChoice permits AwsDestination, LocalDestination {
+public sealed interface ResolvedDestination extends SwarmChoice
+    permits AwsDestination, LocalDestination {
   /**
    * Finds the account and the cluster.
    *

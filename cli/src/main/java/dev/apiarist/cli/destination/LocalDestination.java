@@ -1,4 +1,4 @@
-package dev.apiarist.cli.release;
+package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;

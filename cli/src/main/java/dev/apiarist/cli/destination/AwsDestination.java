@@ -1,10 +1,10 @@
-package dev.apiarist.cli.release;
+package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.ContextSetup;
 import dev.apiarist.cli.access.SwarmChoice;
-import dev.apiarist.cli.deploy.ContextSetup;
 import dev.apiarist.cli.release.image.Registry;
 import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.needs.Repositories;

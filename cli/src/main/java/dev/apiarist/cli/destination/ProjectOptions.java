@@ -1,4 +1,4 @@
-package dev.apiarist.cli.release;
+package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.release.settings.Destination;
@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A mixin that chooses the stack files and one of their destinations. */
-final class ProjectOptions {
+public final class ProjectOptions {
   /** Without a name, the message lists the destinations. */
   @Parameters(
       arity = "0..1",
@@ -30,11 +30,11 @@ final class ProjectOptions {
 
   @Mixin private AwsOptions awsOptions = new AwsOptions();
 
-  ProjectFiles project() {
+  public ProjectFiles project() {
     return ProjectFiles.read(files.isEmpty() ? List.of(ProjectFiles.DEFAULT_FILE) : files);
   }
 
-  Destination destination(ProjectFiles project) {
+  public Destination destination(ProjectFiles project) {
     Destination chosen = project.settings().destination(destination);
     if (chosen.isLocal()) {
       awsOptions.refuseForLocalCloud("leave them out");

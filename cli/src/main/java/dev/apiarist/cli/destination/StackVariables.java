@@ -1,4 +1,4 @@
-package dev.apiarist.cli.release;
+package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.release.image.ReleaseImage;
@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
  * @param fromUser those of the shell and of {@code --env-file}
  * @param groups those of the cluster
  */
-record StackVariables(ProjectFiles project, Variables fromUser, List<Group> groups) {
+public record StackVariables(ProjectFiles project, Variables fromUser, List<Group> groups) {
   /** They replace public images in a local trial. A leftover must not reach production. */
   private static final List<String> ONLY_FOR_LOCAL = List.of("BASE_IMAGE", "POSTGRES_IMAGE");
 
-  static final String QUEUES = "SQS_URL";
+  public static final String QUEUES = "SQS_URL";
 
   private static final String ZONE = "_ZONE";
   private static final Pattern MISSING_ZONE =
@@ -39,7 +39,7 @@ record StackVariables(ProjectFiles project, Variables fromUser, List<Group> grou
    *
    * @param found those that are known only when the images and the queues exist
    */
-  Variables of(Destination destination, Map<String, String> found) {
+  public Variables of(Destination destination, Map<String, String> found) {
     Map<String, String> fixed = new HashMap<>(zones());
     ignoredFor(destination).forEach(it -> fixed.put(it, ""));
     fixed.putAll(destination.variables());
@@ -48,7 +48,7 @@ record StackVariables(ProjectFiles project, Variables fromUser, List<Group> grou
   }
 
   /** Returns the variables of the shell that do not count for a destination. */
-  static List<String> ignoredFor(Destination destination) {
+  public static List<String> ignoredFor(Destination destination) {
     if (destination.isLocal()) {
       return List.of();
     }
@@ -56,7 +56,7 @@ record StackVariables(ProjectFiles project, Variables fromUser, List<Group> grou
   }
 
   /** Reads the stack as it would be for a destination, before anything is built or created. */
-  StackOutline outline(Destination destination) {
+  public StackOutline outline(Destination destination) {
     try {
       return StackOutline.read(project.files(), withPlaceholders(destination), destination.stack());
     } catch (CommandException invalid) {
@@ -65,7 +65,7 @@ record StackVariables(ProjectFiles project, Variables fromUser, List<Group> grou
   }
 
   /** Refuses the values that the deployment is sure to refuse, before anything is built. */
-  void requireClearValues(Destination destination, Swarm swarm) {
+  public void requireClearValues(Destination destination, Swarm swarm) {
     StackOutline.requireClearValues(project.files(), withPlaceholders(destination), swarm);
   }
 
