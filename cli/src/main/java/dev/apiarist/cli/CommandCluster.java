@@ -15,14 +15,17 @@ final class CommandCluster {
 
   /** Returns a text whose remedies reach the command's cluster. */
   static String putInto(String text, CommandLine commands) {
-    String options = options(commands).map(ClusterOptions::remedyOptions).orElse("");
-    String named = Remedies.forCluster(name(commands), options, text);
     ParseResult parsed = commands.getParseResult();
     if (parsed == null) {
-      return named;
+      return text;
     }
     CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
-    return swarmChoices(command).findFirst().map(it -> it.putInto(named)).orElse(named);
+    SwarmChoice swarm = swarmChoices(command).findFirst().orElse(advice -> advice);
+    if (swarm.knowsCluster()) {
+      return swarm.putInto(text);
+    }
+    String options = options(commands).map(ClusterOptions::remedyOptions).orElse("");
+    return swarm.putInto(Remedies.forCluster(name(commands), options, text));
   }
 
   private static Stream<SwarmChoice> swarmChoices(CommandSpec command) {

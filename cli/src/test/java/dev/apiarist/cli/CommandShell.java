@@ -10,6 +10,7 @@ import dev.apiarist.local.aws.HttpEndpoint;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -88,6 +89,11 @@ final class CommandShell implements AutoCloseable {
     builder.environment().putAll(variables);
   }
 
+  /** Runs the commands in its folder, from the first one on. */
+  void enterFolder() {
+    builder.directory(folder.toFile());
+  }
+
   void unset(String variable) {
     builder.environment().remove(variable);
   }
@@ -160,7 +166,7 @@ final class CommandShell implements AutoCloseable {
         });
   }
 
-  /** Answers each line of arguments with one line of JSON. */
+  /** Answers each line of arguments with one line of JSON. Input follows {@code <<<}. */
   public static void main(String[] none) throws IOException {
     BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     PrintStream answers = System.out;
@@ -169,7 +175,10 @@ final class CommandShell implements AutoCloseable {
       System.setOut(new PrintStream(output, true, UTF_8));
       ByteArrayOutputStream errors = new ByteArrayOutputStream();
       System.setErr(new PrintStream(errors, true, UTF_8));
-      int status = Main.runWithRemedies(line.split(" "));
+      String[] parts = line.split(" <<< ", 2);
+      String input = parts.length == 2 ? parts[1] + "\n" : "";
+      System.setIn(new ByteArrayInputStream(input.getBytes(UTF_8)));
+      int status = Main.runWithRemedies(parts[0].split(" "));
       answers.println(
           Json.write(
               Json.object(

@@ -48,7 +48,7 @@ class WeekIT {
     String row =
         shell.succeed(
             """
-            ./apiarist run shop_web -- python3 -m django shell -c 'from shop.models import Row
+            ./apiarist run local web -- python3 -m django shell -c 'from shop.models import Row
             print(Row.objects.create(finished_by="$USER, by hand").id)'""");
 
     assertThat(endWithoutFailure().rows().get(row)).isEqualTo("$USER, by hand");
@@ -63,7 +63,7 @@ class WeekIT {
     Set<String> rows = shop.rows("shop").keySet();
     shop.query("shop", "create database restored");
 
-    shell.succeed("./apiarist exec shop_db -- pg_dump --format=custom shop >shop.dump");
+    shell.succeed("./apiarist exec local db -- pg_dump --format=custom shop >shop.dump");
     shell.succeed("./apiarist exec shop_db -- pg_restore --dbname=restored <shop.dump");
 
     endWithoutFailure();
@@ -201,6 +201,9 @@ class WeekIT {
     assertThat(result.failedWrites()).extracting(ShopLoad.Write::answer).containsOnly("status 500");
     assertThat(result.retriedJobs()).isEmpty();
     assertThat(shell.succeed("docker service ls")).doesNotContain(":broken");
+    assertThat(shell.succeed("./apiarist stack releases local")).contains(":broken", "current");
+    assertThat(shell.succeed("./apiarist status local web")).contains(WEB);
+    assertThat(shell.succeed("./apiarist logs --tail 5 local web")).contains(WEB);
   }
 
   private static EventResult endWithoutFailure() {

@@ -18,11 +18,9 @@ import dev.apiarist.cluster.port.RegistryLogin;
 import dev.apiarist.cluster.port.SwarmClient;
 import dev.apiarist.json.Json;
 import dev.apiarist.snapshot.SwarmReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -214,7 +212,7 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
             engine.post(
                 ServicePath.update(now) + seen.version(),
                 Json.objectAt(now, "Spec"),
-                Map.of("X-Registry-Auth", encode(login)));
+                Map.of("X-Registry-Auth", login.header()));
             return true;
           } catch (DependencyException failed) {
             if (failed.code() != ErrorCode.STALE_VERSION) {
@@ -223,11 +221,6 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
             return false;
           }
         });
-  }
-
-  private static String encode(RegistryLogin login) {
-    String json = Json.write(Map.of("username", login.user(), "password", login.password()));
-    return Base64.getUrlEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

@@ -6,7 +6,6 @@ import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -267,6 +266,47 @@ public abstract sealed class ClusterOptions {
     }
   }
 
+  /**
+   * Whether the name means a cluster that exists, or {@code --aws} says so. Prints nothing.
+   *
+   * @param mayAskAws is ignored if only the metadata service could have credentials
+   */
+  public boolean namesKnownCluster(boolean mayAskAws) {
+    if (aws || isLocalName()) {
+      return true;
+    }
+    if (!mayAskAws
+        || local
+        || shellUsesLocalCloud()
+        || new AwsLogin(shell, Optional.empty()).needsMetadataService()) {
+      return false;
+    }
+    try {
+      var _ = Cluster.onAws(name(), shell).stack().outputs();
+      return true;
+    } catch (CommandException | DependencyException unknown) {
+      return false;
+    }
+  }
+
+  /** Returns the choice without a name, unless that is the Docker context. Prints nothing. */
+  public Optional<Cluster> clusterWithoutName() {
+    if (meansLocalCloudWithoutName()) {
+      return new Server(checkout).cluster().map(Cluster::inLocalCloud);
+    }
+    return WebhookClient.isConfigured(shell)
+        ? Optional.of(new Cluster(Place.WEBHOOK, "", shell))
+        : Optional.empty();
+  }
+
+  public boolean asksForLocalCloud() {
+    return local;
+  }
+
+  public AwsOptions awsOptions() {
+    return awsOptions;
+  }
+
   /** Whether {@code --aws} or {@code --local} is given. */
   public boolean hasPlace() {
     return aws || local;
@@ -293,18 +333,13 @@ public abstract sealed class ClusterOptions {
   private boolean meansLocalCloudWithoutName() {
     return local
         || (variable("WEBHOOK_URL").isPresent()
-            ? hasLocalValue("WEBHOOK_URL", EndpointsFile::webhookUrl)
+            ? variable("WEBHOOK_URL")
+                .equals(EndpointsFile.read(checkout).map(EndpointsFile::webhookUrl))
             : new Server(checkout).cluster().isPresent());
   }
 
-  /** As after {@code . .apiarist/env}. */
   private boolean shellUsesLocalCloud() {
-    return hasLocalValue("AWS_ENDPOINT_URL", EndpointsFile::awsEndpoint);
-  }
-
-  private boolean hasLocalValue(String variable, Function<EndpointsFile, String> value) {
-    return variable(variable).isPresent()
-        && variable(variable).equals(EndpointsFile.read(checkout).map(value));
+    return new Server(checkout).isUsedBy(shell);
   }
 
   private Optional<String> variable(String name) {

@@ -4,8 +4,11 @@ import com.github.dockerjava.transport.DockerHttpClient;
 import dev.apiarist.docker.DockerSwarmClient;
 import dev.apiarist.docker.DockerSwarmClientFactory;
 import dev.apiarist.json.Json;
+import dev.apiarist.local.checkout.Checkout;
+import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.program.Command;
 import dev.apiarist.program.ProgramException;
+import dev.apiarist.program.ShellWord;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,7 +44,14 @@ public final class DockerCommandTransport implements DockerHttpClient {
   private static final String CHOOSE =
       """
       Choose a manager (docker context use NAME, or DOCKER_HOST), name a cluster on AWS,
-        or start the local cloud: ./apiarist up\
+        name a destination in your project's folder, or start the local cloud: ./apiarist up\
+      """;
+
+  private static final String CHOOSE_LOCAL =
+      """
+      The local cloud is running. In your project's folder, name a destination, as in: logs local web
+        Or point this shell at the local cloud: . %s
+        For another swarm, choose its manager: docker context use NAME\
       """;
 
   private static final String NO_QUORUM =
@@ -115,11 +125,11 @@ public final class DockerCommandTransport implements DockerHttpClient {
     try {
       Command.Result result = Command.run(LIMIT, Map.of(), List.of(command));
       if (!result.succeeded()) {
-        throw new CommandException(result.error() + "\n  " + CHOOSE);
+        throw new CommandException(result.error() + "\n  " + choices());
       }
       return result.output().strip();
     } catch (ProgramException failed) {
-      throw new CommandException(failed.getMessage() + "\n  " + CHOOSE, failed);
+      throw new CommandException(failed.getMessage() + "\n  " + choices(), failed);
     }
   }
 
@@ -238,12 +248,20 @@ public final class DockerCommandTransport implements DockerHttpClient {
     return error.isEmpty() ? "the docker command returned nothing" : error;
   }
 
+  /** Says how to reach a manager. */
+  private static String choices() {
+    Checkout checkout = Checkout.here();
+    return EndpointsFile.read(checkout).isPresent()
+        ? CHOOSE_LOCAL.formatted(ShellWord.quoteIfNeeded(checkout.environmentFile().toString()))
+        : CHOOSE;
+  }
+
   /** The engine's own message suggests {@code docker swarm init}, which is wrong here. */
   private static Response checked(DockerResponse response) {
     String error =
         response.getStatusCode() >= 500 ? new String(response.body, StandardCharsets.UTF_8) : "";
     if (response.getStatusCode() == 503 && error.contains("not a swarm manager")) {
-      throw new CommandException("docker is not connected to a swarm manager\n  " + CHOOSE);
+      throw new CommandException("docker is not connected to a swarm manager\n  " + choices());
     }
     if (error.contains("does not have a leader")) {
       throw new CommandException(NO_QUORUM);

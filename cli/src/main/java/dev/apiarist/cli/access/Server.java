@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -45,7 +46,7 @@ public record Server(Checkout checkout) {
   }
 
   /** The name of the local cloud's cluster, also while it starts and after a crash. */
-  Optional<String> cluster() {
+  public Optional<String> cluster() {
     if (Files.exists(checkout.endpointsFile())) {
       return Optional.of(Endpoints.read(checkout).cluster());
     }
@@ -166,6 +167,13 @@ public record Server(Checkout checkout) {
   /** Process ID and start time, because the system reuses process IDs. */
   private static String identity(ProcessHandle process) {
     return process.pid() + " " + process.info().startInstant().map(Instant::toString).orElse("");
+  }
+
+  /** Whether a shell sends its calls to AWS here, as after {@code . .apiarist/env}. */
+  public boolean isUsedBy(Map<String, String> shell) {
+    String endpoint = shell.get("AWS_ENDPOINT_URL");
+    return endpoint != null
+        && EndpointsFile.read(checkout).filter(it -> it.awsEndpoint().equals(endpoint)).isPresent();
   }
 
   /** Returns the local cluster, if a {@code DOCKER_HOST} is one of its managers. */

@@ -18,6 +18,11 @@ public interface SwarmChoice {
   /** Returns a text whose commands reach the chosen swarm. */
   String putInto(String advice);
 
+  /** Whether {@link #putInto} also names the cluster, so that no other choice may do so. */
+  default boolean knowsCluster() {
+    return false;
+  }
+
   /** Adds a Docker context to the commands of a text. */
   static String withContext(String context, String advice) {
     String option = " --context " + ShellWord.quoteIfNeeded(context);

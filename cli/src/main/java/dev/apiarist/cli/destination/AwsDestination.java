@@ -1,9 +1,11 @@
 package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.ContextSetup;
+import dev.apiarist.cli.access.Server;
 import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.cli.release.image.Registry;
 import dev.apiarist.cli.release.needs.MissingResource;
@@ -11,6 +13,9 @@ import dev.apiarist.cli.release.needs.Repositories;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ReleaseSettings;
 import dev.apiarist.cli.release.site.Site;
+import dev.apiarist.cli.stack.engine.DockerContext;
+import dev.apiarist.local.checkout.Checkout;
+import dev.apiarist.program.ProgramException;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +34,11 @@ record AwsDestination(
     implements ResolvedDestination {
   static AwsDestination find(Destination destination, Map<String, String> callersShell) {
     Destination.AwsCluster place = destination.onAws().orElseThrow();
+    if (new Server(Checkout.here()).isUsedBy(callersShell)) {
+      throw new CommandException(
+          "%s is on AWS, but this shell's AWS_ENDPOINT_URL is the local cloud\n  Use another shell. For its rehearsal in the local cloud, add --local"
+              .formatted(destination.name()));
+    }
     Map<String, String> shell = new HashMap<>(callersShell);
     shell.putAll(destination.regionVariables());
     Cluster cluster = Cluster.onAws(place.name(), shell);
@@ -45,11 +55,34 @@ record AwsDestination(
 
   @Override
   public Map<String, String> connectToManager() {
-    if (ContextSetup.run(destination.regionVariables(), cluster.name()) != 0) {
+    return connect(cluster.name());
+  }
+
+  @Override
+  public Map<String, String> reachManager() {
+    return connect(URI.create(host()).getAuthority(), "prepare");
+  }
+
+  private Map<String, String> connect(String... scriptArguments) {
+    if (ContextSetup.run(destination.regionVariables(), scriptArguments) != 0) {
       throw new CommandException("cannot connect to the cluster " + cluster.name());
     }
-    return Map.of(
-        "DOCKER_HOST", ContextSetup.host(cluster.name(), destination.region(), caller.account()));
+    return Map.of("DOCKER_HOST", host());
+  }
+
+  private String host() {
+    return ContextSetup.host(cluster.name(), destination.region(), caller.account());
+  }
+
+  @Override
+  public boolean hasManagerAt(String dockerHost) {
+    return dockerHost.equals(host());
+  }
+
+  @Override
+  public String clusterOptions(AwsOptions given) {
+    boolean isAlsoLocal = new Server(Checkout.here()).cluster().equals(Optional.of(cluster.name()));
+    return (isAlsoLocal ? " --aws" : "") + given.forRemedies(Optional.of(destination.region()));
   }
 
   @Override
@@ -104,13 +137,29 @@ record AwsDestination(
 
   @Override
   public String awsCommand() {
-    return "aws --region " + destination.region();
+    return "aws"
+        + AwsOptions.asText(
+            Optional.of(destination.region()), Optional.ofNullable(shell.get("AWS_PROFILE")));
   }
 
-  /** {@link #connectToManager} creates the context. */
+  /** The context of the cluster's name may be missing, or lead to the local cloud. */
   @Override
   public String putInto(String advice) {
-    return SwarmChoice.withContext(cluster.name(), advice);
+    String named = SwarmChoice.withContext(cluster.name(), advice);
+    if (named.equals(advice) || hasContext()) {
+      return named;
+    }
+    return COMMAND
+        .matcher(advice)
+        .replaceAll("./apiarist connect && $0 --context " + cluster.name());
+  }
+
+  private boolean hasContext() {
+    try (DockerContext context = new DockerContext(cluster.name())) {
+      return hasManagerAt(context.host());
+    } catch (ProgramException missing) {
+      return false;
+    }
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Server;
@@ -51,6 +52,21 @@ record LocalDestination(
   @Override
   public Map<String, String> connectToManager() {
     return endpoints.managers().getFirst().environment();
+  }
+
+  @Override
+  public Map<String, String> reachManager() {
+    return connectToManager();
+  }
+
+  @Override
+  public boolean hasManagerAt(String dockerHost) {
+    return endpoints.managers().stream().anyMatch(it -> it.dockerHost().equals(dockerHost));
+  }
+
+  @Override
+  public String clusterOptions(AwsOptions given) {
+    return " --local";
   }
 
   @Override

@@ -1,23 +1,28 @@
 package dev.apiarist.cli.destination;
 
+import static java.util.stream.Collectors.joining;
+
+import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.AwsOptions;
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
+import dev.apiarist.infra.config.ConfigException;
+import dev.apiarist.program.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Mixin;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/** A mixin that chooses the stack files and one of their destinations. */
-public final class ProjectOptions {
-  /** Without a name, the message lists the destinations. */
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "DESTINATION",
-      hideParamSyntax = true,
-      description = "A destination in the stack file, such as `production` or `local`.")
-  private String destination = "";
+/**
+ * A mixin that chooses the stack files, and resolves one of their destinations. From then on, the
+ * command's remedies name that destination.
+ */
+public final class ProjectOptions implements SwarmChoice {
+  /** The help for {@code --local} in a command that takes a destination. */
+  static final String LOCAL = "Use the destination's rehearsal in the local cloud.";
 
   @Option(
       names = {"-c", "--compose-file"},
@@ -28,18 +33,60 @@ public final class ProjectOptions {
           "A stack file (default: stack.yml). Can be repeated. The first has the destinations.")
   private List<String> files = new ArrayList<>();
 
-  @Mixin private AwsOptions awsOptions = new AwsOptions();
+  private volatile @Nullable DestinationAdvice advice;
 
-  public ProjectFiles project() {
-    return ProjectFiles.read(files.isEmpty() ? List.of(ProjectFiles.DEFAULT_FILE) : files);
+  /** Whether the user has named the files, and so means a destination. */
+  public boolean isGiven() {
+    return !files.isEmpty();
   }
 
-  public Destination destination(ProjectFiles project) {
-    Destination chosen = project.settings().destination(destination);
-    if (chosen.isLocal()) {
-      awsOptions.refuseForLocalCloud("leave them out");
+  public ProjectFiles project() {
+    return ProjectFiles.read(isGiven() ? files : List.of(ProjectFiles.DEFAULT_FILE));
+  }
+
+  /**
+   * Returns the destination of this folder's project that a word names. A broken stack file is only
+   * reported, because the word may mean something else.
+   */
+  public Optional<Destination> find(String word) {
+    try {
+      return ProjectFiles.inThisFolder().map(it -> it.settings().destinations().get(word));
+    } catch (CommandException | ConfigException broken) {
+      Advice.err()
+          .println("apiarist: warning: cannot read the destinations: " + broken.getMessage());
+      return Optional.empty();
     }
-    awsOptions.requireRegion("the destination " + chosen.name(), chosen.region());
-    return chosen;
+  }
+
+  /**
+   * Finds the account and the cluster of a destination.
+   *
+   * @param inLocalCloud whether {@code --local} is given
+   */
+  public ResolvedDestination resolve(String name, boolean inLocalCloud, AwsOptions aws) {
+    Destination written = project().settings().destination(name);
+    Destination chosen = inLocalCloud ? written.inLocalCloud() : written;
+    if (chosen.isLocal()) {
+      aws.refuseForLocalCloud("leave them out");
+    }
+    aws.requireRegion("the destination " + name, chosen.region());
+    ResolvedDestination target = ResolvedDestination.of(chosen, System.getenv());
+    String options =
+        (chosen.equals(written) ? "" : " --local")
+            + files.stream().map(it -> " -c " + ShellWord.quoteIfNeeded(it)).collect(joining())
+            + aws.forRemedies(Optional.empty());
+    advice = new DestinationAdvice(target, options, target.clusterOptions(aws));
+    return target;
+  }
+
+  @Override
+  public boolean knowsCluster() {
+    return advice != null;
+  }
+
+  @Override
+  public String putInto(String text) {
+    DestinationAdvice chosen = advice;
+    return chosen == null ? text : chosen.putInto(text);
   }
 }

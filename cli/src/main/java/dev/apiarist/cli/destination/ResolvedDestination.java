@@ -1,6 +1,7 @@
 package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.SwarmChoice;
@@ -9,6 +10,7 @@ import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ReleaseSettings;
 import dev.apiarist.cli.release.site.Site;
+import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cluster.group.Group;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +20,7 @@ import java.util.function.Predicate;
 
 /**
  * A destination, with the account and the cluster that it means now. Its two implementations hold
- * all that a release does differently on AWS and in the local cloud.
+ * all that commands do differently on AWS and in the local cloud.
  */
 public sealed interface ResolvedDestination extends SwarmChoice
     permits AwsDestination, LocalDestination {
@@ -49,6 +51,15 @@ public sealed interface ResolvedDestination extends SwarmChoice
 
   /** Prepares the connection to a manager, and returns Docker's variables for it. */
   Map<String, String> connectToManager();
+
+  /** Like {@link #connectToManager}, but never points an existing Docker context elsewhere. */
+  Map<String, String> reachManager();
+
+  /** Whether a Docker endpoint leads to its cluster. */
+  boolean hasManagerAt(String dockerHost);
+
+  /** Returns the options that lead a command with the cluster's name here, each after a space. */
+  String clusterOptions(AwsOptions given);
 
   Registry registry();
 
@@ -86,6 +97,11 @@ public sealed interface ResolvedDestination extends SwarmChoice
     return destination().stack();
   }
 
+  /** Returns the swarm's name for a service of the stack file. */
+  default String fullName(String service) {
+    return stack() + "_" + service;
+  }
+
   default String describe() {
     return "%s is the stack %s in the cluster %s, %s"
         .formatted(destination().name(), stack(), cluster().name(), place());
@@ -93,7 +109,7 @@ public sealed interface ResolvedDestination extends SwarmChoice
 
   /** Throws a {@link CommandException} if there is no such cluster. */
   default void requireCluster() {
-    var _ = cluster().stack().status();
+    var _ = cluster().stack().outputs();
   }
 
   /**
@@ -101,8 +117,17 @@ public sealed interface ResolvedDestination extends SwarmChoice
    * another command can point that to a cluster of the same name in another account.
    */
   default Map<String, String> connect() {
+    return dockerVariables(connectToManager());
+  }
+
+  /** Connects for a command other than a release. The caller closes the result. */
+  default DockerContext openManager() {
+    return DockerContext.of(dockerVariables(reachManager()));
+  }
+
+  private Map<String, String> dockerVariables(Map<String, String> manager) {
     Map<String, String> docker = new HashMap<>(destination().regionVariables());
-    docker.putAll(connectToManager());
+    docker.putAll(manager);
     docker.put("DOCKER_CONTEXT", "default");
     return docker;
   }

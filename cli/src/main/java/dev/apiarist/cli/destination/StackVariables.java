@@ -2,18 +2,21 @@ package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.release.image.ReleaseImage;
+import dev.apiarist.cli.release.needs.Conflicts;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.files.StackOutline;
 import dev.apiarist.cli.stack.files.Variables;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.program.ShellWord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -62,6 +65,31 @@ public record StackVariables(ProjectFiles project, Variables fromUser, List<Grou
     } catch (CommandException invalid) {
       throw explainZone(invalid).orElse(invalid);
     }
+  }
+
+  /**
+   * Compares a destination with the others of its project.
+   *
+   * @param unreadable gets a sentence for each destination whose stack cannot be read
+   */
+  public Conflicts conflicts(Destination own, StackOutline outline, Consumer<String> unreadable) {
+    Conflicts conflicts = new Conflicts(outline, project.settings().shared());
+    for (Destination other : project.settings().neighboursOf(own)) {
+      try {
+        conflicts.compareWith(other.name(), outline(other), other.mayShareCluster(own));
+      } catch (CommandException failed) {
+        unreadable.accept(
+            "cannot compare with the destination " + other.name() + ": " + failed.getMessage());
+      }
+    }
+    return conflicts;
+  }
+
+  /** Returns the options that give another command the same files, each after a space. */
+  public String envFileOptions() {
+    return fromUser.envFiles().stream()
+        .map(it -> " --env-file " + ShellWord.quoteIfNeeded(it.toString()))
+        .collect(Collectors.joining());
   }
 
   /** Refuses the values that the deployment is sure to refuse, before anything is built. */

@@ -16,13 +16,20 @@ public final class CommandWords {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
-  /** Begins with the service, because the positions of a mixin must begin at 0. */
+  /**
+   * Begins with the destination or the service, because the positions of a mixin must begin at 0.
+   */
   @Parameters(
       index = "0..*",
       arity = "1..*",
       paramLabel = "COMMAND",
       description = "The program and its arguments, after `--`. They arrive unchanged.")
   private List<String> parsed = new ArrayList<>();
+
+  /** Returns the one or two words before {@code --}. */
+  public List<String> service() {
+    return parsed.subList(0, parsed.size() - words().size());
+  }
 
   /**
    * Returns them as they were typed.
@@ -33,11 +40,11 @@ public final class CommandWords {
     CommandLine line = command.commandLine();
     List<String> all = line.getParseResult().originalArgs();
     List<String> words = all.stream().dropWhile(it -> !it.equals("--")).skip(1).toList();
-    if (words.isEmpty() || words.size() != parsed.size() - 1) {
+    if (words.isEmpty() || !List.of(1, 2).contains(parsed.size() - words.size())) {
       // Otherwise `ls -t` would lose its option to this command.
       throw new ParameterException(
           line,
-          "apiarist: put -- between the service and the command: ./apiarist %s SERVICE -- COMMAND"
+          "apiarist: put -- between the service and the command: ./apiarist %s [DESTINATION] SERVICE -- COMMAND"
               .formatted(command.name()));
     }
     if (words.stream().anyMatch(it -> it.indexOf(REPLACEMENT_CHARACTER) >= 0)) {

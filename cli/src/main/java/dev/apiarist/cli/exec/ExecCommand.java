@@ -3,9 +3,9 @@ package dev.apiarist.cli.exec;
 import static dev.apiarist.cli.exec.TaskCommands.say;
 
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.destination.ChosenSwarm;
+import dev.apiarist.cli.destination.SwarmOptions;
 import dev.apiarist.cli.stack.ShutdownHook;
-import dev.apiarist.cli.stack.engine.ContextOptions;
-import dev.apiarist.cli.stack.engine.DockerContext;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -19,24 +19,25 @@ import picocli.CommandLine.Parameters;
     header = "Run a command or a shell in a running task.",
     customSynopsis = {
       "./apiarist exec [-i] [-t] [-T] [--node-host HOST] [OPTIONS]",
-      "                       SERVICE[.SLOT] -- COMMAND..."
+      "                       [DESTINATION] SERVICE[.SLOT] -- COMMAND..."
     },
     description = {
-      "Like `docker exec`, for any node in the swarm of your Docker context."
+      "Like `docker exec`, for any node of the swarm."
           + " The exit status is the command's, or 125 if Apiarist has not seen its end.",
       "See docs/access.md#a-command-in-a-running-task."
     },
     exitCodeOnExecutionException = 125)
 public final class ExecCommand implements Callable<Integer> {
+  /** Only for the help: {@link CommandWords} has all words. */
   @Parameters(
       index = "0",
       paramLabel = "SERVICE[.SLOT]",
-      description = "A service, or one of its tasks, such as `shop_web.2`.")
-  private String target = "";
+      description = TaskCommands.SERVICE_HELP + " `web.2` is one of its tasks.")
+  String firstWord = "";
 
   @Mixin private CommandWords command = new CommandWords();
   @Mixin private NodeAccess nodes = new NodeAccess();
-  @Mixin private ContextOptions context = new ContextOptions();
+  @Mixin private SwarmOptions swarm = new SwarmOptions();
 
   @Option(
       names = {"-T", "--no-tty"},
@@ -65,12 +66,10 @@ public final class ExecCommand implements Callable<Integer> {
   }
 
   private TaskContainer open() {
-    try (DockerContext manager = context.open()) {
-      RunningTask task = RunningTask.find(TaskCommands.connect(manager), target);
-      say(
-          "using %s on %s, in the Docker context %s"
-              .formatted(task.name(), task.node().name(), manager.name()));
-      return nodes.open(manager, task.node(), task.container());
+    try (ChosenSwarm chosen = swarm.forService(command.service())) {
+      RunningTask task = RunningTask.find(TaskCommands.connect(chosen), chosen.name());
+      say("using %s on %s, in %s".formatted(task.name(), task.node().name(), chosen.place()));
+      return nodes.open(chosen.docker(), task.node(), task.container());
     }
   }
 }

@@ -79,7 +79,7 @@ public final class NodeAccess {
       return aws.get().connect(node, instance.get());
     }
     if (Swarm.connect(manager, "", InstantSource.system()).isConnectedTo(node)) {
-      return NodeEngine.of("docker", "--context=" + manager.name());
+      return _ -> manager.command();
     }
     return instance
         .filter(_ -> manager.host().startsWith("tcp://"))

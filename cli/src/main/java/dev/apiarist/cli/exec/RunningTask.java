@@ -33,7 +33,7 @@ record RunningTask(String name, Node node, String container) {
     return running.stream()
         .filter(it -> name.equals(service.name()) || name.equals(it.name))
         .findFirst()
-        .orElseThrow(() -> notAmong(running, name));
+        .orElseThrow(() -> notAmong(running, name, swarm));
   }
 
   private static String whyNone(LiveService live) {
@@ -73,8 +73,12 @@ record RunningTask(String name, Node node, String container) {
             });
   }
 
-  private static CommandException notAmong(List<RunningTask> running, String name) {
-    String names = running.stream().map(RunningTask::name).distinct().collect(joining(", "));
+  private static CommandException notAmong(List<RunningTask> running, String name, Swarm swarm) {
+    String names =
+        running.stream()
+            .map(it -> TaskCommands.asTyped(swarm, it.name()))
+            .distinct()
+            .collect(joining(", "));
     return new CommandException(name + " is not running\n  -> choose from " + names);
   }
 }

@@ -5,9 +5,10 @@ import static dev.apiarist.cli.exec.TaskCommands.say;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.destination.ChosenSwarm;
+import dev.apiarist.cli.destination.SwarmOptions;
 import dev.apiarist.cli.exec.TaskCommands;
 import dev.apiarist.cli.stack.ShutdownHook;
-import dev.apiarist.cli.stack.engine.ContextOptions;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -15,6 +16,8 @@ import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.json.Json;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -26,30 +29,40 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "logs",
     header = "Print the logs of a service.",
-    customSynopsis = "./apiarist logs [-f] [-t] [-n LINES] [--since TIME] [OPTIONS] SERVICE",
+    customSynopsis = {
+      "./apiarist logs [-f] [-t] [-n LINES] [--since TIME] [OPTIONS]",
+      "                       [DESTINATION] SERVICE"
+    },
     description = {
-      "Like `docker service logs`, in the swarm of your Docker context. With `logs.containers: cloudwatch`, it reads from CloudWatch,"
+      "Like `docker service logs`. With `logs.containers: cloudwatch`, it reads from CloudWatch,"
           + " and also shows tasks whose node is gone. To search the logs of all services, deploy `logging`.",
       "See docs/monitoring.md#logs."
     })
 public final class LogsCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "SERVICE", description = "The service's name.")
-  private String service = "";
+  @Parameters(
+      index = "0..1",
+      arity = "1..2",
+      paramLabel = "SERVICE",
+      hideParamSyntax = true,
+      description = TaskCommands.SERVICE_HELP)
+  private List<String> words = new ArrayList<>();
 
   @ArgGroup(validate = false)
   private LogFlags flags = new LogFlags();
 
-  @Mixin private ContextOptions context = new ContextOptions();
+  @Mixin private SwarmOptions swarm = new SwarmOptions();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    try (DockerContext docker = context.open()) {
+    try (ChosenSwarm chosen = swarm.forService(words)) {
+      DockerContext docker = chosen.docker();
       ClusterContext target =
           new ClusterContext(
               ClusterContext.clusterIn(docker.description()), docker.host(), System.getenv());
-      Optional<ServiceLog> stored = target.anyCluster().flatMap(it -> inCloudWatch(it, target));
-      if (stored.isEmpty() || hasOwnDriver(docker)) {
-        return askDocker(docker);
+      Optional<ServiceLog> stored =
+          target.anyCluster().flatMap(it -> inCloudWatch(it, target, chosen.name()));
+      if (stored.isEmpty() || hasOwnDriver(docker, chosen.name())) {
+        return askDocker(chosen);
       }
       say("reading %s in CloudWatch Logs".formatted(stored.get().group()));
       if (flags.lacksStart()) {
@@ -63,7 +76,8 @@ public final class LogsCommand implements Callable<Integer> {
   }
 
   /** Returns empty if CloudWatch has no line of the service, or cannot be read. */
-  private Optional<ServiceLog> inCloudWatch(Cluster cluster, ClusterContext target) {
+  private Optional<ServiceLog> inCloudWatch(
+      Cluster cluster, ClusterContext target, String service) {
     try {
       target.requireAccount();
       String group = cluster.stack().outputs().get("ContainerLogGroup");
@@ -85,11 +99,11 @@ public final class LogsCommand implements Callable<Integer> {
   }
 
   /** Whether the service has opted out, so that CloudWatch has only its earlier lines. */
-  private boolean hasOwnDriver(DockerContext docker) {
+  private boolean hasOwnDriver(DockerContext docker, String service) {
     try {
-      Swarm swarm = Swarm.connect(docker, "", Time.REAL);
+      Swarm manager = Swarm.connect(docker, "", Time.REAL);
       Optional<String> own =
-          TaskCommands.findService(swarm, service).flatMap(LogsCommand::ownSetting);
+          TaskCommands.findService(manager, service).flatMap(LogsCommand::ownSetting);
       own.ifPresent(it -> say("asking Docker, because %s has %s".formatted(service, it)));
       return own.isPresent();
     } catch (CommandException | DependencyException unreachable) {
@@ -112,16 +126,17 @@ public final class LogsCommand implements Callable<Integer> {
         .map("the log option "::concat);
   }
 
-  private int askDocker(DockerContext docker) throws IOException, InterruptedException {
-    LiveService live = TaskCommands.service(TaskCommands.connect(docker), service);
-    say("using the Docker context " + docker.name());
+  private int askDocker(ChosenSwarm chosen) throws IOException, InterruptedException {
+    String service = chosen.name();
+    LiveService live = TaskCommands.service(TaskCommands.connect(chosen), service);
+    say("using " + chosen.place());
     if (live.tasks().stream().allMatch(it -> it.node().isEmpty())) {
       say(service + " has no task on a node, so Docker has no lines of it");
     }
     boolean hasTerminal =
         Boolean.TRUE.equals(Json.at(live.spec().json(), "TaskTemplate", "ContainerSpec", "TTY"));
     Process client =
-        new ProcessBuilder(docker.command(flags.dockerArguments(service, hasTerminal)))
+        new ProcessBuilder(chosen.docker().command(flags.dockerArguments(service, hasTerminal)))
             .redirectInput(ProcessBuilder.Redirect.INHERIT)
             .start();
     try (var _ = new ShutdownHook(client::destroy)) {

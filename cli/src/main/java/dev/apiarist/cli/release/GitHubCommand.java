@@ -1,8 +1,11 @@
 package dev.apiarist.cli.release;
 
+import dev.apiarist.cli.access.AwsOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Prompt;
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.destination.DestinationOptions;
+import dev.apiarist.cli.destination.EnvFileOption;
 import dev.apiarist.cli.destination.ProjectOptions;
 import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.destination.StackVariables;
@@ -11,14 +14,12 @@ import dev.apiarist.cli.release.github.GitHubAccess;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.stack.engine.Time;
-import dev.apiarist.cli.stack.files.Variables;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Lets a branch on GitHub release to a destination. */
 @Command(
@@ -30,13 +31,17 @@ import picocli.CommandLine.Option;
       "See docs/releases.md#deploy-from-ci."
     })
 public final class GitHubCommand implements Callable<Integer> {
-  @Mixin private ProjectOptions options = new ProjectOptions();
+  /** Without a name, the message lists the destinations. */
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "DESTINATION",
+      hideParamSyntax = true,
+      description = DestinationOptions.HELP)
+  private String name = "";
 
-  @Option(
-      names = "--env-file",
-      paramLabel = "FILE",
-      description = "Read variables that your shell has not set. Can be repeated.")
-  private List<Path> envFiles = new ArrayList<>();
+  @Mixin private ProjectOptions files = new ProjectOptions();
+  @Mixin private AwsOptions awsOptions = new AwsOptions();
+  @Mixin private EnvFileOption envFiles = new EnvFileOption();
 
   @Option(names = "--remove", description = "Remove the role and the variable.")
   private boolean removes;
@@ -48,10 +53,11 @@ public final class GitHubCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ProjectFiles project = options.project();
-    Destination destination = options.destination(project);
+    ProjectFiles project = files.project();
+    Destination destination = project.settings().destination(name);
+    awsOptions.requireRegion("the destination " + name, destination.region());
     Destination.Branch branch = destination.github().orElseThrow(() -> lacksBranch(destination));
-    ResolvedDestination target = ResolvedDestination.of(destination, System.getenv());
+    ResolvedDestination target = files.resolve(name, false, awsOptions);
     Terminal out = new Terminal(System.out, Time.REAL);
     out.line(target.describe());
     Deployer deployer =
@@ -76,8 +82,7 @@ public final class GitHubCommand implements Callable<Integer> {
   }
 
   private List<String> secretSources(ProjectFiles project, ResolvedDestination target) {
-    target.requireCluster();
-    var variables = new StackVariables(project, Variables.read(envFiles), target.groups());
+    StackVariables variables = envFiles.variables(project, target);
     return List.copyOf(variables.outline(target.destination()).sources().values());
   }
 

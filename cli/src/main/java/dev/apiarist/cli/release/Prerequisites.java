@@ -93,7 +93,7 @@ record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets 
         facts.outline(),
         facts.project().settings().generated(),
         this::earlierUse,
-        facts.target().awsCommand());
+        facts.variables().envFileOptions());
   }
 
   /** A block volume outlives its stack and its cluster. */
@@ -132,8 +132,8 @@ record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets 
         throw new CommandException("cannot " + action + ": " + failed.getMessage(), failed);
       }
       throw new CommandException(
-          "you may not %s: %s\n  An administrator must run this in the project's folder: ./apiarist release %s --create-only"
-              .formatted(action, failed.getMessage(), facts.target().destination().name()),
+          "you may not %s: %s\n  An administrator must run this in the project's folder: ./apiarist release DESTINATION --create-only%s"
+              .formatted(action, failed.getMessage(), facts.variables().envFileOptions()),
           failed);
     }
   }

@@ -1,8 +1,7 @@
 package dev.apiarist.cli.release;
 
-import dev.apiarist.cli.access.SwarmChoice;
 import dev.apiarist.cli.access.Terminal;
-import dev.apiarist.cli.destination.ProjectOptions;
+import dev.apiarist.cli.destination.DestinationOptions;
 import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.release.site.Site;
@@ -24,10 +23,9 @@ import picocli.CommandLine.Mixin;
           + " It then deploys as `stack deploy` does, with your registry login. A release that fails is rolled back.",
       "See docs/releases.md."
     })
-public final class ReleaseCommand implements Callable<Integer>, SwarmChoice {
-  @Mixin private ProjectOptions options = new ProjectOptions();
+public final class ReleaseCommand implements Callable<Integer> {
+  @Mixin private DestinationOptions options = new DestinationOptions();
   @Mixin private ReleaseFlags flags = new ReleaseFlags();
-  private volatile SwarmChoice swarmChoice = advice -> advice;
 
   @Override
   public Integer call() {
@@ -35,9 +33,7 @@ public final class ReleaseCommand implements Callable<Integer>, SwarmChoice {
     ProjectFiles project = options.project();
     Map<String, String> images = flags.images(project);
     flags.requireValidResolveImage();
-    ResolvedDestination target =
-        ResolvedDestination.of(options.destination(project), System.getenv());
-    swarmChoice = target;
+    ResolvedDestination target = options.resolve();
     Terminal out = new Terminal(System.out, Time.REAL);
     out.line(target.describe());
     // Before the connection, because this says so if there is no such cluster.
@@ -49,10 +45,5 @@ public final class ReleaseCommand implements Callable<Integer>, SwarmChoice {
       new ReleaseRun(facts, flags, docker, manager.host(), out).run(images);
     }
     return 0;
-  }
-
-  @Override
-  public String putInto(String advice) {
-    return swarmChoice.putInto(advice);
   }
 }

@@ -2,6 +2,7 @@ package dev.apiarist.cli.report;
 
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
@@ -33,6 +34,12 @@ final class LastReleaseText {
     }
   }
 
+  /** The same for a destination, for which {@code stack releases} needs no context. */
+  static String of(ResolvedDestination target, List<String> nodes) {
+    String text = of(target.cluster(), target.stack(), nodes);
+    return text.equals(advice(target.stack())) ? command(target.stack()) : text;
+  }
+
   static String of(Swarm swarm, List<String> nodes) {
     // A context with the cluster's name may lead to another account or region.
     if (swarm.nodes().stream().noneMatch(it -> nodes.contains(it.id().value()))) {
@@ -56,8 +63,10 @@ final class LastReleaseText {
   }
 
   private static String advice(String stack) {
-    return "With a Docker context for this swarm, ./apiarist stack releases "
-        + stack
-        + " shows whether a release has failed.\n";
+    return "With a Docker context for this swarm, " + command(stack);
+  }
+
+  private static String command(String stack) {
+    return "./apiarist stack releases " + stack + " shows whether a release has failed.\n";
   }
 }

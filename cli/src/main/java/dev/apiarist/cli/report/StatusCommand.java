@@ -4,6 +4,9 @@ import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.ClusterReports;
+import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.destination.ProjectOptions;
+import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.view.Overview;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
@@ -26,9 +29,9 @@ import picocli.CommandLine.Spec;
     header = "Show problems, groups, nodes, services and recent decisions.",
     description = {
       "With NAME, the command explains one service, stack, node or group: why tasks"
-          + " are pending, why a node stays, and what has happened. For example, run `status"
-          + " shop_web`, or `status shop shop_web` for a cluster on AWS. The command"
-          + " changes nothing.",
+          + " are pending, why a node stays, and what has happened, as in `status shop"
+          + " shop_web`. In a project's folder, `status production` explains a destination, and"
+          + " `status production web` one of its services. The command changes nothing.",
       "Without a cluster name or a running local cloud, the command uses the cluster or swarm of"
           + " your Docker context."
     })
@@ -36,6 +39,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Mixin private ClusterOptions.OptionalName options = new ClusterOptions.OptionalName();
+  @Mixin private ProjectOptions files = new ProjectOptions();
 
   @Parameters(
       index = "1",
@@ -60,18 +64,49 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (json && (watch || !part.isEmpty())) {
+      throw new ParameterException(
+          spec.commandLine(), "--json prints the whole status once: leave out NAME and --watch");
+    }
+    // With --json, a word is never a part.
+    Optional<ResolvedDestination> destination =
+        new StatusTarget(options, files).destination(part.isEmpty() && !json);
     if (json) {
-      return showJson();
+      Cluster cluster = destination.map(ResolvedDestination::cluster).orElseGet(options::swarm);
+      System.out.println(Json.write(cluster.reports().status()));
+      return 0;
+    }
+    if (destination.isPresent()) {
+      return show(destination.get());
     }
     return options.withPart(part, (cluster, name) -> show(options.ofContext(cluster), name));
   }
 
-  private int showJson() {
-    if (watch || !part.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(), "--json prints the whole status once: leave out NAME and --watch");
+  private int show(ResolvedDestination target) {
+    ClusterReports reports = target.cluster().reports();
+    Map<String, @Nullable Object> answers = reports.read();
+    Overview overview = new Overview(answers);
+    // A group may have the stack's name.
+    String stack = "stack " + target.stack();
+    if (!overview.has(stack)) {
+      throw new CommandException(
+          "the stack %s has no services. To deploy it: ./apiarist release DESTINATION"
+              .formatted(target.stack()));
     }
-    System.out.println(Json.write(options.swarm().reports().status()));
+    String name = part.isEmpty() ? stack : target.fullName(part);
+    if (!overview.has(name)) {
+      throw new CommandException(
+          "the stack %s has no service %s. Leave out the name to list its services"
+              .formatted(target.stack(), part));
+    }
+    if (watch) {
+      StatusWatch.run(reports, name);
+      return 0;
+    }
+    System.out.print(DetailsText.of(reports, answers, name, ClusterReports.DECISIONS));
+    if (part.isEmpty()) {
+      Advice.out().print(LastReleaseText.of(target, overview.nodeIds()));
+    }
     return 0;
   }
 

@@ -5,7 +5,6 @@ import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cli.access.ClusterOptions;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cluster.BlockVolumes;
-import dev.apiarist.cluster.BlockVolumes.Options;
 import dev.apiarist.cluster.BlockVolumes.Snapshot;
 import dev.apiarist.cluster.BlockVolumes.State;
 import dev.apiarist.cluster.BlockVolumes.Volume;
@@ -16,7 +15,6 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -35,9 +33,6 @@ import picocli.CommandLine.Option;
       "See docs/data.md."
     })
 public final class VolumesCommand implements Callable<Integer> {
-  /** Included in the price of gp3. */
-  private static final int FREE_IOPS = 3000;
-
   private static final Comparator<Volume> ORDER =
       Comparator.comparing(Volume::name).thenComparing(Volume::zone);
 
@@ -84,7 +79,7 @@ public final class VolumesCommand implements Callable<Integer> {
       Volume volume, Map<String, @Nullable Object> status, List<Snapshot> snapshots) {
     Optional<Long> used =
         volume.instance().flatMap(_ -> VolumeText.usedPercent(status, volume.id()));
-    double price = price(volume.options());
+    double price = VolumePrice.perMonth(volume.options());
     return Json.object(
         "volume", volume.name(),
         "id", volume.id(),
@@ -152,7 +147,7 @@ public final class VolumesCommand implements Callable<Integer> {
                         it.zone(),
                         String.valueOf(it.options().gibibytes()),
                         it.options().type(),
-                        dollars(it.options()),
+                        VolumePrice.text(it.options()),
                         place(it),
                         it.id(),
                         VolumeText.used(status, it.id(), it.instance().isPresent()),
@@ -182,23 +177,5 @@ public final class VolumesCommand implements Callable<Integer> {
     return volume.state() == State.FAILED
         ? "(failed)"
         : volume.instance().map(Object::toString).orElse("-");
-  }
-
-  private static String dollars(Options options) {
-    double price = price(options);
-    return Double.isNaN(price) ? "unknown" : String.format(Locale.ROOT, "%.2f", price);
-  }
-
-  /** Returns the price of a month (https://aws.amazon.com/ebs/pricing/); NaN if it is unknown. */
-  private static double price(Options options) {
-    int iops = options.iops().orElse(0);
-    return switch (options.type()) {
-      case "gp3" -> 0.08 * options.gibibytes() + 0.005 * Math.max(0, iops - FREE_IOPS);
-      case "gp2" -> 0.10 * options.gibibytes();
-      case "io1", "io2" -> 0.125 * options.gibibytes() + 0.065 * iops;
-      case "st1" -> 0.045 * options.gibibytes();
-      case "sc1" -> 0.015 * options.gibibytes();
-      default -> Double.NaN;
-    };
   }
 }

@@ -62,7 +62,7 @@ record ServiceCopy(Spec original) {
 
   /** Empty if the service uses that of its image. */
   List<String> entrypoint() {
-    return Json.textsAt(original.json(), "TaskTemplate", "ContainerSpec", "Command");
+    return new Entrypoint(original).words();
   }
 
   /**

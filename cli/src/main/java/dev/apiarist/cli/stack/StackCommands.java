@@ -4,6 +4,8 @@ import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Prompt;
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.destination.ChosenSwarm;
+import dev.apiarist.cli.destination.SwarmOptions;
 import dev.apiarist.cli.stack.engine.ContextOptions;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -20,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -32,7 +34,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "stack",
     header = "Deploy an application from its stack files, or roll it back.",
-    description = "Works on the swarm of your Docker context. See docs/releases.md.",
+    description = "See docs/releases.md.",
     synopsisSubcommandLabel = "COMMAND",
     preprocessor = DockerSubcommands.class,
     subcommands = {
@@ -41,34 +43,42 @@ import picocli.CommandLine.TypeConversionException;
       StackCommands.ListReleases.class
     })
 public final class StackCommands {
-  /** The stack and its swarm. */
+  /** A stack that has been deployed, and its swarm. */
   static final class Target {
-    @Parameters(paramLabel = "STACK", description = "The stack's name.")
+    @Parameters(
+        paramLabel = "DESTINATION|STACK",
+        description = "A destination of your project, or a stack in your Docker context.")
     String stack = "";
 
-    @Mixin ContextOptions context = new ContextOptions();
+    @Mixin SwarmOptions swarm = new SwarmOptions();
 
-    DockerContext connect() {
-      if (!stack.matches("[a-zA-Z0-9][\\w.-]*")) {
-        throw new CommandException("not a valid stack name: " + stack);
-      }
-      DockerContext docker = context.open();
-      System.err.printf(
-          "apiarist: using the Docker context %s (%s)%n", docker.name(), docker.host());
-      return docker;
+    ChosenSwarm connect() {
+      ChosenSwarm chosen = swarm.forStack(requireValid(stack));
+      chosen.announce();
+      return chosen;
     }
+  }
 
-    int run(WaitFlags flags, BiConsumer<Session, DockerContext> command) {
-      try (DockerContext docker = connect()) {
-        flags.run(
-            Swarm.connect(docker, stack, Time.REAL),
-            new ContextFacts(docker.description(), docker.host(), System.getenv()),
-            ShellCaller.of(System.getenv()),
-            new Terminal(System.out, Time.REAL),
-            session -> command.accept(session, docker));
-        return 0;
-      }
+  private static String requireValid(String stack) {
+    if (!stack.matches("[a-zA-Z0-9][\\w.-]*")) {
+      throw new CommandException("not a valid stack name: " + stack);
     }
+    return stack;
+  }
+
+  private static int run(ChosenSwarm chosen, WaitFlags flags, Consumer<Session> command) {
+    DockerContext docker = chosen.docker();
+    flags.run(
+        Swarm.connect(docker, chosen.name(), Time.REAL),
+        chosen
+            .destination()
+            .map(it -> new ContextFacts(it.cluster()))
+            .orElseGet(
+                () -> new ContextFacts(docker.description(), docker.host(), System.getenv())),
+        ShellCaller.of(System.getenv()),
+        new Terminal(System.out, Time.REAL),
+        command);
+    return 0;
   }
 
   public static final class TimeText implements ITypeConverter<Duration> {
@@ -87,9 +97,12 @@ public final class StackCommands {
       aliases = "up",
       header = "Deploy a stack, wait until it works, and roll it back if it fails.",
       description =
-          "Like `docker stack deploy`, but it keeps the replicas of services with scaling bounds, and updates configs and secrets. See docs/releases.md.")
+          "Like `docker stack deploy` in your Docker context, but it keeps the replicas of services with scaling bounds, and updates configs and secrets. See docs/releases.md.")
   static final class Deploy implements Callable<Integer> {
-    @Mixin Target target = new Target();
+    @Parameters(paramLabel = "STACK", description = "The stack's name.")
+    String stack = "";
+
+    @Mixin ContextOptions context = new ContextOptions();
     @Mixin DeployFlags flags = new DeployFlags();
 
     @Option(
@@ -117,7 +130,11 @@ public final class StackCommands {
       if (detaches && flags.check.isPresent()) {
         throw new CommandException("--check runs after the wait that --detach skips: choose one");
       }
-      return target.run(flags.waiting, this::deploy);
+      String name = requireValid(stack);
+      try (ChosenSwarm chosen = new ChosenSwarm(context.open(), Optional.empty(), name)) {
+        chosen.announce();
+        return run(chosen, flags.waiting, session -> deploy(session, chosen.docker()));
+      }
     }
 
     private void deploy(Session session, DockerContext docker) {
@@ -163,7 +180,9 @@ public final class StackCommands {
     @Override
     public Integer call() {
       Rollback.Request request = new Rollback.Request(services, to, this::confirm);
-      return target.run(flags, (session, _) -> Rollback.run(session, request));
+      try (ChosenSwarm chosen = target.connect()) {
+        return run(chosen, flags, session -> Rollback.run(session, request));
+      }
     }
 
     private void confirm(String question) {
@@ -182,15 +201,16 @@ public final class StackCommands {
 
     @Override
     public Integer call() {
-      try (DockerContext docker = target.connect()) {
-        History history = new Releases(Swarm.connect(docker, target.stack, Time.REAL)).read();
+      try (ChosenSwarm chosen = target.connect()) {
+        History history =
+            new Releases(Swarm.connect(chosen.docker(), chosen.name(), Time.REAL)).read();
         if (history.releases().isEmpty()) {
+          String remedy =
+              chosen.destination().isPresent()
+                  ? "./apiarist release DESTINATION"
+                  : "./apiarist stack deploy -c FILE " + target.stack;
           throw new CommandException(
-              "no release of "
-                  + target.stack
-                  + " is saved. ./apiarist stack deploy -c FILE "
-                  + target.stack
-                  + " saves them");
+              "no release of %s is saved. %s saves them".formatted(target.stack, remedy));
         }
         ReleaseList list = new ReleaseList(history);
         System.out.println(list.table());

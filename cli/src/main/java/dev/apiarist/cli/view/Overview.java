@@ -140,6 +140,11 @@ public final class Overview {
     return groups.stream().flatMap(it -> it.nodes().stream()).toList();
   }
 
+  /** Whether any part of the cluster has this name. */
+  public boolean has(String name) {
+    return !Subject.find(this, name).kind().isEmpty();
+  }
+
   public boolean isStack(String name) {
     return Subject.find(this, name).kind().equals("stack");
   }

@@ -62,7 +62,7 @@ public record Subject(
                 .map(it -> group(cluster, it)))
         .flatMap(it -> it)
         .findFirst()
-        .or(() -> stack(cluster, name))
+        .or(() -> stack(cluster, name.replaceFirst("^stack ", "")))
         .or(() -> host(cluster, name))
         .orElseGet(() -> unknown(name));
   }

@@ -5,6 +5,7 @@
 #   sh connect.sh CLUSTER                 make the context
 #   sh connect.sh CLUSTER remove          remove it, and after the last one all that this file wrote
 #   sh connect.sh CLUSTER tcp://… FOLDER  make it for a manager that is reached directly, with the certificates in FOLDER
+#   sh connect.sh HOST prepare            let ssh reach the managers, and leave a context of the cluster's name as it is
 #   sh connect.sh HOST node               open the connection to the instance $APIARIST_INSTANCE, for `./apiarist exec`
 #   sh connect.sh HOST share              before each ssh: see that the shared connection leads to a working engine
 #   sh connect.sh HOST PORT [node]        ssh's ProxyCommand, for any manager or for that instance
@@ -238,6 +239,15 @@ connect() {
   make_context "$1" "host=ssh://$host"
 }
 
+# prepare HOST: writes only what is missing, because another command in the same pipe may be reading the files.
+prepare() {
+  need docker ssh ssh-keygen
+  use_host "$1"
+  { cmp -s "$0" "$files/connect" && grep -qxF "Host $1" "$files/config" && grep -qxF "$include" "$config"; } 2>/dev/null || write_files "$1"
+  # With a context, the host stays in the files when they are written for another cluster.
+  docker context inspect "$cluster" >/dev/null 2>&1 || make_context "$cluster" "host=ssh://$1" || :
+}
+
 # connect_node HOST: opens the shared connection, or prints why that fails. On its own, docker would start two sessions.
 connect_node() {
   need_instance
@@ -267,6 +277,7 @@ remove() {
 case ${2:-} in
   '') connect "$1" ;;
   remove) remove "$1" ;;
+  prepare) prepare "$1" ;;
   share) share "$1" ;;
   node) connect_node "$1" ;;
   tcp://*) make_context "$1" "host=$2,ca=$3/ca.pem,cert=$3/cert.pem,key=$3/key.pem" ;;

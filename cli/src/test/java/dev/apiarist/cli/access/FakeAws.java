@@ -90,7 +90,7 @@ public final class FakeAws implements AutoCloseable {
     on(operation, _ -> error(code, message));
   }
 
-  private static HttpAnswer error(String code, String message) {
+  public static HttpAnswer error(String code, String message) {
     return HttpAnswer.text(
         400,
         "text/xml",
@@ -98,7 +98,7 @@ public final class FakeAws implements AutoCloseable {
             .formatted(code, message));
   }
 
-  HttpAnswer handle(HttpCall call) {
+  public HttpAnswer handle(HttpCall call) {
     calls.add(call);
     String operation = parameters(call).getOrDefault("Action", call.method() + " " + call.path());
     HttpAnswer answer = answers.getOrDefault(operation, _ -> error("AccessDenied", "")).apply(call);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,6 +120,19 @@ class ConnectCommandTest {
 
   @Nested
   class OnAws {
+    @Test
+    void aCommandForADestinationMovesNoContextAndRewritesNoFile() throws Exception {
+      assertThat(connect("shop", "tcp://127.0.0.1:2376", "/certificates").status()).isZero();
+
+      assertThat(connect(HOST, "prepare")).isEqualTo(new Result(0, ""));
+
+      assertThat(home.resolve("contexts/shop")).content().contains("tcp://127.0.0.1:2376");
+      assertThat(files.resolve("config")).content().contains("\nHost " + HOST + "\n");
+      Files.setLastModifiedTime(files.resolve("config"), FileTime.fromMillis(0));
+      connect(HOST, "prepare");
+      assertThat(Files.getLastModifiedTime(files.resolve("config")).toMillis()).isZero();
+    }
+
     @Test
     void writesAKeyTheProxyAndSettingsForSshOnly() throws Exception {
       assertThat(ContextSetup.run(environment(), "shop")).isZero();

@@ -12,6 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResolvedDestinationTest {
   private final FakeAws aws = new FakeAws();
@@ -52,6 +54,27 @@ class ResolvedDestinationTest {
     assertThat(target.describe())
         .isEqualTo(
             "production is the stack shop in the cluster main, in the account 123456789012 in eu-north-1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ./apiarist stack rollback --to 3 --service shop_db shop. | ./apiarist stack rollback --to 3 --service shop_db production -c a.yml.
+          ./apiarist stack releases STACK lists                    | ./apiarist stack releases production -c a.yml lists
+          ./apiarist logs -f shop_web, or ./apiarist doctor        | ./apiarist logs -f production -c a.yml web, or ./apiarist doctor main --region r
+          ./apiarist secrets set DESTINATION KEY                   | ./apiarist secrets set production -c a.yml KEY
+          remove them: docker stack rm shop                        | remove them: ./apiarist remove production -c a.yml
+          ./apiarist logs shop-staging_web                         | ./apiarist connect main --region r && ./apiarist logs --context main shop-staging_web
+          docker stack rm shop-staging                             | ./apiarist connect main --region r && docker --context main stack rm shop-staging
+          """)
+  void remediesReachTheDestinationAlsoWhenTheyAreAdaptedTwice(String advice, String expected) {
+    DestinationAdvice remedies =
+        new DestinationAdvice(target("123456789012"), " -c a.yml", " --region r");
+
+    assertThat(remedies.putInto(advice)).isEqualTo(expected);
+    assertThat(remedies.putInto(expected)).isEqualTo(expected);
   }
 
   @Test

@@ -24,6 +24,13 @@ public record Registry(String host, String hostForThisMachine, Optional<Registry
     return new Registry(address, address.replaceFirst(".*:", "127.0.0.1:"), Optional.empty());
   }
 
+  /** Returns the header {@code X-Registry-Auth} for an image; empty for one of another registry. */
+  public String headerFor(Image image) {
+    return image.reference().startsWith(host + "/")
+        ? login.map(RegistryLogin::header).orElse("")
+        : "";
+  }
+
   /** Returns the name under which this machine pushes and pulls an image. */
   Image forThisMachine(Image image) {
     String reference = image.reference();

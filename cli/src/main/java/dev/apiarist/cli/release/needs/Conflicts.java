@@ -12,19 +12,26 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds what a stack would use although it belongs to another destination or stack. */
 public final class Conflicts {
   private final Set<Claim> claims;
   private final Map<Claim, String> owners = new LinkedHashMap<>();
+  private final List<String> shared;
+
+  /** The services of the others in its cluster, by their owners. */
+  private final Map<String, List<Spec>> neighbours = new LinkedHashMap<>();
 
   /**
    * @param shared the names that other stacks may use too
    */
   public Conflicts(StackOutline stack, List<String> shared) {
+    this.shared = shared;
     claims = claimsOf(stack);
     claims.removeIf(it -> shared.stream().anyMatch(it::isNamed));
   }
@@ -38,6 +45,9 @@ public final class Conflicts {
     claimsOf(other).stream()
         .filter(it -> isInSameCluster || it.kind().isRegional())
         .forEach(it -> owners.putIfAbsent(it, "the destination " + destination));
+    if (isInSameCluster) {
+      neighbours.put("the destination " + destination, other.services());
+    }
   }
 
   /**
@@ -58,6 +68,7 @@ public final class Conflicts {
             claims.removeAll(used);
           } else {
             used.forEach(it -> owners.putIfAbsent(it, "the stack " + stack));
+            neighbours.put("the stack " + stack, specs);
           }
         });
   }
@@ -69,6 +80,33 @@ public final class Conflicts {
         .map(it -> it.getOrDefault(SecretSource.LABEL, ""))
         .filter(it -> !it.isBlank())
         .toList();
+  }
+
+  /** Says who else uses a value in Parameter Store, also if the stack has used it before. */
+  public Optional<String> otherUseOfSecret(String parameter) {
+    return otherUse(new Claim(Claim.Kind.PARAMETER, SecretSource.parse(parameter).name()));
+  }
+
+  public Optional<String> otherUseOfQueue(String name) {
+    return otherUse(new Claim(Claim.Kind.QUEUE, name));
+  }
+
+  /**
+   * @param mounts finds what a claim lacks: read-only mounts, and names with a template
+   */
+  public Optional<String> otherUseOfVolume(String name, Predicate<Spec> mounts) {
+    return neighbours.entrySet().stream()
+        .filter(it -> it.getValue().stream().anyMatch(mounts))
+        .map(it -> it.getKey() + " also uses it")
+        .findFirst()
+        .or(() -> otherUse(new Claim(Claim.Kind.VOLUME, name)));
+  }
+
+  private Optional<String> otherUse(Claim claim) {
+    if (shared.stream().anyMatch(claim::isNamed)) {
+      return Optional.of("it is under x-apiarist.shared");
+    }
+    return Optional.ofNullable(owners.get(claim)).map(it -> it + " also uses it");
   }
 
   /** Throws a {@link CommandException} that lists the conflicts, if there are any. */

@@ -65,8 +65,12 @@ public record Queues(
         .map(it -> it.replace("/", ""));
   }
 
-  /** A queue with a URL or an ARN is somebody else's. */
   private List<String> names() {
+    return namesIn(services);
+  }
+
+  /** Returns the queues of a stack. A queue with a URL or an ARN is somebody else's. */
+  public static List<String> namesIn(List<Spec> services) {
     return services.stream()
         .flatMap(it -> of(it.service()).stream())
         .filter(it -> it.account().isEmpty())
@@ -83,11 +87,7 @@ public record Queues(
   }
 
   private boolean exists(String name) {
-    return MissingResource.exists(
-        "the queue " + name,
-        () -> url(name),
-        "QueueDoesNotExist",
-        "AWS.SimpleQueueService.NonExistentQueue");
+    return new SqsQueue(aws, name).exists();
   }
 
   /** Returns a queue's URL without its last slash and its name; empty if there is no queue. */
@@ -101,7 +101,7 @@ public record Queues(
   }
 
   private String url(String name) {
-    return Json.textAt(call("GetQueueUrl", Map.of("QueueName", name)), "", "QueueUrl");
+    return new SqsQueue(aws, name).url();
   }
 
   /** Creates the queue itself last, so that the next run completes an interrupted one. */

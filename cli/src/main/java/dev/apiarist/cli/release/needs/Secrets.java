@@ -8,7 +8,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -18,14 +17,14 @@ import java.util.stream.Collectors;
  *
  * @param generated the keys of the secrets that may get a random value
  * @param earlierUse returns why something may depend on an earlier value
- * @param awsCommand how the user calls the AWS CLI for this destination
+ * @param options those that {@code secrets set} needs to read the stack, each after a space
  */
 public record Secrets(
     AwsAccess aws,
     StackOutline stack,
     List<String> generated,
     Supplier<Optional<String>> earlierUse,
-    String awsCommand) {
+    String options) {
   private static final int RANDOM_BYTES = 32;
 
   /**
@@ -41,12 +40,12 @@ public record Secrets(
             .filter(SecretSource::isPlainParameter)
             .map(SecretSource::id)
             .distinct()
-            .filter(it -> !exists(it))
+            .filter(it -> !new Parameter(aws, it).exists())
             .toList();
     List<String> usersOwn = new ArrayList<>(absent);
     usersOwn.removeAll(generatable);
     if (!usersOwn.isEmpty()) {
-      throw refusal(usersOwn, "Store each value:", "'…'");
+      throw refusal(usersOwn, "Store each value:", "");
     }
     Optional<String> use = absent.isEmpty() ? Optional.empty() : earlierUse.get();
     if (use.isPresent()) {
@@ -54,10 +53,11 @@ public record Secrets(
           absent,
           "Nothing is generated, because %s, and its data may need an earlier value.\n  Store that value again. For a new secret:"
               .formatted(use.get()),
-          "\"$(openssl rand -hex " + RANDOM_BYTES + ")\"");
+          "openssl rand -hex " + RANDOM_BYTES + " | ");
     }
     return absent.stream()
-        .map(it -> new MissingResource(describe(it), () -> generate(it)))
+        .map(it -> new Parameter(aws, it))
+        .map(it -> new MissingResource(it.describe(), () -> it.create(randomValue())))
         .toList();
   }
 
@@ -71,38 +71,34 @@ public record Secrets(
     return source.id();
   }
 
-  private boolean exists(String name) {
-    return MissingResource.exists(
-        describe(name), () -> call("GetParameter", Map.of("Name", name)), "ParameterNotFound");
-  }
-
-  /** Without {@code Overwrite}, AWS refuses to replace a value. Hex needs no encoding in a URL. */
-  private void generate(String name) {
+  /** Hex needs no encoding in a URL. */
+  private static String randomValue() {
     byte[] random = new byte[RANDOM_BYTES];
     new SecureRandom().nextBytes(random);
-    String value = HexFormat.of().formatHex(random);
-    call("PutParameter", Map.of("Name", name, "Type", "SecureString", "Value", value));
+    return HexFormat.of().formatHex(random);
   }
 
-  private CommandException refusal(List<String> names, String advice, String value) {
+  /**
+   * @param input what precedes each command
+   */
+  private CommandException refusal(List<String> names, String advice, String input) {
     return new CommandException(
         "Parameter Store lacks %s\n  %s%s"
             .formatted(
                 String.join(", ", names),
                 advice,
                 names.stream()
-                    .map(
-                        it ->
-                            "\n    %s ssm put-parameter --type SecureString --name %s --value %s"
-                                .formatted(awsCommand, it, value))
+                    .map(it -> "\n    " + input + commandFor(it))
                     .collect(Collectors.joining())));
   }
 
-  private void call(String operation, Map<String, ?> request) {
-    var _ = aws.json("ssm", "1.1", "AmazonSSM." + operation, request);
-  }
-
-  private static String describe(String name) {
-    return "the secret " + name;
+  private String commandFor(String parameter) {
+    String key =
+        stack.sources().entrySet().stream()
+            .filter(it -> SecretSource.parse(it.getValue()).id().equals(parameter))
+            .findFirst()
+            .orElseThrow()
+            .getKey();
+    return "./apiarist secrets set DESTINATION %s%s".formatted(key, options);
   }
 }

@@ -32,7 +32,8 @@ public record Destination(
     List<String> domains,
     Map<String, String> ownVariables,
     Optional<Branch> github) {
-  private static final String LOCAL = "local";
+  /** The name, and the region, that mean the local cloud. */
+  public static final String LOCAL = "local";
 
   /** The variables that must agree with a key. */
   private static final Set<String> FROM_KEYS =
@@ -150,6 +151,11 @@ public record Destination(
             "branch",
             "the only branch that may deploy",
             matching(Addresses.BRANCH, "is not one branch, such as main")));
+  }
+
+  /** Returns its rehearsal: the same stack, hosts and variables in the local cloud. */
+  public Destination inLocalCloud() {
+    return new Destination(name, Optional.empty(), stack, domains, ownVariables, Optional.empty());
   }
 
   public boolean isLocal() {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,14 @@ public record ProjectFiles(
     ProjectFiles project = new ProjectFiles(files, settings, builds);
     project.requireRepositories();
     return project;
+  }
+
+  /** Reads the default file; empty if this folder has none, or one without destinations. */
+  public static Optional<ProjectFiles> inThisFolder() {
+    boolean isProject =
+        Files.isRegularFile(Path.of(DEFAULT_FILE))
+            && open(DEFAULT_FILE).text().contains(ReleaseSettings.KEY);
+    return isProject ? Optional.of(read(List.of(DEFAULT_FILE))) : Optional.empty();
   }
 
   private static StackFile open(String file) {

@@ -96,10 +96,14 @@ public record ReleaseSettings(
                 : ". The stack file has " + String.join(", ", destinations.keySet())));
   }
 
-  /** Returns the other destinations that may use the same parameters and queues. */
+  /**
+   * Returns the other destinations that may use the same parameters and queues. A rehearsal has the
+   * neighbours of its original, and may repeat the names of a local destination.
+   */
   public List<Destination> neighboursOf(Destination destination) {
+    Destination written = destinations.getOrDefault(destination.name(), destination);
     return destinations.values().stream()
-        .filter(it -> !it.equals(destination) && it.mayShareRegion(destination))
+        .filter(it -> !it.equals(written) && it.mayShareRegion(written))
         .toList();
   }
 }

@@ -21,6 +21,14 @@ public final class ContextOptions implements SwarmChoice {
     return docker;
   }
 
+  public boolean isGiven() {
+    return !context.isEmpty();
+  }
+
+  public AwsOptions awsOptions() {
+    return awsOptions;
+  }
+
   @Override
   public String putInto(String advice) {
     return context.isEmpty() ? advice : SwarmChoice.withContext(context, advice);

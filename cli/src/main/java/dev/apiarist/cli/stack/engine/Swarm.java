@@ -152,6 +152,15 @@ public final class Swarm {
     delete("/" + object.kind() + "/" + object.id());
   }
 
+  /** Returns the networks that the stack has created. */
+  public List<String> networkIds() {
+    return ofStack("networks").stream().map(it -> Json.textAt(it, "", "Id")).toList();
+  }
+
+  public void removeNetwork(String id) {
+    delete("/networks/" + id);
+  }
+
   public String log(Task task) {
     return engine.log(task.id());
   }

@@ -52,7 +52,7 @@ public final class StackFile {
     return piped().isPresent() ? Path.of(name) : Path.of(path).resolveSibling(name).normalize();
   }
 
-  String text() {
+  public String text() {
     return text;
   }
 

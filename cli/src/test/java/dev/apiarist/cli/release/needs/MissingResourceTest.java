@@ -63,7 +63,7 @@ class MissingResourceTest {
   }
 
   private Secrets secrets(List<String> generated, Optional<String> earlierUse) {
-    return new Secrets(aws, SHOP, generated, () -> earlierUse, "aws");
+    return new Secrets(aws, SHOP, generated, () -> earlierUse, "");
   }
 
   private Queues queues() {
@@ -122,7 +122,8 @@ class MissingResourceTest {
     errors.put("GetParameter", "ParameterNotFound");
 
     assertThatThrownBy(secrets(GENERATED, Optional.of("the volume shop_data exists"))::missing)
-        .hasMessageContainingAll("because the volume shop_data exists", "--name /shop/db-app ");
+        .hasMessageContainingAll(
+            "because the volume shop_data exists", "| ./apiarist secrets set DESTINATION db_app\n");
   }
 
   @Test

@@ -32,7 +32,7 @@ class SavedPasswordsTest {
               Outlines.of("shop", SERVICE + sources),
               List.of("db_owner", "db_app"),
               Optional::empty,
-              "aws");
+              "");
 
       assertThat(secrets.missing()).isEmpty();
 
