@@ -30,6 +30,7 @@ import dev.apiarist.cli.maintain.ResumeCommand;
 import dev.apiarist.cli.maintain.UpgradeCommand;
 import dev.apiarist.cli.release.GitHubCommand;
 import dev.apiarist.cli.release.ReleaseCommand;
+import dev.apiarist.cli.remove.RemoveCommand;
 import dev.apiarist.cli.report.ConsoleCommand;
 import dev.apiarist.cli.report.DoctorCommand;
 import dev.apiarist.cli.report.JournalCommand;
@@ -39,6 +40,7 @@ import dev.apiarist.cli.report.SnapshotCommand;
 import dev.apiarist.cli.report.StatusCommand;
 import dev.apiarist.cli.report.VolumesCommand;
 import dev.apiarist.cli.run.RunCommand;
+import dev.apiarist.cli.secrets.SecretsCommands;
 import dev.apiarist.cli.stack.StackCommands;
 import dev.apiarist.cli.trial.TrialCommand;
 import dev.apiarist.cluster.DependencyException;
@@ -188,6 +190,8 @@ public final class Main {
         CommandGroup.of(
             "Deploy services",
             new ReleaseCommand(),
+            new SecretsCommands(),
+            new RemoveCommand(),
             new GitHubCommand(),
             new ConnectCommand(),
             new StackCommands(),

@@ -55,7 +55,7 @@ class ClusterChoiceTest {
     assertThat(Main.commands().getSubcommands().keySet())
         .filteredOn(Predicate.not(ALL::contains))
         .containsExactlyInAnyOrder(
-            "demo up down serve adopt preflight trial bootstrap synth diff deploy destroy release github stack exec run logs test simulate bench prepare package init install completion"
+            "demo up down serve adopt preflight trial bootstrap synth diff deploy destroy release secrets remove github stack exec run logs test simulate bench prepare package init install completion"
                 .split(" "));
     assertThat(commands(ClusterOptions.RequiredName.class))
         .containsExactlyInAnyOrder("restore", "upgrade", "new-swarm", "takeover");
@@ -138,6 +138,12 @@ class ClusterChoiceTest {
       assertRefused(command + " demo --aws", 1, "AWS_ENDPOINT_URL is the local cloud");
     }
     assertLocal("status");
+
+    Path stack =
+        Files.writeString(
+            folder.resolve("stack.yml"),
+            "x-apiarist: {destinations: {live: {cluster: demo, region: eu-west-1, stack: shop}}}");
+    assertRefused("stack rollback live -c " + stack, 1, "AWS_ENDPOINT_URL is the local cloud");
   }
 
   @Test

@@ -19,7 +19,8 @@ final class DockerSubcommands implements IParameterPreprocessor {
           throw new ParameterException(
               stack.commandLine(),
               advice
-                  + "\n  That also removes the saved releases. Volumes stay, and EBS volumes keep costing money: see ./apiarist volumes");
+                  + "\n  That also removes the saved releases. Volumes stay, and EBS volumes keep costing money: see ./apiarist volumes"
+                  + "\n  For a destination of your project, use ./apiarist remove DESTINATION");
       case "config", "list", "ls", "ps", "services" ->
           throw new ParameterException(stack.commandLine(), advice);
       default -> false;
