@@ -39,11 +39,11 @@ final class ProjectShell implements AutoCloseable {
       export DOCKER_HOST=${DOCKER_HOST:-$(<~/context)}
       unset DOCKER_TLS_VERIFY DOCKER_CERT_PATH
       case $DOCKER_HOST in
-        ssh://main.eu-north-1.123456789012.apiarist) swarm=aws host=%s ;;
-        tcp://127.0.0.1:2376) swarm=local host=%s ;;
+        ssh://main.eu-north-1.123456789012.apiarist) swarm=aws host=ON_AWS ;;
+        tcp://127.0.0.1:2376) swarm=local host=IN_LOCAL_CLOUD ;;
         *) swarm=context host=$DOCKER_HOST ;;
       esac
-      PATH='%s'
+      PATH='REAL_PATH'
       case "$*" in
         *dial-stdio) echo "manager of $swarm" >>~/called; DOCKER_HOST=$host exec docker "$@" ;;
         context*|*'stack config'*|*version*) exec docker "$@" ;;
@@ -67,7 +67,11 @@ final class ProjectShell implements AutoCloseable {
     shell.answer(local.aws::handle);
     shell.startLocalCloud("main");
     write(
-        "docker", DOCKER.formatted(onAws.dockerHost(), local.dockerHost(), System.getenv("PATH")));
+        "docker",
+        DOCKER
+            .replace("ON_AWS", onAws.dockerHost())
+            .replace("IN_LOCAL_CLOUD", local.dockerHost())
+            .replace("REAL_PATH", System.getenv("PATH")));
     write("ssh-keygen", "#!/bin/sh\n");
   }
 

@@ -34,11 +34,12 @@ class RemoveCommandTest {
     shell = new ProjectShell(folder);
   }
 
-  private final FakeCloud cloud = shell.onAws;
+  private FakeCloud cloud;
 
   @BeforeEach
   void deployBothDestinations() throws IOException {
     shell.reset();
+    cloud = shell.onAws;
     shell.write("stack.yml", WITH_DATA);
     cloud.stack().deploy("web:1");
     cloud.start("shop-staging", "web:1", Map.of());

@@ -47,13 +47,6 @@ public final class DockerCommandTransport implements DockerHttpClient {
         name a destination in your project's folder, or start the local cloud: ./apiarist up\
       """;
 
-  private static final String CHOOSE_LOCAL =
-      """
-      The local cloud is running. In your project's folder, name a destination, as in: logs local web
-        Or point this shell at the local cloud: . %s
-        For another swarm, choose its manager: docker context use NAME\
-      """;
-
   private static final String NO_QUORUM =
       """
       the manager finds no leader, so the swarm cannot be read or changed. Tasks that run keep running
@@ -251,9 +244,15 @@ public final class DockerCommandTransport implements DockerHttpClient {
   /** Says how to reach a manager. */
   private static String choices() {
     Checkout checkout = Checkout.here();
-    return EndpointsFile.read(checkout).isPresent()
-        ? CHOOSE_LOCAL.formatted(ShellWord.quoteIfNeeded(checkout.environmentFile().toString()))
-        : CHOOSE;
+    if (EndpointsFile.read(checkout).isEmpty()) {
+      return CHOOSE;
+    }
+    return """
+      The local cloud is running. In your project's folder, name a destination, as in: logs local web
+        Or point this shell at the local cloud: . %s
+        For another swarm, choose its manager: docker context use NAME\
+      """
+        .formatted(ShellWord.quoteIfNeeded(checkout.environmentFile().toString()));
   }
 
   /** The engine's own message suggests {@code docker swarm init}, which is wrong here. */

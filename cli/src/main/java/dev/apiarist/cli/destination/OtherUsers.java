@@ -40,6 +40,8 @@ public final class OtherUsers {
   }
 
   /**
+   * Returns why a volume must stay.
+   *
    * @param mounts whether a service mounts it, under any name
    */
   public Optional<String> ofVolume(String name, Predicate<Spec> mounts) {

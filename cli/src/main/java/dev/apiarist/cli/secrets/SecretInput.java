@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
+import java.util.Objects;
 
 /** Reads a secret's value from the user, and never shows it. */
 final class SecretInput {
@@ -21,7 +22,7 @@ final class SecretInput {
   static String read(String name) {
     try {
       if (Terminal.isAttached()) {
-        return ask(System.console(), name);
+        return ask(Objects.requireNonNull(System.console()), name);
       }
       if (isInputTerminal()) {
         throw new CommandException(

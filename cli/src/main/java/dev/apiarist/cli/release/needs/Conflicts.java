@@ -92,6 +92,8 @@ public final class Conflicts {
   }
 
   /**
+   * Says who else uses a volume.
+   *
    * @param mounts finds what a claim lacks: read-only mounts, and names with a template
    */
   public Optional<String> otherUseOfVolume(String name, Predicate<Spec> mounts) {

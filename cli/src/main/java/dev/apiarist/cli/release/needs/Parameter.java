@@ -25,6 +25,8 @@ public record Parameter(AwsAccess aws, String name) {
   }
 
   /**
+   * Stores a new version.
+   *
    * @param key the KMS key. Without one, AWS uses the account's default key, also in place of an
    *     earlier key
    */
