@@ -48,9 +48,20 @@ class InitIT {
     shell.edit("hello.py", "Hello", "Welcome");
     assertThat(shell.succeed("apiarist release local")).contains("as release 2");
 
-    // A release requests the page before it begins, and again as its check.
-    assertThat(shell.succeed(visit)).contains("Welcome from shop. This is visit 5.");
+    // A release requests the page before it begins, from a temporary task, and at its end.
+    assertThat(shell.succeed(visit)).contains("Welcome from shop. This is visit 6.");
     assertThat(cloud.succeed("docker service logs shop_worker")).contains("A job is done: Hello");
     assertThat(cloud.succeed(DATABASE_TASKS)).isEqualTo(database);
+
+    assertThat(shell.succeed("apiarist run local web -- env"))
+        .contains("DATABASE_URL=postgresql://");
+    assertThat(shell.succeed("apiarist exec local db -- psql shop -Atc 'select 6 * 7'"))
+        .contains("42");
+    assertThat(shell.succeed("apiarist secrets list local")).containsPattern("db_app .* stored");
+    shell.succeed("apiarist stack rollback local --watch 5s");
+    assertThat(shell.succeed(visit)).contains("Hello from shop");
+    assertThat(shell.succeed("apiarist remove local --yes"))
+        .contains("the volume shop_data", "1.60");
+    assertThat(cloud.succeed("docker service ls; docker network ls")).doesNotContain("shop_");
   }
 }

@@ -131,7 +131,7 @@ class RealApplicationsIT {
     OperatorShell store = apiarist.newProject("store");
     generate(store, "apiarist-next", NEW_NEXT);
 
-    init(store, "--cluster blog --domain store.example.com --check /visits --health /");
+    init(store, "--cluster blog --domain store.example.com --check /visits");
     URI site = release(store, "local");
 
     assertThat(store.succeed("curl -fsS " + site)).contains("Hello World!");
@@ -166,7 +166,7 @@ class RealApplicationsIT {
 
     assertThat(broken.status()).isOne();
     assertThat(broken.output())
-        .contains("staging.example.com/", "500", "NoMethodError", "It is rolled back to release 1");
+        .contains("staging.example.com/", "500", "NoMethodError", "no user has reached");
     assertThat(blog.shell().succeed(visit)).isEqualTo(page);
     assertThat(load.failures()).isEmpty();
     assertThat(load.answered()).isGreaterThan(100);
@@ -202,7 +202,7 @@ class RealApplicationsIT {
     }
 
     assertThat(broken.status()).isOne();
-    assertThat(broken.output()).contains("500", "misspelled");
+    assertThat(broken.output()).contains("no user has reached", "answers 500", "misspelled");
     assertThat(load.failures()).isEmpty();
     assertThat(load.answered()).isGreaterThan(100);
     assertThat(swarm.succeed(listTasks)).hasLineCount(2).isEqualTo(tasks);

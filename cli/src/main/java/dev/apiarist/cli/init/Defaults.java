@@ -1,6 +1,7 @@
 package dev.apiarist.cli.init;
 
 import dev.apiarist.cli.access.AwsLogin;
+import dev.apiarist.cli.release.settings.ReleaseSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,18 +47,15 @@ record Defaults(ProjectFolder folder, Map<String, String> shell) {
       case MARIADB ->
           Optional.of(application.needsMariaDb() && !soFar.has(Question.POSTGRES) ? "yes" : "no");
       case UPLOADS -> Optional.of(application.isWordPress() ? WordPress.UPLOADS : "none");
-      case HEALTH -> ifValid(question, application.healthPage()).or(() -> checkedPage(soFar));
+      case HEALTH ->
+          Optional.of(
+              ifValid(question, application.healthPage()).orElse(ReleaseSettings.ANY_ANSWER));
       case GITHUB -> Optional.of(ifValid(question, origin()).orElse("none"));
       case BRANCH -> Optional.of(branch());
       case MAIL -> Optional.empty();
       case CLUSTER, SIZE, DOMAIN, ZONE, MIGRATE, WORKER, WORKER_COMMAND, SECRETS, CHECK ->
           Optional.of(question.byDefault);
     };
-  }
-
-  /** A page that answers 404 is not healthy, and only this one is known to exist. */
-  private static Optional<String> checkedPage(Project soFar) {
-    return Optional.of(soFar.has(Question.CHECK) ? soFar.get(Question.CHECK) : "none");
   }
 
   private Optional<String> sample() {

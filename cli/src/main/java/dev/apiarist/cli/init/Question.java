@@ -1,6 +1,7 @@
 package dev.apiarist.cli.init;
 
 import dev.apiarist.cli.access.AccountLimits;
+import dev.apiarist.cli.release.settings.ReleaseSettings;
 import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.infra.config.Name;
 import dev.apiarist.settings.Addresses;
@@ -43,8 +44,8 @@ enum Question {
   SECRETS("The variables that get a generated secret, such as SECRET_KEY_BASE", "none"),
   CHECK("The page that each release must pass, or none", "/"),
   HEALTH(
-      "The page that shows that a task works, best without the database, or none",
-      "the framework's own, or else the page of --check");
+      "The page that shows that a task works, without the database. With any, each HTTP answer below 500 counts",
+      "the framework's own, or else any");
 
   static final String YES_OR_NO = "(?i)y|yes|true|n|no|false";
 
@@ -169,7 +170,8 @@ enum Question {
               answer.replaceFirst("/$", ""),
               "(/(?!\\.\\.?(/|$))[\\w.-]+)+",
               "a full path in the container, such as /app/uploads");
-      case CHECK, HEALTH -> readPage(answer);
+      case CHECK -> readPage(answer);
+      case HEALTH -> lower.equals(ReleaseSettings.ANY_ANSWER) ? lower : readPage(answer);
     };
   }
 

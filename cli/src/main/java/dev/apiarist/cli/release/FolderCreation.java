@@ -1,5 +1,6 @@
 package dev.apiarist.cli.release;
 
+import dev.apiarist.cli.destination.ClusterFileSystem;
 import dev.apiarist.cli.stack.engine.DeclaredMount;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.StackState;

@@ -4,6 +4,7 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.bundled.RouterStack;
 import dev.apiarist.cli.bundled.StackInstaller;
+import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.needs.Queues;
 import dev.apiarist.cli.release.needs.Secrets;
@@ -92,7 +93,7 @@ record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets 
         facts.outline(),
         facts.project().settings().generated(),
         this::earlierUse,
-        facts.target().awsCommand());
+        facts.variables().envFileOptions());
   }
 
   /** A block volume outlives its stack and its cluster. */
@@ -131,8 +132,8 @@ record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets 
         throw new CommandException("cannot " + action + ": " + failed.getMessage(), failed);
       }
       throw new CommandException(
-          "you may not %s: %s\n  An administrator must run this in the project's folder: ./apiarist release %s --create-only"
-              .formatted(action, failed.getMessage(), facts.target().destination().name()),
+          "you may not %s: %s\n  An administrator must run this in the project's folder: ./apiarist release DESTINATION --create-only%s"
+              .formatted(action, failed.getMessage(), facts.variables().envFileOptions()),
           failed);
     }
   }

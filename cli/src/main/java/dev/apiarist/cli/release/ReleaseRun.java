@@ -1,6 +1,8 @@
 package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.Terminal;
+import dev.apiarist.cli.destination.ResolvedDestination;
+import dev.apiarist.cli.destination.StackVariables;
 import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.site.PageCheck;
@@ -208,7 +210,7 @@ final class ReleaseRun {
     boolean hasPage = facts.site().servesNow(service.spec().name(), path);
     if (!hasPage) {
       warn(
-          "%s does not seem to have its health page %s, so its tasks still count as healthy with 404. Set x-apiarist.health to a page that exists"
+          "%s does not seem to have its health page %s, so its tasks still count as healthy with 404. Set x-apiarist.health to a page that exists, or else to any"
               .formatted(service.spec().name(), path));
     }
     return hasPage;

@@ -2,9 +2,8 @@ package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.MinorVersion;
+import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.release.needs.Conflicts;
-import dev.apiarist.cli.release.settings.Destination;
-import dev.apiarist.cli.release.settings.ReleaseSettings;
 import dev.apiarist.cli.stack.plan.AddedLabels;
 import dev.apiarist.cli.stack.plan.DataChecks;
 import dev.apiarist.cli.stack.watch.Failure;
@@ -33,18 +32,8 @@ record StackPreflight(ReleaseFacts facts, Consumer<String> warnings) {
 
   /** Refuses what another destination or another stack of the cluster uses. */
   private void requireNoConflicts() {
-    Destination own = facts.target().destination();
-    ReleaseSettings settings = facts.project().settings();
-    Conflicts conflicts = new Conflicts(facts.outline(), settings.shared());
-    for (Destination other : settings.neighboursOf(own)) {
-      try {
-        conflicts.compareWith(
-            other.name(), facts.variables().outline(other), other.mayShareCluster(own));
-      } catch (CommandException unreadable) {
-        warnings.accept(
-            "cannot compare with the destination " + other.name() + ": " + unreadable.getMessage());
-      }
-    }
+    Conflicts conflicts =
+        facts.variables().conflicts(facts.target().destination(), facts.outline(), warnings);
     conflicts.compareWith(facts.swarm());
     conflicts.requireNone();
   }

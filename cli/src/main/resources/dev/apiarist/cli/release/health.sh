@@ -1,6 +1,7 @@
 #!/bin/sh
 # Usage: health.sh PORT PATH HOST SCHEME [ADDRESS]
 # Asks a page as the router would. A refusal such as 401 is healthy too, but 400 is about the host, and 404 about the page.
+# Only the page for `health: any` is meant to be missing.
 # With an address, it serves the check of a release, and TaskCheck reads its exit status:
 # 0 for a page, 3 for a redirect, 10 to 109 for 400 to 499, 200 to 255 for 500 to 555, and 6 without an answer.
 address=${5:-127.0.0.1}
@@ -44,7 +45,10 @@ if [ -n "${5:-}" ]; then
 fi
 case $status in
   400) problem='400. Does the application allow this host?' ;;
-  404) problem='404. Set x-apiarist.health to a page that exists' ;;
+  404)
+    [ "$2" != /apiarist-health ] || exit 0
+    problem='404. Set x-apiarist.health to a page that exists, or else to any'
+    ;;
   [234]??) exit 0 ;;
   5??) problem=$status ;;
   *) problem="no answer. The application is still starting, or does not listen on 0.0.0.0:$1: ${answer##*: }" ;;

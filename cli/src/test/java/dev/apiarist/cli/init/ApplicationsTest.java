@@ -123,14 +123,14 @@ class ApplicationsTest {
     @ParameterizedTest
     @CsvSource({
       "pom.xml, " + SPRING + ", /actuator/health/readiness",
-      "pom.xml, org.springframework.boot <!-- " + SPRING + " -->, /",
+      "pom.xml, org.springframework.boot <!-- " + SPRING + " -->, any",
       "pom.xml, io.quarkus:quarkus-smallrye-health, /q/health/live",
       "config/routes.rb, get \"alive\" => \"rails/health#show\", /alive",
-      "config/routes.rb, # get \"up\" => \"rails/health#show\", /",
+      "config/routes.rb, # get \"up\" => \"rails/health#show\", any",
       "bootstrap/app.php, health: '/up', /up",
       "Dockerfile, FROM wordpress:7-apache AS base|FROM base, /wp-includes/version.php",
-      "Dockerfile, FROM bitnami/wordpress, /",
-      "package.json, {}, /"
+      "Dockerfile, FROM bitnami/wordpress, any",
+      "package.json, {}, any"
     })
     void isTheFrameworksOwnOnlyIfTheFolderShowsIt(String file, String text, String page) {
       write(file, text);
@@ -140,8 +140,8 @@ class ApplicationsTest {
 
     @ParameterizedTest
     @CsvSource({
-      "application.properties, server.servlet.context-path=/api, /",
-      "application.yml, management:|  server:|    port: 9090, /",
+      "application.properties, server.servlet.context-path=/api, any",
+      "application.yml, management:|  server:|    port: 9090, any",
       "application.yml, management: {}|server:|  port: 9090, /actuator/health/readiness"
     })
     void isNotActuatorsIfTheSettingsMoveIt(String file, String text, String page) {
@@ -153,8 +153,9 @@ class ApplicationsTest {
 
     @ParameterizedTest
     @CsvSource({"/api/items, an outage restarts all tasks", "none, Without a health page"})
-    void isOtherwiseThePageThatAReleaseNeedsAnyway(String check, String note) {
+    void getsANoteIfItIsARiskyChoice(String check, String note) {
       flags.put(Question.CHECK, check);
+      flags.put(Question.HEALTH, check);
 
       assertThat(Json.at(stack(), "x-apiarist", "health")).isEqualTo(check);
       assertThat(printed()).contains(note);

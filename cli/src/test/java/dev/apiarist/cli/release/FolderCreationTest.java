@@ -2,6 +2,8 @@ package dev.apiarist.cli.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.destination.ClusterFileSystem;
+import dev.apiarist.cli.stack.TestStack;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.SpecMerger;
@@ -149,8 +151,7 @@ class FolderCreationTest {
         situation,
         new DeploymentPlanner.Options(true, false, false, Optional.empty(), Optional.empty()),
         _ -> Map.of(plain("web:1").spec().image(), Set.of("/html")),
-        () -> Optional.of(List.of()),
-        () -> false);
+        new TestStack().cluster());
   }
 
   private static List<List<String>> stages(Plan plan) {

@@ -3,6 +3,7 @@ package dev.apiarist.cli.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.program.Command;
 import dev.apiarist.program.Wait;
 import java.io.IOException;
@@ -36,7 +37,8 @@ class HealthScriptTest {
           boolean passes =
               "shop.example.com".equals(headers.getFirst("Host"))
                   && "https".equals(headers.getFirst("X-Forwarded-Proto"));
-          int status = Integer.parseInt(exchange.getRequestURI().getPath().substring(1));
+          String page = exchange.getRequestURI().getPath().substring(1);
+          int status = page.matches("\\d+") ? Integer.parseInt(page) : 404;
           exchange.getResponseHeaders().add("Location", "/200");
           exchange.sendResponseHeaders(passes ? status : 400, -1);
           exchange.close();
@@ -65,6 +67,13 @@ class HealthScriptTest {
     return run(Map.of("PATH", folder.toString()), command);
   }
 
+  private ProjectFiles projectWith(String setting) throws IOException {
+    String text =
+        "x-apiarist: {%s, destinations: {local: {stack: shop}}}\nservices: {}".formatted(setting);
+    return ProjectFiles.read(
+        List.of(Files.writeString(folder.resolve("stack.yml"), text).toString()));
+  }
+
   private static Command.Result run(Map<String, String> variables, List<String> command) {
     return Command.run(Wait.QUICK.limit(), variables, command);
   }
@@ -88,6 +97,8 @@ class HealthScriptTest {
   void judgesTheApplicationsOwnAnswer(String client) throws IOException {
     assertThat(check(client, "/200?a=1&b=%20", "shop.example.com").status()).isZero();
     assertThat(check(client, "/401", "shop.example.com").status()).isZero();
+    String anyAnswer = projectWith("health: any").settings().health().orElseThrow();
+    assertThat(check(client, anyAnswer, "shop.example.com").status()).isZero();
     assertThat(folder.resolve("log")).doesNotExist();
 
     assertThat(check(client, "/500", "shop.example.com").status()).isOne();

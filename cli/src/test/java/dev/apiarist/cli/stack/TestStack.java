@@ -19,6 +19,7 @@ import dev.apiarist.cli.stack.fake.ServiceLine;
 import dev.apiarist.cli.stack.fake.Words;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
+import dev.apiarist.cli.stack.plan.ClusterQuestions;
 import dev.apiarist.cli.stack.plan.DeploymentPlanner;
 import dev.apiarist.cli.stack.plan.Page;
 import dev.apiarist.cli.stack.watch.Failure;
@@ -100,6 +101,10 @@ public final class TestStack {
   /** Stands between the commands and the engine. */
   public interface Interceptor {
     Engine.Answer answer(Call call);
+  }
+
+  public ClusterQuestions cluster() {
+    return new Ports();
   }
 
   public void intercept(Interceptor next) {

@@ -32,6 +32,12 @@ public record ReleaseSettings(
   /** The value of {@code check} that switches the check off. */
   public static final String NO_CHECK = "none";
 
+  /** The value of {@code health} for an application without such a page. */
+  public static final String ANY_ANSWER = "any";
+
+  /** No application has this page, so it needs no database. {@code health.sh} accepts its 404. */
+  private static final String MISSING_PAGE = "/apiarist-health";
+
   static final String KEY = "x-apiarist";
 
   /** https://docs.aws.amazon.com/AmazonECR/latest/APIReference/API_CreateRepository.html */
@@ -48,11 +54,15 @@ public record ReleaseSettings(
             it ->
                 matching("linux/(amd64|arm64)", "is not linux/amd64 or linux/arm64")
                     .apply("linux/" + Addresses.architectureOf(it))),
-        section.value("health", ReleaseSettings::readPage).filter(it -> !it.equals(NO_CHECK)),
+        section.value("health", ReleaseSettings::readHealth).filter(it -> !it.equals(NO_CHECK)),
         section.value("check", ReleaseSettings::readPage),
         section.texts("generated", List.of()),
         section.values("shared", List.of(), Interpolation::literal),
         readDestinations(section));
+  }
+
+  private static String readHealth(String text) {
+    return text.equalsIgnoreCase(ANY_ANSWER) ? MISSING_PAGE : readPage(text);
   }
 
   private static String readPage(String text) {
@@ -96,10 +106,14 @@ public record ReleaseSettings(
                 : ". The stack file has " + String.join(", ", destinations.keySet())));
   }
 
-  /** Returns the other destinations that may use the same parameters and queues. */
+  /**
+   * Returns the other destinations that may use the same parameters and queues. A rehearsal has the
+   * neighbours of its original, and may repeat the names of a local destination.
+   */
   public List<Destination> neighboursOf(Destination destination) {
+    Destination written = destinations.getOrDefault(destination.name(), destination);
     return destinations.values().stream()
-        .filter(it -> !it.equals(destination) && it.mayShareRegion(destination))
+        .filter(it -> !it.equals(written) && it.mayShareRegion(written))
         .toList();
   }
 }

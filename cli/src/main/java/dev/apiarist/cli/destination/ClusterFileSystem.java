@@ -1,4 +1,4 @@
-package dev.apiarist.cli.release;
+package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.stack.engine.DeclaredMount;
 import dev.apiarist.local.engine.SharedFolder;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param root the beginning of the volume's {@code device}. A slash and the folder follow
  * @param options the volume's {@code o}
  */
-record ClusterFileSystem(String root, String options) {
+public record ClusterFileSystem(String root, String options) {
   /** The beginning of its variables' names. */
   static final String VARIABLE = "FILE_SYSTEM";
 
@@ -19,7 +19,8 @@ record ClusterFileSystem(String root, String options) {
    * Linux ignores the type of a bind mount (mount(2)). So the volume keeps the type {@code nfs},
    * and all checks judge it as on AWS.
    */
-  static final ClusterFileSystem IN_LOCAL_CLOUD = new ClusterFileSystem(SharedFolder.PATH, "bind");
+  public static final ClusterFileSystem IN_LOCAL_CLOUD =
+      new ClusterFileSystem(SharedFolder.PATH, "bind");
 
   /**
    * https://docs.aws.amazon.com/efs/latest/ug/mounting-fs-nfs-mount-settings.html. A node keeps the
@@ -28,7 +29,7 @@ record ClusterFileSystem(String root, String options) {
   private static final String NFS_OPTIONS =
       "nfsvers=4.1,rsize=1048576,wsize=1048576,hard,timeo=600,retrans=2,noresvport";
 
-  static ClusterFileSystem onAws(String address) {
+  public static ClusterFileSystem onAws(String address) {
     return new ClusterFileSystem(":", "addr=" + address + "," + NFS_OPTIONS);
   }
 
@@ -37,12 +38,12 @@ record ClusterFileSystem(String root, String options) {
   }
 
   /** Returns the options of a volume for one of its folders, such as {@code /shop/uploads}. */
-  Map<String, String> driverOptions(String folder) {
+  public Map<String, String> driverOptions(String folder) {
     return Map.of("type", "nfs", "device", root + folder, "o", options);
   }
 
   /** Returns the folder that a mount leads to; empty if the mount is not on this file system. */
-  Optional<String> folderOf(DeclaredMount mount) {
+  public Optional<String> folderOf(DeclaredMount mount) {
     if (mount.hasLocalDriver()
         && options.equals(mount.options().get("o"))
         && mount.options().get("device") instanceof String device

@@ -1,19 +1,22 @@
-package dev.apiarist.cli.release;
+package dev.apiarist.cli.destination;
 
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.release.image.ReleaseImage;
+import dev.apiarist.cli.release.needs.Conflicts;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.files.StackOutline;
 import dev.apiarist.cli.stack.files.Variables;
 import dev.apiarist.cluster.group.Group;
+import dev.apiarist.program.ShellWord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,7 +28,7 @@ import java.util.stream.Collectors;
  * @param groups those of the cluster
  * @param fileSystemAddress empty if the cluster has no file system
  */
-record StackVariables(
+public record StackVariables(
     ProjectFiles project,
     Variables fromUser,
     List<Group> groups,
@@ -34,7 +37,7 @@ record StackVariables(
   private static final List<String> ONLY_FOR_LOCAL =
       List.of("BASE_IMAGE", "POSTGRES_IMAGE", "MARIADB_IMAGE");
 
-  static final String QUEUES = "SQS_URL";
+  public static final String QUEUES = "SQS_URL";
 
   private static final String ZONE = "_ZONE";
   private static final Pattern MISSING_ZONE =
@@ -44,7 +47,8 @@ record StackVariables(
           "required variable " + ClusterFileSystem.VARIABLE + "_(ROOT|OPTIONS) is missing");
 
   /** Asks the cluster for its part. */
-  static StackVariables read(ProjectFiles project, Variables fromUser, ResolvedDestination target) {
+  public static StackVariables read(
+      ProjectFiles project, Variables fromUser, ResolvedDestination target) {
     String address = target.cluster().stack().outputs().get("FileSystemDnsName");
     return new StackVariables(project, fromUser, target.groups(), Optional.ofNullable(address));
   }
@@ -54,7 +58,7 @@ record StackVariables(
    *
    * @param found those that are known only when the images and the queues exist
    */
-  Variables of(Destination destination, Map<String, String> found) {
+  public Variables of(Destination destination, Map<String, String> found) {
     Map<String, String> fixed = new HashMap<>(zones());
     fileSystem(destination).ifPresent(it -> fixed.putAll(it.variables()));
     ignoredFor(destination).forEach(it -> fixed.put(it, ""));
@@ -64,7 +68,7 @@ record StackVariables(
   }
 
   /** A destination may name another file system than the cluster's, such as an earlier one's. */
-  Optional<ClusterFileSystem> fileSystem(Destination destination) {
+  public Optional<ClusterFileSystem> fileSystem(Destination destination) {
     return Optional.ofNullable(destination.ownVariables().get(ClusterFileSystem.VARIABLE))
         .or(() -> fileSystemAddress)
         .map(
@@ -75,7 +79,7 @@ record StackVariables(
   }
 
   /** Returns the variables of the shell that do not count for a destination. */
-  static List<String> ignoredFor(Destination destination) {
+  public static List<String> ignoredFor(Destination destination) {
     if (destination.isLocal()) {
       return List.of();
     }
@@ -83,7 +87,7 @@ record StackVariables(
   }
 
   /** Reads the stack as it would be for a destination, before anything is built or created. */
-  StackOutline outline(Destination destination) {
+  public StackOutline outline(Destination destination) {
     try {
       return StackOutline.read(project.files(), withPlaceholders(destination), destination.stack());
     } catch (CommandException invalid) {
@@ -91,8 +95,33 @@ record StackVariables(
     }
   }
 
+  /**
+   * Compares a destination with the others of its project.
+   *
+   * @param unreadable gets a sentence for each destination whose stack cannot be read
+   */
+  public Conflicts conflicts(Destination own, StackOutline outline, Consumer<String> unreadable) {
+    Conflicts conflicts = new Conflicts(outline, project.settings().shared());
+    for (Destination other : project.settings().neighboursOf(own)) {
+      try {
+        conflicts.compareWith(other.name(), outline(other), other.mayShareCluster(own));
+      } catch (CommandException failed) {
+        unreadable.accept(
+            "cannot compare with the destination " + other.name() + ": " + failed.getMessage());
+      }
+    }
+    return conflicts;
+  }
+
+  /** Returns the options that give another command the same files, each after a space. */
+  public String envFileOptions() {
+    return fromUser.envFiles().stream()
+        .map(it -> " --env-file " + ShellWord.quoteIfNeeded(it.toString()))
+        .collect(Collectors.joining());
+  }
+
   /** Refuses the values that the deployment is sure to refuse, before anything is built. */
-  void requireClearValues(Destination destination, Swarm swarm) {
+  public void requireClearValues(Destination destination, Swarm swarm) {
     StackOutline.requireClearValues(project.files(), withPlaceholders(destination), swarm);
   }
 
