@@ -1,4 +1,4 @@
-# The end of a surge leaves two busy tasks on one node. Its relief needs the node that is leaving.
+# Seed 2631258, bought-back: a node becomes hot just as another is chosen to leave. Its relief needs that node, but plans predict no purchases.
 cluster seed=2631258 managers=5 consolidateAfter=60 slowCalls=3 lateEvents=60 hookAfterAbandon measured relieve
 group name=g0
 group name=g1 min=1 sizes spot headroom=1 boot=20

@@ -1,4 +1,4 @@
-# From seed 6500664, bought-back: nodes are bought for tasks that fail, although ever more rarely.
+# From seed 6500664: tasks that fail on every node get ever fewer new nodes.
 cluster seed=6500668 consolidateAfter=180 slowCalls=1
 group name=g0 min=1 sizes
 service name=s0 replicas=2 cpu=100 memory=2500 stop=40
