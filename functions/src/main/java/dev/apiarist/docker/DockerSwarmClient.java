@@ -212,7 +212,7 @@ public record DockerSwarmClient(ManagerPool managers, int maxAttempts) implement
             engine.post(
                 ServicePath.update(now) + seen.version(),
                 Json.objectAt(now, "Spec"),
-                Map.of("X-Registry-Auth", login.header()));
+                Map.of("X-Registry-Auth", RegistryHeader.of(login)));
             return true;
           } catch (DependencyException failed) {
             if (failed.code() != ErrorCode.STALE_VERSION) {

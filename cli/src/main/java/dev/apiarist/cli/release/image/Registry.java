@@ -1,5 +1,6 @@
 package dev.apiarist.cli.release.image;
 
+import dev.apiarist.docker.RegistryHeader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.cli.stack.engine.Image;
@@ -27,7 +28,7 @@ public record Registry(String host, String hostForThisMachine, Optional<Registry
   /** Returns the header {@code X-Registry-Auth} for an image; empty for one of another registry. */
   public String headerFor(Image image) {
     return image.reference().startsWith(host + "/")
-        ? login.map(RegistryLogin::header).orElse("")
+        ? login.map(RegistryHeader::of).orElse("")
         : "";
   }
 
