@@ -131,8 +131,10 @@ class UntidyApplicationsTest {
   @Test
   @Order(1)
   void doctorNamesTheImagesThatAReliefMayChange() {
-    run(CREATE + "pinned --replicas 0 $IMAGE");
-    run(CREATE + "tagged --replicas 0 --no-resolve-image $IMAGE");
+    String nowhere = " --constraint node.hostname==nowhere";
+    run(CREATE + "pinned" + nowhere + " $IMAGE");
+    run(CREATE + "tagged" + nowhere + " --no-resolve-image $IMAGE");
+    run(CREATE + "stopped --replicas 0 --no-resolve-image $IMAGE");
 
     assertThat(watched.problems("images"))
         .containsExactly(
