@@ -75,8 +75,10 @@ class MonitoringTest {
     cloud.run("docker service update --detach --force cache");
 
     // These can hold only in the five minutes for which Prometheus keeps the ended container.
+    // Its last sample may be from the moment when it had already freed its memory.
     String service = "container_label_com_docker_swarm_service_name";
-    String full = "container_memory_usage_bytes{%s=\"cache\"} > 50e6".formatted(service);
+    String full =
+        "max_over_time(container_memory_usage_bytes{%s=\"cache\"}[5m]) > 50e6".formatted(service);
     cloud.await("no alert", () -> hasData(full + " unless on() ALERTS{service=\"cache\"}"));
     String panel =
         dashboardQueries().stream()
@@ -112,6 +114,8 @@ class MonitoringTest {
     for (String query : dashboardQueries()) {
       cloud.await("data for " + query, () -> hasData(query));
     }
+    // Its loop would take a CPU from all other tests.
+    cloud.run("docker service rm shop");
   }
 
   @Test
