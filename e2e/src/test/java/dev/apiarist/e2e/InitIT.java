@@ -3,6 +3,7 @@ package dev.apiarist.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.local.engine.DjangoImage;
+import dev.apiarist.program.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -35,6 +36,8 @@ class InitIT {
     apiarist.up(shell);
     OperatorShell cloud = apiarist.withCloud(shell);
 
+    refusesWhatCannotWork(shell);
+
     String first = shell.succeed("apiarist release local");
 
     assertThat(first).contains("The database is up to date", "as release 1");
@@ -63,5 +66,26 @@ class InitIT {
     assertThat(shell.succeed("apiarist remove local --yes"))
         .contains("the volume shop_data", "1.60");
     assertThat(cloud.succeed("docker service ls; docker network ls")).doesNotContain("shop_");
+  }
+
+  private static void refusesWhatCannotWork(OperatorShell shell) throws IOException {
+    String dryRun = "apiarist release local --dry-run 2>&1";
+    String networks = "networks: [back, proxy]\n";
+    String withVolume = networks + "    volumes: [data:/uploads]\n";
+    shell.edit("stack.yml", networks, withVolume);
+    Command.Result shared = shell.run(dryRun);
+    shell.edit("stack.yml", withVolume, networks);
+
+    assertThat(shared.status()).isOne();
+    assertThat(shared.output()).contains("shop_web: it has 2 replicas", "stop-first");
+
+    // This registry refuses connections at once.
+    String image = "127.0.0.1:9/only-here:1";
+    shell.succeed("docker tag $BASE_IMAGE " + image);
+    Command.Result unpushed = shell.run("POSTGRES_IMAGE=" + image + " " + dryRun);
+    shell.succeed("docker image rm " + image);
+
+    assertThat(unpushed.status()).isOne();
+    assertThat(unpushed.output()).contains("shop_db: only this machine has its image " + image);
   }
 }

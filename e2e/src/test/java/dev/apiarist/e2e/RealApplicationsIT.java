@@ -220,7 +220,7 @@ class RealApplicationsIT {
 
     URI site = release(press, "local");
 
-    WordPressVisitor visitor = new WordPressVisitor(press, "press.example.com", site.getPort());
+    WordPressVisitor visitor = new WordPressVisitor(press, site.getAuthority(), site.getPort());
     visitor.installAndLogIn("Beekeeping");
     String upload = visitor.upload("Bees make honey.");
     assertThat(visitor.get("/")).contains("<title>Beekeeping");

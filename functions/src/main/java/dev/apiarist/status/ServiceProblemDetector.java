@@ -326,7 +326,11 @@ record ServiceProblemDetector(
           + service.name();
     }
     String stack = service.labels().get(StackDeployment.NAMESPACE);
-    return stack == null ? "the image that worked" : "./apiarist stack rollback " + stack;
+    // Without a number, the command may pass over the release that has worked.
+    return stack == null
+        ? "the image that worked"
+        : "find the last good release with ./apiarist stack releases %1$s, and run ./apiarist stack rollback %1$s --to NUMBER"
+            .formatted(stack);
   }
 
   /** A program that ran says in its log why it ended. */

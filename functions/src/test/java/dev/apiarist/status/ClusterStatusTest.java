@@ -10,6 +10,7 @@ import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
+import dev.apiarist.cluster.StackDeployment;
 import dev.apiarist.cluster.change.NodeChange;
 import dev.apiarist.cluster.port.BackupStore.Backup;
 import dev.apiarist.cluster.use.Disk;
@@ -480,6 +481,15 @@ class ClusterStatusTest {
     cluster.swarm.setUpdateStatus(service(), Service.UpdateStatus.PAUSED);
 
     assertProblem("shop", "Swarm has paused its update", "deploy a corrected version");
+  }
+
+  @Test
+  void aPausedUpdateOfAStackLeadsToItsLastGoodRelease() {
+    ServiceId service = service();
+    cluster.swarm.change(service, it -> it.labels(Map.of(StackDeployment.NAMESPACE, "store")));
+    cluster.swarm.setUpdateStatus(service, Service.UpdateStatus.PAUSED);
+
+    assertProblem("shop", "Swarm has paused its update", "stack rollback store --to NUMBER");
   }
 
   @Test

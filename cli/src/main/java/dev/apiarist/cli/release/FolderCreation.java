@@ -95,6 +95,7 @@ record FolderCreation(ClusterFileSystem fileSystem, String stack, StackState sta
         "Image", model.image().reference(),
         "Labels", Map.of(StackDeployment.NAMESPACE, stack),
         "User", "0",
+        "Healthcheck", Map.of("Test", List.of("NONE")),
         "Command", command,
         "Mounts", List.of(rootMount(mounts.getFirst())));
   }

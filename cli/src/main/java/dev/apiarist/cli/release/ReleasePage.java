@@ -2,8 +2,8 @@ package dev.apiarist.cli.release;
 
 import dev.apiarist.cli.release.site.PageCheck;
 import dev.apiarist.cli.release.site.StackSite;
-import dev.apiarist.cli.run.Candidate;
 import dev.apiarist.cli.run.ShortTask;
+import dev.apiarist.cli.run.TemporaryTaskCheck;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.plan.Page;
 import java.util.Comparator;
@@ -32,14 +32,30 @@ record ReleasePage(
                 it ->
                     new TaskCheck(
                         outside, site::requestFor, () -> images.apply(it), tasks, logins));
-    boolean mayBeAnothers = site.directRequest(direct.isPresent(), warnings).isPresent();
+    if (direct.isEmpty()) {
+      site.requireOwnAnswerWithoutTasks(whyNotDirect());
+      warnings.accept(
+          whyNotDirect()
+              + ". So users reach a new version before the check, which relies on the proxy");
+    }
+    boolean mayBeAnothers = direct.isPresent() && site.mayGetAnotherAnswer();
     return new Page(
         outside.page().toString(),
         service,
         () ->
             outside.run().or(() -> mayBeAnothers ? prove(direct.orElseThrow()) : Optional.empty()),
         outside::runEarly,
-        direct.map(it -> new Candidate(tasks.swarm(), tasks.time(), tasks.messages(), it::run)));
+        direct.map(
+            it -> new TemporaryTaskCheck(tasks.swarm(), tasks.time(), tasks.messages(), it::run)));
+  }
+
+  private String whyNotDirect() {
+    return "the check cannot ask %s itself, because %s"
+        .formatted(
+            site.service(),
+            site.requestFor(outside.page()).isEmpty()
+                ? "its labels do not name one port for plain HTTP"
+                : "no image of the project has sh, and bash, curl or wget");
   }
 
   /** The answer at the site's address may be that of an old site, to which a proxy still leads. */

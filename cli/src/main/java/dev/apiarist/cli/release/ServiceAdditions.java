@@ -1,5 +1,6 @@
 package dev.apiarist.cli.release;
 
+import dev.apiarist.cli.release.settings.ReleaseSettings;
 import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.SpecMerger;
@@ -45,9 +46,12 @@ record ServiceAdditions(
     return with(InlineScript.HEALTH, InlineScript.FIRST_SIGNAL);
   }
 
-  /** Whether its tasks may be healthy only because their script takes 404 for an answer. */
+  /**
+   * Whether its tasks may be healthy only because their script accepts every 404. Today's script
+   * names the only page that may be missing.
+   */
   private boolean reliesOnMissingPage(List<String> check) {
-    return !deployed(InlineScript.HEALTH, check).text().contains("404")
+    return !deployed(InlineScript.HEALTH, check).text().contains(ReleaseSettings.MISSING_PAGE)
         && service.healthArguments().isPresent()
         && check.contains(service.healthPage().orElseThrow())
         && !hasHealthPage.getAsBoolean();

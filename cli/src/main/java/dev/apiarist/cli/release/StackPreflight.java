@@ -9,6 +9,7 @@ import dev.apiarist.cli.stack.plan.DataChecks;
 import dev.apiarist.cli.stack.watch.Failure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Refuses a release for the faults that show before anything is built or created. */
@@ -18,6 +19,7 @@ record StackPreflight(ReleaseFacts facts, Consumer<String> warnings) {
     facts.variables().requireClearValues(facts.target().destination(), facts.swarm());
     requireNoConflicts();
     requireCompleteCluster();
+    warnOfUncheckedHealthPage();
     facts.site().routes().requireAccepted();
     List<Failure> refusals =
         DataChecks.ofOutline(facts.outline().services(), facts.swarm().state());
@@ -36,6 +38,15 @@ record StackPreflight(ReleaseFacts facts, Consumer<String> warnings) {
         facts.variables().conflicts(facts.target().destination(), facts.outline(), warnings);
     conflicts.compareWith(facts.swarm());
     conflicts.requireNone();
+  }
+
+  /** Earlier projects have this page whatever their framework, and no task can be asked yet. */
+  private void warnOfUncheckedHealthPage() {
+    if (facts.project().settings().health().equals(Optional.of("/up"))
+        && facts.swarm().state().services().isEmpty()) {
+      warnings.accept(
+          "no task becomes healthy unless the application has the page /up. If it has none, set x-apiarist.health to another page, or to any");
+    }
   }
 
   /** Refuses a stack that needs more than the cluster's file has. */

@@ -30,6 +30,7 @@ record TaskCheck(
     Supplier<Image> client,
     ShortTask tasks,
     Function<Image, String> logins) {
+  private static final String LOCATION = "location=";
   private static final Answer WORKS = Answer.direct(200, "200", Optional.empty());
 
   /** Returns why the page has failed; empty if it works. */
@@ -51,7 +52,7 @@ record TaskCheck(
             List.of(
                 Integer.toString(request.port()),
                 request.target(),
-                request.page().getHost(),
+                request.page().getRawAuthority(),
                 request.page().getScheme(),
                 "tasks." + service));
     try {
@@ -72,9 +73,7 @@ record TaskCheck(
       return WORKS;
     }
     if (exit == 3) {
-      Optional<String> location =
-          result.output().lines().findFirst().filter(it -> it.startsWith("location "));
-      return Answer.direct(302, "302", location.map(it -> it.split(" ", 2)[1].strip()));
+      return redirect(result.output());
     }
     if (exit >= 10 && exit < 110) {
       return request.mayBeRewritten() ? WORKS : error(exit + 390);
@@ -82,6 +81,16 @@ record TaskCheck(
     return exit >= 200
         ? error(exit + 300)
         : Answer.direct(0, "nothing listens on 0.0.0.0:" + request.port(), Optional.empty());
+  }
+
+  /** Swarm may fail to show the log, and the redirect may lead to the page that is broken. */
+  private static Answer redirect(String log) {
+    Optional<String> line = log.lines().filter(it -> it.startsWith(LOCATION)).findFirst();
+    if (line.isEmpty()) {
+      return Answer.direct(0, "the target of its redirect cannot be read", Optional.empty());
+    }
+    String location = line.get().substring(LOCATION.length()).strip();
+    return Answer.direct(302, "302", Optional.of(location).filter(it -> !it.isEmpty()));
   }
 
   private static Answer error(int status) {

@@ -90,7 +90,7 @@ final class Executor implements Watch.Owner {
         case Step.Write write -> write(write, live);
         case Step.Keep keep -> keep(keep, live);
         case Step.Remove remove -> remove(remove);
-        case Step.Trial trial -> tryCandidate(trial);
+        case Step.CheckVersion check -> checkVersion(check);
         case Step.EarlyProbe(Page page) ->
             watch.whenServing(page.service(), () -> probe(step, page, page.earlyRequest()));
         case Step.Probe(Page page) -> probe(step, page, page.request());
@@ -98,8 +98,10 @@ final class Executor implements Watch.Owner {
         case Step.Skip _ -> live.ifPresent(watch::addBystander);
       }
     }
-    if (stage.waits()) {
-      finishMigrations(watch.await());
+    switch (stage.end()) {
+      case WRITTEN -> {}
+      case SERVING -> watch.awaitNewVersions();
+      case WATCHED -> finishMigrations(watch.await());
     }
   }
 
@@ -107,7 +109,8 @@ final class Executor implements Watch.Owner {
   private StackState awaitEndOfRuns(Plan.Stage stage) {
     while (true) {
       StackState state = waiter.read(session.swarm()::state);
-      if (!stage.waits() || stage.steps().stream().noneMatch(it -> mustWait(it, state))) {
+      if (stage.end() == Plan.End.WRITTEN
+          || stage.steps().stream().noneMatch(it -> mustWait(it, state))) {
         return state;
       }
       waiter.pause();
@@ -181,10 +184,14 @@ final class Executor implements Watch.Owner {
         });
   }
 
-  private void tryCandidate(Step.Trial step) {
+  private void checkVersion(Step.CheckVersion step) {
     String service = step.spec().name();
-    Optional<String> reason =
-        step.candidate().test(step.spec(), step.login(), waiter, it -> printLog(service, it));
+    Optional<String> reason;
+    try {
+      reason = step.check().test(step.spec(), step.login(), waiter, it -> printLog(service, it));
+    } catch (SwarmException refused) {
+      reason = Optional.of(refused.reason());
+    }
     if (reason.isPresent()) {
       throw stop(
           step,

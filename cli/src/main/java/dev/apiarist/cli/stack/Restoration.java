@@ -104,7 +104,8 @@ final class Restoration {
             .filter(it -> situation.kindOf(it.spec()) != Kind.JOB && situation.works(it))
             .map(this::writeAgain)
             .toList();
-    return new Plan(List.of(new Plan.Stage("The services", steps, true)), List.of(), List.of());
+    return new Plan(
+        List.of(new Plan.Stage("The services", steps, Plan.End.WATCHED)), List.of(), List.of());
   }
 
   private Step writeAgain(LiveService live) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,7 +40,9 @@ class HealthScriptTest {
                   && "https".equals(headers.getFirst("X-Forwarded-Proto"));
           String page = exchange.getRequestURI().getPath().substring(1);
           int status = page.matches("\\d+") ? Integer.parseInt(page) : 404;
-          exchange.getResponseHeaders().add("Location", "/200");
+          if (status == 302) {
+            exchange.getResponseHeaders().add("Location", "/200");
+          }
           exchange.sendResponseHeaders(passes ? status : 400, -1);
           exchange.close();
         });
@@ -85,11 +88,22 @@ class HealthScriptTest {
     assertThat(check(client, "/200", host, "localhost").status()).isZero();
     assertThat(check(client, "/302", host, "localhost"))
         .returns(3, Command.Result::status)
-        .returns("location /200", it -> it.output().strip());
+        .returns("location=/200", it -> it.output().strip());
+    assertThat(check(client, "/300", host, "localhost").output()).isEqualTo("location=");
     assertThat(check(client, "/404", host, "localhost").status()).isEqualTo(14);
     assertThat(check(client, "/503", host, "localhost").status()).isEqualTo(203);
     assertThat(check(client, "/556", host, "localhost").status()).isEqualTo(200);
     assertThat(check(client, "/200", host, "127.0.0.2").status()).isEqualTo(6);
+  }
+
+  /** That of BusyBox leaves a process behind, and most servers reap none. */
+  @Test
+  void usesNoTimeoutThatLacksAVersion() throws IOException {
+    Path timeout = folder.resolve("timeout");
+    Files.writeString(timeout, "#!/bin/sh\nexit 1\n");
+    assertThat(timeout.toFile().setExecutable(true)).isTrue();
+
+    assertThat(check("bash", "/200", "shop.example.com").status()).isZero();
   }
 
   @ParameterizedTest

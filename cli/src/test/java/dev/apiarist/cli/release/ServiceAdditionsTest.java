@@ -1,5 +1,6 @@
 package dev.apiarist.cli.release;
 
+import static dev.apiarist.cli.release.settings.ReleaseSettings.MISSING_PAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -61,12 +62,12 @@ class ServiceAdditionsTest {
 
   @Test
   void aServiceThatIsHealthyWith404KeepsItsScriptUntilItHasThePage() {
-    String lenient = Json.write(add(WEB, Optional.empty()).json()).replace("404", "499");
+    String lenient = Json.write(add(WEB, Optional.empty()).json()).replace(MISSING_PAGE, "/any");
     Optional<Spec> deployed = Optional.of(new Spec(Json.parseObject(lenient)));
     Spec next = WEB.withImage(new Image("shop:2"));
 
     assertThat(words(add(next, deployed, false), "Healthcheck", "Test").get(3))
-        .doesNotContain("404");
+        .doesNotContain(MISSING_PAGE);
     assertThat(words(add(next, deployed, true), "Healthcheck", "Test"))
         .contains(InlineScript.HEALTH.text());
   }

@@ -28,12 +28,13 @@ class TaskCheckTest {
   private final TestStack stack = new TestStack();
   private final FakeEngine engine = stack.engine;
   private final List<String> created = new ArrayList<>();
-  private String location = "";
+  private String log = "";
+  private URI address = URI.create("https://shop.example.com");
 
   private Optional<String> check(boolean mayBeRewritten, Integer... exits) {
     engine.containers.oneOffExits.addAll(List.of(exits));
     engine.time.after(1, this::noteTemporaryService);
-    Site site = new Site.OnAws(URI.create("https://shop.example.com"), Optional.empty());
+    Site site = new Site.OnAws(address, Optional.empty());
     Engine withLog =
         new Engine() {
           @Override
@@ -43,7 +44,7 @@ class TaskCheckTest {
 
           @Override
           public String log(String task) {
-            return "location " + location + "\r";
+            return log;
           }
 
           @Override
@@ -98,6 +99,7 @@ class TaskCheckTest {
     deploy("web:1");
 
     assertThat(check(false, 200, 200, 200, 200)).contains(PAGE + " answers 500");
+    assertThat(check(false, 203, 203, 203, 203)).contains(PAGE + " answers 503");
     assertThat(check(false, 14, 14, 14, 14).orElse("")).startsWith(PAGE + " answers 404");
   }
 
@@ -113,11 +115,30 @@ class TaskCheckTest {
   void followsARedirectOnlyToTheSameService() {
     deploy("web:1");
 
-    location = "/login";
+    log = "location=/login\r";
     assertThat(check(false, 3, 200, 3, 200, 3, 200, 3, 200))
         .contains("https://shop.example.com/login answers 500");
-    location = "/auth/login";
+    log = "location=/auth/login";
     assertThat(check(false, 3)).isEmpty();
+  }
+
+  @Test
+  void repeatsARedirectWhoseTargetSwarmDoesNotShow() {
+    deploy("web:1");
+    log = "error from daemon in stream: the node is not available";
+
+    assertThat(check(false, 3, 200, 200, 200, 200)).contains(PAGE + " answers 500");
+  }
+
+  /** WordPress redirects each request whose host lacks the port of its address. */
+  @Test
+  void sendsThePortWithTheHost() {
+    deploy("web:1");
+    address = URI.create("http://shop.example.com:8443");
+
+    assertThat(check(false, 6, 0)).isEmpty();
+
+    assertThat(created).singleElement().asString().contains("\"shop.example.com:8443\",\"http\"");
   }
 
   @Test

@@ -2,11 +2,14 @@ package dev.apiarist.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.stack.engine.Engine;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +95,60 @@ class CheckFirstTest extends StackScenario {
   }
 
   @Test
+  void aDependencyIsWatchedTogetherWithTheService() {
+    String web = WEB + " starts=20 depends_on=api";
+    deploy("web:1" + web, "api:1 health starts=5");
+
+    Duration unchecked = timeOf(() -> deploy("web:2" + web, "api:2 health starts=5", "--watch=60"));
+    Duration checked =
+        timeOf(() -> deploy("web:3" + web, "api:3 health starts=5", "--watch=60", "--probe=web:3"));
+
+    assertThat(checked.minus(unchecked).toSeconds()).isBetween(25L, 35L);
+  }
+
+  @Test
+  void aFailedPageRestoresTheDependencyAndNamesIt() {
+    String web = WEB + " depends_on=api";
+    deploy("web:1" + web, "api:1 health");
+
+    assertThat(failToDeploy("web:2" + web, "api:2 health", "--probe=web:1"))
+        .contains("a service that has started first: api", "It is rolled back to release 1");
+
+    assertThat(stack.running()).containsExactly("api:1", "web:1");
+  }
+
+  @Test
+  void aRefusedTemporaryTaskRestoresTheDependency() {
+    String web = WEB + " depends_on=api";
+    deploy("web:1" + web, "api:1 health");
+    stack.intercept(
+        call ->
+            call.path().equals("/services/create")
+                ? new Engine.Answer(400, "{\"message\": \"no free address\"}", Map.of())
+                : call.sendTo(stack.engine));
+
+    assertThat(failToDeploy("web:2" + web, "api:2 health", "--probe=web:2"))
+        .contains("no free address", "It is rolled back to release 1");
+
+    assertThat(stack.running()).containsExactly("api:1", "web:1");
+  }
+
+  @Test
+  void aTemporaryTaskThatSomebodyRemovesFailsTheRelease() {
+    deploy("web:1" + WEB);
+    stack.engine.time.after(
+        10,
+        () ->
+            stack.engine.swarm.services().stream()
+                .filter(Service::isOneOff)
+                .forEach(
+                    it -> stack.engine.send("DELETE", "/services/" + it.id(), "", new byte[0])));
+
+    assertThat(failToDeploy("web:2 starts=30" + WEB, "--probe=web:2"))
+        .contains("the check has no result", "No server has changed");
+  }
+
+  @Test
   void aVersionThatCrashesTouchesNothing() {
     deploy("web:1 replicas=2");
 
@@ -123,7 +180,12 @@ class CheckFirstTest extends StackScenario {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"health", "health volume=data", "health replicas=2 label=apiarist.evacuate=false"})
+      strings = {
+        "health",
+        "health volume=data",
+        "health replicas=2 label=apiarist.evacuate=false",
+        "health folder=/srv start-first label=apiarist.evacuate=true label=apiarist.accept=two-writers"
+      })
   void otherServicesGetThePageBeforeTheEndOfTheWatch(String words) {
     deploy("web:1 " + words);
     Instant start = stack.engine.time.instant();

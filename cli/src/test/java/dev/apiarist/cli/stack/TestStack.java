@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.access.Terminal;
-import dev.apiarist.cli.run.Candidate;
+import dev.apiarist.cli.run.TemporaryTaskCheck;
 import dev.apiarist.cli.stack.engine.Engine;
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cli.stack.engine.Spec;
@@ -130,8 +130,8 @@ public final class TestStack {
   private Page probe(String container) {
     Supplier<Optional<String>> request = () -> answer(running().contains(container));
     String tag = container.replaceFirst(".*:", ":");
-    Candidate candidate =
-        new Candidate(
+    TemporaryTaskCheck check =
+        new TemporaryTaskCheck(
             Swarm.connect(new Ports(), ServiceLine.STACK, engine.time),
             engine.time,
             _ -> {},
@@ -141,7 +141,7 @@ public final class TestStack {
         ServiceLine.PREFIX + container.replaceFirst(":.*", ""),
         request,
         request,
-        Optional.of(candidate));
+        Optional.of(check));
   }
 
   private static Optional<String> answer(boolean works) {

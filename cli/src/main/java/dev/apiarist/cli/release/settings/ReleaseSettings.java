@@ -36,7 +36,7 @@ public record ReleaseSettings(
   public static final String ANY_ANSWER = "any";
 
   /** No application has this page, so it needs no database. {@code health.sh} accepts its 404. */
-  private static final String MISSING_PAGE = "/apiarist-health";
+  public static final String MISSING_PAGE = "/apiarist-health";
 
   static final String KEY = "x-apiarist";
 

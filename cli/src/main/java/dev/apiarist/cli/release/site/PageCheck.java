@@ -105,7 +105,7 @@ public record PageCheck(
    */
   public Optional<String> runOn(Function<URI, Answer> task, BooleanSupplier isRunning) {
     BooleanSupplier hasTime = within(TIME_TO_REACH);
-    return new PageCheck(site, path, hosts, services, Proof.EXISTING_ROUTE, time)
+    return new PageCheck(site, path, hosts, services, Proof.OWN_TASK, time)
         .repeat(task, () -> hasTime.getAsBoolean() && isRunning.getAsBoolean())
         .map(Problem::text);
   }
@@ -140,9 +140,12 @@ public record PageCheck(
       return unreached("the router sends %s to %s, not to this stack".formatted(page, other));
     }
     if (!answer.isSuccess()) {
+      String problem = page + " answers " + answer.text();
       // The router answers with 503 until it knows a task.
-      String problem = page + " answers " + answer.text() + advice(answer.status());
-      return answer.status() == 503 ? unreached(problem) : failed(answer, problem);
+      return answer.status() == 503 && proof != Proof.OWN_TASK
+          ? unreached(
+              problem + ". Does the application listen on 0.0.0.0, at the port of apiarist.port?")
+          : failed(answer, problem + advice(answer.status()));
     }
     if (redirects == 0 && proof == Proof.BACKEND_HEADER && answer.service().isEmpty()) {
       return unreached(page + " gets an answer that is not from this cluster's router");
@@ -193,7 +196,6 @@ public record PageCheck(
       case 400 -> ". Does the application allow this host?";
       case 401, 403, 404 ->
           ". If that is intended, set x-apiarist.check to a page that works without a login";
-      case 503 -> ". Does the application listen on 0.0.0.0, at the port of apiarist.port?";
       default -> "";
     };
   }

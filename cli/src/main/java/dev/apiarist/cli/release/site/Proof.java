@@ -2,6 +2,8 @@ package dev.apiarist.cli.release.site;
 
 /** How a check knows that the answer is from its own stack. */
 public enum Proof {
+  /** The request goes to a task, without a proxy. */
+  OWN_TASK,
   /** The router names the service in each answer. */
   BACKEND_HEADER,
 

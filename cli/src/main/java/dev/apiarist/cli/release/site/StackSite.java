@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * The site of a stack after a release, and the page that the release must pass.
@@ -71,39 +70,24 @@ public record StackSite(
     return Optional.of(check);
   }
 
+  /** Whether the answer at the site's address could be another's, so its tasks must pass too. */
+  public boolean mayGetAnotherAnswer() {
+    return !routes.useRouter()
+        || access.orElseThrow().mayLeadElsewhere()
+        || routes.hasFormerServiceFor(address());
+  }
+
   /**
-   * Returns the request that the release's own tasks must pass too, if the answer at the site's
-   * address could be another's.
+   * Refuses a release whose tasks cannot be asked, if nothing else shows that it has answered.
    *
-   * @param canAsk whether an image of the stack can send it
-   * @throws CommandException if nothing else could show that the release has answered
+   * @param problem why they cannot
    */
-  public Optional<DirectRequest> directRequest(boolean canAsk, Consumer<String> warnings) {
-    if (page().isEmpty()) {
-      return Optional.empty();
-    }
-    URI address = address();
-    boolean mayLeadElsewhere = access.orElseThrow().mayLeadElsewhere();
-    if (routes.useRouter() && !mayLeadElsewhere && !routes.hasFormerServiceFor(address)) {
-      return Optional.empty();
-    }
-    String service = serviceFor(address);
-    Optional<DirectRequest> request = routes.directRequest(service, address);
-    if (request.isPresent() && canAsk) {
-      return request;
-    }
-    String obstacle =
-        request.isEmpty()
-            ? "its labels do not name one port for plain HTTP"
-            : "no image of the project has sh, and bash, curl or wget";
-    String problem = "the check cannot ask %s itself, because %s".formatted(service, obstacle);
-    if (mayLeadElsewhere && proof(address) == Proof.EXISTING_ROUTE) {
+  public void requireOwnAnswerWithoutTasks(String problem) {
+    if (access.orElseThrow().mayLeadElsewhere() && proof(address()) == Proof.EXISTING_ROUTE) {
       throw new CommandException(
           "%s\n  The answer at %s could be from another site. Add what is missing. Or set x-apiarist.check to none, and pass a command that knows your release to --check"
-              .formatted(problem, address));
+              .formatted(problem, address()));
     }
-    warnings.accept(problem + ". It relies on the proxy and the labels");
-    return Optional.empty();
   }
 
   /**

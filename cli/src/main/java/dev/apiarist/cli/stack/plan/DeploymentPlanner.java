@@ -5,6 +5,7 @@ import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cli.stack.files.WantedStack;
+import dev.apiarist.cli.stack.plan.Plan.End;
 import dev.apiarist.cli.stack.plan.Step.Remove.Purpose;
 import dev.apiarist.cli.stack.watch.Failure;
 import dev.apiarist.cli.stack.watch.TaskTexts;
@@ -85,14 +86,16 @@ public final class DeploymentPlanner {
     MigrationOrder.of(unplanned, refusals::add).forEach(this::planEarlyStage);
     Optional<PageSteps> page =
         options.page().map(it -> new PageSteps(situation, it, new TreeMap<>(unplanned)));
-    page.ifPresent(this::planTrial);
+    page.ifPresent(this::planVersionCheck);
     List<Step> services =
         steps(unplanned.values().stream().filter(it -> !isWrittenLast(it)).toList());
     page.flatMap(PageSteps::earlyProbe).ifPresent(services::add);
-    addStage("The services", services, !options.detaches());
-    options.page().ifPresent(it -> addStage("The site", List.of(new Step.Probe(it)), true));
-    options.check().ifPresent(it -> addStage("Your check", List.of(new Step.Check(it)), true));
-    addStage("Scheduled jobs", steps(List.copyOf(unplanned.values())), false);
+    addStage("The services", services, options.detaches() ? End.WRITTEN : End.WATCHED);
+    options.page().ifPresent(it -> addStage("The site", List.of(new Step.Probe(it)), End.WATCHED));
+    options
+        .check()
+        .ifPresent(it -> addStage("Your check", List.of(new Step.Check(it)), End.WATCHED));
+    addStage("Scheduled jobs", steps(List.copyOf(unplanned.values())), End.WRITTEN);
     addStage(
         "Pruning",
         pruned.stream()
@@ -104,7 +107,7 @@ public final class DeploymentPlanner {
                         Purpose.PRUNE,
                         "will be removed at the end"))
             .toList(),
-        false);
+        End.WRITTEN);
     new DataChecks(situation, stages.stream().flatMap(it -> it.steps().stream()).toList())
         .run(images, kept, refusals::add, warnings::add);
     if (!refusals.isEmpty()) {
@@ -166,13 +169,15 @@ public final class DeploymentPlanner {
         pruned.add(live);
       }
     }
-    addStage("Earlier migrations", migrations, false);
+    addStage("Earlier migrations", migrations, End.WRITTEN);
   }
 
   private void planEarlyStage(List<WantedService> services) {
     List<Step> steps = steps(services);
     addStage(
-        services.getFirst().isMigration() ? "Migrations" : "What the migrations need", steps, true);
+        services.getFirst().isMigration() ? "Migrations" : "What the migrations need",
+        steps,
+        End.WATCHED);
     for (Step step : steps) {
       if (step instanceof Step.Write write
           && write.expected().kind() != Kind.JOB
@@ -184,9 +189,9 @@ public final class DeploymentPlanner {
     }
   }
 
-  private void planTrial(PageSteps page) {
-    addStage("What the new version needs", steps(page.beforeTrial()), true);
-    addStage("The new version", page.trial().stream().toList(), false);
+  private void planVersionCheck(PageSteps page) {
+    addStage("What the new version needs", steps(page.neededFirst()), End.SERVING);
+    addStage("The new version", page.versionCheck().stream().toList(), End.WRITTEN);
   }
 
   /** So the run of a scheduled job holds no other service back, and it keeps no failed release. */
@@ -234,8 +239,8 @@ public final class DeploymentPlanner {
                 + " takes its port or volume"));
   }
 
-  private void addStage(String title, List<Step> steps, boolean waits) {
-    stages.add(new Plan.Stage(title, ports.order(steps, refusals::add), waits));
+  private void addStage(String title, List<Step> steps, End end) {
+    stages.add(new Plan.Stage(title, ports.order(steps, refusals::add), end));
   }
 
   private void refuse(WantedService wanted, Optional<String> reason) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the earliest moment at which a deployment can request its page.
@@ -20,7 +21,7 @@ record PageSteps(Situation situation, Page page, Map<String, WantedService> serv
   private Optional<WantedService> tried() {
     return Optional.ofNullable(services.get(page.service()))
         .filter(it -> changes(it).filter(Changes::affectsContainers).isPresent())
-        .filter(it -> page.candidate().isPresent() && mayOverlap(it));
+        .filter(it -> page.versionCheck().isPresent() && mayOverlap(it));
   }
 
   private boolean mayOverlap(WantedService wanted) {
@@ -28,6 +29,7 @@ record PageSteps(Situation situation, Page page, Map<String, WantedService> serv
     return next.replicas().orElse(1) > 0
         && !next.runsToCompletion()
         && next.surgeRefusal().isEmpty()
+        && !next.keepsFiles()
         && (next.startsFirst() || next.allowsAdditionalTasks());
   }
 
@@ -37,10 +39,10 @@ record PageSteps(Situation situation, Page page, Map<String, WantedService> serv
   }
 
   /**
-   * Returns the services that change before the {@link #trial}: those that the file names as
+   * Returns the services that change before the {@link #versionCheck}: those that the file names as
    * dependencies, and those with another image that are new or do not work.
    */
-  List<WantedService> beforeTrial() {
+  List<WantedService> neededFirst() {
     return tried()
         .map(tried -> changedOthers(tried).stream().filter(it -> isNeeded(it, tried)).toList())
         .orElse(List.of());
@@ -73,29 +75,42 @@ record PageSteps(Situation situation, Page page, Map<String, WantedService> serv
     return found;
   }
 
-  Optional<Step> trial() {
+  Optional<Step> versionCheck() {
     return tried()
         .map(
             it ->
-                new Step.Trial(page.candidate().orElseThrow(), it.spec(), it.login(), advice(it)));
+                new Step.CheckVersion(
+                    page.versionCheck().orElseThrow(), it.spec(), it.login(), advice(it)));
   }
 
   private String advice(WantedService tried) {
+    String earlier = shortNames(neededFirst().stream());
     String later =
-        changedOthers(tried).stream()
-            .filter(it -> !isNeeded(it, tried))
-            .filter(it -> hasOtherImage(it, tried) || changes(it).isEmpty())
-            .map(it -> it.name().substring(situation.stack().length() + 1))
-            .collect(Collectors.joining(", "));
-    return later.isEmpty()
-        ? ""
-        : ". If it needs the new version of another service, write under it: depends_on: [%s]"
-            .formatted(later);
+        shortNames(
+            changedOthers(tried).stream()
+                .filter(it -> !isNeeded(it, tried))
+                .filter(it -> hasOtherImage(it, tried) || changes(it).isEmpty()));
+    StringBuilder advice = new StringBuilder();
+    if (!earlier.isEmpty()) {
+      advice.append(". The cause may also be a service that has started first: " + earlier);
+    }
+    if (!later.isEmpty()) {
+      advice.append(
+          ". If it needs the new version of another service, write under it: depends_on: [%s]"
+              .formatted(later));
+    }
+    return advice.toString();
+  }
+
+  private String shortNames(Stream<WantedService> named) {
+    return named
+        .map(it -> it.name().substring(situation.stack().length() + 1))
+        .collect(Collectors.joining(", "));
   }
 
   /**
-   * Returns the request during the watch, for a service without a trial. Its route must be known to
-   * the proxies already, or they could give the error.
+   * Returns the request during the watch, for a service without a temporary task. Its route must be
+   * known to the proxies already, or they could give the error.
    */
   Optional<Step> earlyProbe() {
     boolean keepsRoute =

@@ -13,12 +13,16 @@ import java.util.stream.Stream;
  * @param faults what will be wrong even if each step succeeds. The command then exits with 1
  */
 public record Plan(List<Stage> stages, List<String> warnings, List<Failure> faults) {
-  /**
-   * Steps that follow each other at once.
-   *
-   * @param waits whether all services so far must work before the plan continues
-   */
-  public record Stage(String title, List<Step> steps, boolean waits) {}
+  /** Steps that follow each other at once. */
+  public record Stage(String title, List<Step> steps, End end) {}
+
+  /** What all services so far must have reached before the plan continues. */
+  public enum End {
+    WRITTEN,
+    /** Only their new tasks answer. Their watch goes on in the next stages. */
+    SERVING,
+    WATCHED
+  }
 
   public Plan {
     stages = stages.stream().filter(it -> !it.steps().isEmpty()).toList();

@@ -64,11 +64,13 @@ public final class RollbackPlanner {
     return new Plan(
         List.of(
             new Plan.Stage(
-                "The services", ordered.stream().filter(it -> !isScheduled(it)).toList(), true),
+                "The services",
+                ordered.stream().filter(it -> !isScheduled(it)).toList(),
+                Plan.End.WATCHED),
             new Plan.Stage(
                 "Scheduled jobs",
                 ordered.stream().filter(RollbackPlanner::isScheduled).toList(),
-                false)),
+                Plan.End.WRITTEN)),
         warnings,
         Stream.concat(faults.values().stream(), skippedServers.stream()).toList());
   }

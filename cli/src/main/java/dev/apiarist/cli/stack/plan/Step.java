@@ -72,7 +72,8 @@ public sealed interface Step {
    *
    * @param advice follows the reason of a failure
    */
-  record Trial(Page.Candidate candidate, Spec spec, String login, String advice) implements OfPage {
+  record CheckVersion(VersionCheck check, Spec spec, String login, String advice)
+      implements OfPage {
     @Override
     public String text() {
       return "will first try a temporary task of " + spec.name();

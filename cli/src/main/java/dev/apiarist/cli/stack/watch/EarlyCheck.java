@@ -1,8 +1,6 @@
 package dev.apiarist.cli.stack.watch;
 
-import dev.apiarist.cli.stack.engine.LiveService;
 import dev.apiarist.cli.stack.engine.StackState;
-import dev.apiarist.cluster.Task;
 import java.util.Map;
 
 /**
@@ -18,16 +16,10 @@ record EarlyCheck(String service, Runnable request) {
   boolean isDue(Map<String, WatchedService> watched, Dependencies dependencies, StackState state) {
     WatchedService checked = watched.get(service);
     return checked != null
-        && checked.hasWorkingTask(state)
-        && !hasOldContainer(checked.in(state))
+        && checked.runsOnlyNewVersion(state)
         && dependencies.startingFor(service).isEmpty()
         && watched.values().stream()
             .filter(it -> !it.spec().image().equals(checked.spec().image()))
             .noneMatch(it -> it.isNewVersionStarting(state));
-  }
-
-  private static boolean hasOldContainer(LiveService live) {
-    return live.tasks().stream()
-        .anyMatch(it -> it.state() == Task.State.RUNNING && !live.isCurrent(it));
   }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /** Waits until services work, all at the same time. */
@@ -93,6 +94,15 @@ public final class Watch {
    * @throws CommandException after the timeout, or when someone else has changed a service
    */
   public StackState await() {
+    return await((_, _) -> false);
+  }
+
+  /** Returns as soon as only new versions serve. The next {@link #await} finishes their watch. */
+  public void awaitNewVersions() {
+    var _ = await(WatchedService::servesOnlyNewVersion);
+  }
+
+  private StackState await(BiPredicate<WatchedService, StackState> isEnough) {
     JointStart jointStart = new JointStart(waiter);
     while (true) {
       waiter.pause();
@@ -102,15 +112,21 @@ public final class Watch {
       Dependencies dependencies = new Dependencies(all, state);
       jointStart.observe(all.values(), state);
       boolean isOver = true;
+      boolean mayGoOn = true;
       for (WatchedService service : List.copyOf(watched.values())) {
         Optional<String> needed = dependencies.startingFor(service.spec().name());
         needed.ifPresent(_ -> service.excuseTasks(state));
         Optional<String> guessed = jointStart.tolerate(service, state);
-        isOver &= look(service, state, needed.or(() -> guessed));
+        boolean isDone = look(service, state, needed.or(() -> guessed));
+        isOver &= isDone;
+        mayGoOn &= isDone || isEnough.test(service, state);
       }
       if (isOver) {
         earlyCheck = Optional.empty();
         failServicesWithoutNode(state);
+        return state;
+      }
+      if (mayGoOn) {
         return state;
       }
       if (earlyCheck.isPresent() && earlyCheck.get().isDue(watched, dependencies, state)) {

@@ -231,6 +231,19 @@ final class WatchedService {
         .anyMatch(it -> it.state() == Task.State.RUNNING || expected.kind().isSuccess(it));
   }
 
+  /** Whether a task of its version runs, and no task of another version. */
+  boolean runsOnlyNewVersion(StackState state) {
+    LiveService live = in(state);
+    return hasWorkingTask(state)
+        && live.tasks().stream()
+            .noneMatch(it -> it.state() == Task.State.RUNNING && !live.isCurrent(it));
+  }
+
+  /** The same, once the new version has had its time to start. */
+  boolean servesOnlyNewVersion(StackState state) {
+    return !isChanged(in(state)) && runsOnlyNewVersion(state) && !isNewVersionStarting(state);
+  }
+
   /** Whether it had no node before the command, and will get none. */
   boolean staysWithoutNode(StackState state) {
     return !expected.failsRelease()

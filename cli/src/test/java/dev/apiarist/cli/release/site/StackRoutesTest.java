@@ -2,6 +2,7 @@ package dev.apiarist.cli.release.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.cli.release.Outlines;
@@ -109,13 +110,11 @@ class StackRoutesTest {
     assertThat(routes(TRAEFIK.formatted(own), false).keepPage(PAGE)).isEqualTo(keeps);
   }
 
-  private Optional<DirectRequest> directRequest(
-      StackRoutes routes, String balancer, boolean canAsk) {
+  private static StackSite site(StackRoutes routes, String balancer) {
     Site site =
         new Site.OnAws(
             PAGE.resolve("//shop.example.com"), Optional.of(balancer).filter(it -> !it.isEmpty()));
-    return new StackSite(Optional.of(site), routes, List.of(), Optional.of("/"))
-        .directRequest(canAsk, _ -> {});
+    return new StackSite(Optional.of(site), routes, List.of(), Optional.of("/"));
   }
 
   @Test
@@ -134,11 +133,15 @@ class StackRoutesTest {
     deploy("edge", PROXY);
     deploy("shop", yaml);
 
-    assertThat(directRequest(routes(yaml, false), "", true))
+    StackSite anywhere = site(routes(yaml, false), "");
+    StackSite here = site(routes(yaml, false), "the-clusters-own");
+
+    assertThat(here.mayGetAnotherAnswer()).isTrue();
+    assertThat(anywhere.requestFor(PAGE))
         .hasValue(new DirectRequest("shop_web", 8080, PAGE, false));
-    assertThatThrownBy(() -> directRequest(routes(yaml, false), "", false))
-        .hasMessageContainingAll("cannot ask shop_web itself", "could be from another site");
-    assertThat(directRequest(routes(yaml, false), "the-clusters-own", false)).isEmpty();
+    assertThatThrownBy(() -> anywhere.requireOwnAnswerWithoutTasks("it has no client"))
+        .hasMessageContainingAll("it has no client", "could be from another site");
+    assertThatNoException().isThrownBy(() -> here.requireOwnAnswerWithoutTasks("it has no client"));
   }
 
   @Test
@@ -147,9 +150,10 @@ class StackRoutesTest {
     StackRoutes same = routes(WEB.formatted("old", "/"), true);
     StackRoutes renamed = routes(WEB.formatted("web", "/"), true);
 
-    assertThat(directRequest(same, "the-clusters-own", true)).isEmpty();
-    assertThat(directRequest(same, "", true)).isPresent();
-    assertThat(directRequest(renamed, "the-clusters-own", true))
+    assertThat(site(same, "the-clusters-own").mayGetAnotherAnswer()).isFalse();
+    assertThat(site(same, "").mayGetAnotherAnswer()).isTrue();
+    assertThat(site(renamed, "the-clusters-own").mayGetAnotherAnswer()).isTrue();
+    assertThat(site(renamed, "").requestFor(PAGE))
         .hasValue(new DirectRequest("shop_web", 80, PAGE, false));
   }
 

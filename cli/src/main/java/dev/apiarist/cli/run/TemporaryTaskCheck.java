@@ -1,11 +1,10 @@
 package dev.apiarist.cli.run;
 
-import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.stack.ShutdownHook;
 import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
-import dev.apiarist.cli.stack.plan.Page;
+import dev.apiarist.cli.stack.plan.VersionCheck;
 import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.Task;
@@ -18,9 +17,12 @@ import java.util.function.Function;
  *
  * @param page requests the page from the service with this name, and returns why it has failed
  */
-public record Candidate(
+public record TemporaryTaskCheck(
     Swarm swarm, Time time, Consumer<String> messages, Function<String, Optional<String>> page)
-    implements Page.Candidate {
+    implements VersionCheck {
+  /** Somebody has stopped the task, which says nothing about the version. */
+  private static final class Stopped extends Exception {}
+
   @Override
   public Optional<String> test(Spec version, String login, Waiter waiter, Consumer<Task> failed) {
     Spec copy = new ServiceCopy(version).serving(swarm.now().plus(waiter.remaining()));
@@ -42,6 +44,10 @@ public record Candidate(
           failed.accept(task);
         }
         return fault;
+      } catch (Stopped _) {
+        return Optional.of(
+            "the check has no result, because %s was stopped, perhaps by a drain of its node. Release again"
+                .formatted(service.name()));
       } finally {
         service.remove();
       }
@@ -49,7 +55,8 @@ public record Candidate(
   }
 
   /** Returns the task when it is healthy, or has ended. */
-  private static Task awaitStart(TemporaryService service, String name, Waiter waiter) {
+  private static Task awaitStart(TemporaryService service, String name, Waiter waiter)
+      throws Stopped {
     while (true) {
       Optional<Task> task = read(service);
       if (task.filter(it -> it.isRunning() || it.hasEnded()).isPresent()) {
@@ -63,23 +70,12 @@ public record Candidate(
     }
   }
 
-  /**
-   * Empty until Swarm has created the task.
-   *
-   * @throws CommandException if the task has been stopped, which says nothing about the version
-   */
-  private static Optional<Task> read(TemporaryService service) {
-    Optional<Task> task =
-        service.read().orElseThrow(() -> stopped(service)).tasks().stream().findFirst();
+  /** Empty until Swarm has created the task. */
+  private static Optional<Task> read(TemporaryService service) throws Stopped {
+    Optional<Task> task = service.read().orElseThrow(Stopped::new).tasks().stream().findFirst();
     if (task.filter(it -> !it.isActive() && !it.hasFailed() && !it.isComplete()).isPresent()) {
-      throw stopped(service);
+      throw new Stopped();
     }
     return task;
-  }
-
-  private static CommandException stopped(TemporaryService service) {
-    return new CommandException(
-        "the check has no result, because %s was stopped, perhaps by a drain of its node"
-            .formatted(service.name()));
   }
 }
