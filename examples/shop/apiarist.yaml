@@ -39,6 +39,8 @@ network:
 
 storage: {volumes: true}      # switching it on later would need new nodes
 logs: {containers: cloudwatch}   # logs outlive their nodes
-services: {queues: [shop-jobs]}   # its length scales the worker
-roles: {shop-worker: {groups: [web]}}   # `apiarist release` lets this role use the queue
+services: {queues: [shop-jobs, shop-staging-jobs]}   # their lengths scale the workers
+roles:                        # `apiarist release` lets each role use its destination's queue
+  shop-worker: {groups: [web]}
+  shop-staging-worker: {groups: [web]}   # for staging in stack.yml; costs nothing
 notify: {email: "ops@example.com"}   # gets the alarms, once you have opened the link in AWS's mail

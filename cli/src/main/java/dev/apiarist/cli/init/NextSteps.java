@@ -66,8 +66,11 @@ record NextSteps(
       needs.add("storage: {efs: true}");
     }
     if (project.has(Question.WORKER)) {
-      needs.add("services: {queues: [%s-jobs]}".formatted(name));
-      needs.add("roles: {%s%s: {groups: [web]}}".formatted(name, project.roleSuffix()));
+      String staging = project.stagingStack();
+      needs.add("services: {queues: [%s-jobs, %s-jobs]}".formatted(name, staging));
+      needs.add(
+          "roles: {%1$s%3$s: {groups: [web]}, %2$s%3$s: {groups: [web]}}"
+              .formatted(name, staging, project.roleSuffix()));
     }
     if (project.has(Question.DOMAIN)) {
       needs.add("an `ingress` whose certificate covers " + project.get(Question.DOMAIN));

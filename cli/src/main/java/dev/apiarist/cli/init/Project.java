@@ -93,6 +93,11 @@ record Project(Map<Question, String> answers, Application application) {
     return fitsRole(get(Question.NAME) + "-worker") ? "-worker" : "-work";
   }
 
+  String stagingStack() {
+    String stack = get(Question.NAME) + "-staging";
+    return fitsRole(stack + roleSuffix()) ? stack : "staging";
+  }
+
   private static boolean fitsRole(String name) {
     return name.length() <= LONGEST_ROLE;
   }
@@ -196,7 +201,6 @@ record Project(Map<Question, String> answers, Application application) {
   private Map<String, Object> values() {
     boolean isArm = get(Question.ARCHITECTURE).equals("arm64");
     boolean migratesSample = has(Question.SAMPLE) && hasDatabase();
-    String staging = get(Question.NAME) + "-staging";
     Map<String, Object> values = new HashMap<>();
     Stream.of(Question.values()).forEach(it -> values.put(it.key(), get(it)));
     values.putAll(maximums());
@@ -218,7 +222,7 @@ record Project(Map<Question, String> answers, Application application) {
     values.put("migrateCommand", command(Question.MIGRATE, migratesSample ? "[migrate]" : ""));
     values.put("workerCommand", command(Question.WORKER_COMMAND, "[work]"));
     values.put("roleSuffix", roleSuffix());
-    values.put("stagingStack", fitsRole(staging + roleSuffix()) ? staging : "staging");
+    values.put("stagingStack", stagingStack());
     values.put("deploymentFiles", deploymentFiles());
     return values;
   }

@@ -105,7 +105,8 @@ class InitCommandTest {
     assertThat(files(folder)).doesNotContainKey("apiarist.yaml");
     assertThat(files(folder).get("stack.yml")).contains("cluster: \"main\"", "stack: \"shop\"");
     assertThat(output)
-        .contains("a group data", "[shop-jobs]", "shop-worker", "{efs: true}", "--aws main")
+        .contains("a group data", "{efs: true}", "--aws main")
+        .contains("[shop-jobs, shop-staging-jobs]", "shop-worker", "shop-staging-worker")
         .doesNotContain("bootstrap", "a month");
   }
 

@@ -148,15 +148,30 @@ class ProjectTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"shop", "a-name-of-the-most-chars"})
-  void namesTheRoleOfItsCluster(String name) {
+  void itsClusterHasTheRolesAndQueuesOfProductionAndStaging(String name) {
     Map<String, String> files = with(Map.of(Question.NAME, name)).files();
-    String path =
-        Json.textAt(parse(files.get("stack.yml")), "", "x-app", "environment", ServiceRole.VARIABLE)
-            .replace("${STACK}", name);
+    Object stack =
+        parse(Objects.requireNonNull(files.get("stack.yml")).replace("# staging:", "staging:"));
+    Object cluster = parse(files.get("apiarist.yaml"));
+    String role = Json.textAt(stack, "", "x-app", "environment", ServiceRole.VARIABLE);
+    String queue =
+        Json.textAt(stack, "", "services", "worker", "deploy", "labels", "apiarist.queue");
 
-    assertThat(ServiceRole.problemOfPath(path)).isEmpty();
-    assertThat(Json.objectAt(parse(files.get("apiarist.yaml")), "roles"))
-        .containsOnlyKeys(path.substring(1));
+    for (String destination : List.of("production", "staging")) {
+      String value = Json.textAt(stack, "", "x-apiarist", "destinations", destination, "stack");
+      String path = role.replace("${STACK}", value);
+      assertThat(ServiceRole.problemOfPath(path)).isEmpty();
+      assertThat(Json.objectAt(cluster, "roles")).containsKey(path.substring(1));
+      assertThat(Json.textsAt(cluster, "services", "queues"))
+          .contains(queue.replace("${STACK}", value));
+    }
+  }
+
+  @Test
+  void keepsTheVariablesOfEveryFolderOutOfTheImage() {
+    DockerIgnore ignore = with(Map.of()).dockerIgnore();
+
+    assertThat(Stream.of(".env", "backend/.env").map(Path::of)).allMatch(ignore::excludes);
   }
 
   @Test

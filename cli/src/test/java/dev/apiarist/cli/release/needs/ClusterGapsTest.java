@@ -49,11 +49,16 @@ class ClusterGapsTest {
   }
 
   @Test
-  void stagingLacksItsQueueAndItsRole() {
-    assertThat(shop.of(Outlines.example("staging").services()))
+  void theStagingOfTheExampleLacksNothing() {
+    assertThat(shop.of(Outlines.example("shop-staging").services())).isEmpty();
+  }
+
+  @Test
+  void aFurtherStackLacksItsQueueAndItsRole() {
+    assertThat(shop.of(Outlines.example("demo").services()))
         .containsExactly(
-            "services: {queues: [shop-jobs, staging-jobs]}",
-            "roles: {staging-worker: {groups: [web]}}");
+            "services: {queues: [shop-jobs, shop-staging-jobs, demo-jobs]}",
+            "roles: {demo-worker: {groups: [web]}}");
   }
 
   @Test
