@@ -1,7 +1,7 @@
 package dev.apiarist.cli.release;
 
+import dev.apiarist.cli.run.ScriptWrapper;
 import dev.apiarist.settings.PackagedText;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,18 +22,15 @@ record InlineScript(String name, String text) {
             .lines()
             .filter(it -> !it.stripLeading().startsWith("#"))
             .collect(Collectors.joining("\n"));
-    return new InlineScript("apiarist-" + name, text);
+    return new InlineScript(ScriptWrapper.nameOf(name), text);
   }
 
   List<String> command(List<String> arguments) {
-    List<String> command = new ArrayList<>(List.of("sh", "-c", text, name));
-    command.addAll(arguments);
-    return command;
+    return ScriptWrapper.wrap(name, text, arguments);
   }
 
   /** Returns the version of this script that a command runs, if it runs one. */
   Optional<InlineScript> versionIn(List<String> command) {
-    int at = command.indexOf(name);
-    return at > 0 ? Optional.of(new InlineScript(name, command.get(at - 1))) : Optional.empty();
+    return ScriptWrapper.textIn(command, name).map(it -> new InlineScript(name, it));
   }
 }

@@ -13,20 +13,12 @@ import org.jspecify.annotations.Nullable;
 record Entrypoint(Spec service) {
   private static final String START_SCRIPT = "/start.sh";
 
-  /** A release wraps a worker in {@code sh -c SCRIPT apiarist-NAME}. */
-  private static final int WRAPPER_WORDS = 4;
-
   /**
    * Returns all words; none if the service uses the entrypoint of its image. A release's wrapper is
    * left out, because it would take the command's input away.
    */
   List<String> words() {
-    List<String> words = Json.textsAt(container("Command"));
-    boolean isWrapped =
-        words.size() >= WRAPPER_WORDS
-            && words.subList(0, 2).equals(List.of("sh", "-c"))
-            && words.get(WRAPPER_WORDS - 1).startsWith("apiarist-");
-    return isWrapped ? words.subList(WRAPPER_WORDS, words.size()) : words;
+    return ScriptWrapper.unwrap(Json.textsAt(container("Command")));
   }
 
   /** Returns the words up to the project's start script; none if the service has no such script. */

@@ -32,6 +32,14 @@ class EntrypointTest {
   }
 
   @Test
+  void leavesOutTheWrapperThatAReleaseWrites() {
+    List<String> command = ScriptWrapper.wrap(ScriptWrapper.nameOf("new"), "…", List.of("work"));
+
+    assertThat(command).containsExactly("sh", "-c", "…", "apiarist-new", "work");
+    assertThat(of("start.sh", command.toArray(String[]::new)).words()).containsExactly("work");
+  }
+
+  @Test
   void aScriptOfTheImageIsNoStartScript() {
     assertThat(of("/app.yml", "/start.sh", "/app.yml").startScript()).isEmpty();
   }
