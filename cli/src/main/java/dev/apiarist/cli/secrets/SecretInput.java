@@ -14,8 +14,12 @@ import java.util.Objects;
 
 /** Reads a secret's value from the user, and never shows it. */
 final class SecretInput {
-  /** The limit of Parameter Store's advanced tier. */
-  private static final int MAX_BYTES = 8192;
+  /**
+   * The limit of a standard parameter. An advanced one costs money, and cannot become standard
+   * again
+   * (https://docs.aws.amazon.com/systems-manager/latest/userguide/parameter-store-advanced-parameters.html).
+   */
+  private static final int MAX_BYTES = 4096;
 
   private SecretInput() {}
 
@@ -44,7 +48,7 @@ final class SecretInput {
       throw new CommandException(
           "the two values differ, so nothing was stored. Pass a value with several lines as standard input");
     }
-    return new String(value);
+    return checked(new String(value));
   }
 
   /** Java has no console as soon as the output is redirected. */
@@ -56,22 +60,33 @@ final class SecretInput {
 
   /** A single line loses the line end that {@code echo} adds. A key in PEM keeps all of its. */
   static String read(InputStream input) throws IOException {
-    byte[] bytes = input.readNBytes(MAX_BYTES + 1);
-    if (bytes.length > MAX_BYTES) {
-      throw new CommandException(
-          "the value is too large for Parameter Store, so nothing was stored");
+    int longest = MAX_BYTES + "\r\n".length();
+    byte[] bytes = input.readNBytes(longest + 1);
+    if (bytes.length > longest) {
+      throw tooLarge();
     }
     try {
       String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      String value = text.replaceFirst("\\A([^\r\n]*)\r?\n\\z", "$1");
-      if (value.isEmpty()) {
-        throw empty();
-      }
-      return value;
+      return checked(text.replaceFirst("\\A([^\r\n]*)\r?\n\\z", "$1"));
     } catch (CharacterCodingException binary) {
       throw new CommandException(
           "the value is not UTF-8 text. Encode it, for example with base64", binary);
     }
+  }
+
+  private static String checked(String value) {
+    if (value.isEmpty()) {
+      throw empty();
+    }
+    if (value.getBytes(UTF_8).length > MAX_BYTES) {
+      throw tooLarge();
+    }
+    return value;
+  }
+
+  private static CommandException tooLarge() {
+    return new CommandException(
+        "the value is too large, so nothing was stored. A standard parameter holds 4 KB\n  Store it in Secrets Manager, and label the secret with apiarist.from: secretsmanager:NAME");
   }
 
   private static CommandException empty() {

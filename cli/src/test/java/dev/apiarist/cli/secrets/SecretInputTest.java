@@ -21,6 +21,13 @@ class SecretInputTest {
   }
 
   @Test
+  void takesAsManyBytesAsAStandardParameter() throws IOException {
+    assertThat(read("a".repeat(4096) + "\r\n")).hasSize(4096);
+    assertThatThrownBy(() -> read("é".repeat(2048) + "a"))
+        .hasMessageContainingAll("4 KB", "secretsmanager:");
+  }
+
+  @Test
   void refusesWhatItCouldNotStoreUnchanged() {
     assertThatThrownBy(() -> read("\n")).hasMessageContaining("empty");
     assertThatThrownBy(() -> read("a".repeat(9000))).hasMessageContaining("too large");
