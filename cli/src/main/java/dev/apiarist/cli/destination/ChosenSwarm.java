@@ -1,5 +1,6 @@
 package dev.apiarist.cli.destination;
 
+import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import java.util.Optional;
 
@@ -21,6 +22,16 @@ public record ChosenSwarm(
   /** Returns the destination's stack, or an empty text. */
   public String stack() {
     return destination.map(ResolvedDestination::stack).orElse("");
+  }
+
+  /** Returns the way from the manager to its cluster, which a plain swarm does not have. */
+  public ClusterContext clusterContext() {
+    return new ClusterContext(
+        destination
+            .map(it -> it.cluster().name())
+            .or(() -> ClusterContext.clusterIn(docker.description())),
+        docker.host(),
+        destination.map(ResolvedDestination::shell).orElseGet(System::getenv));
   }
 
   /** Returns a text such as "the destination production" or "the Docker context shop". */

@@ -56,9 +56,7 @@ public final class LogsCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     try (ChosenSwarm chosen = swarm.forService(words)) {
       DockerContext docker = chosen.docker();
-      ClusterContext target =
-          new ClusterContext(
-              ClusterContext.clusterIn(docker.description()), docker.host(), System.getenv());
+      ClusterContext target = chosen.clusterContext();
       Optional<ServiceLog> stored =
           target.anyCluster().flatMap(it -> inCloudWatch(it, target, chosen.name()));
       if (stored.isEmpty() || hasOwnDriver(docker, chosen.name())) {

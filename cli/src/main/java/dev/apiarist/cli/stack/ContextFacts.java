@@ -22,7 +22,6 @@ import dev.apiarist.settings.Section;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -50,9 +49,7 @@ final class ContextFacts implements ClusterFacts {
     anyCluster = () -> Optional.of(known);
   }
 
-  /** Takes the description and the host of a context. */
-  ContextFacts(String description, String host, Map<String, String> shell) {
-    ClusterContext context = new ClusterContext(ClusterContext.clusterIn(description), host, shell);
+  ContextFacts(ClusterContext context) {
     cluster = context.cluster();
     anyCluster = context::anyCluster;
   }

@@ -67,14 +67,9 @@ public final class StackCommands {
   }
 
   private static int run(ChosenSwarm chosen, WaitFlags flags, Consumer<Session> command) {
-    DockerContext docker = chosen.docker();
     flags.run(
-        Swarm.connect(docker, chosen.name(), Time.REAL),
-        chosen
-            .destination()
-            .map(it -> new ContextFacts(it.cluster()))
-            .orElseGet(
-                () -> new ContextFacts(docker.description(), docker.host(), System.getenv())),
+        Swarm.connect(chosen.docker(), chosen.name(), Time.REAL),
+        new ContextFacts(chosen.clusterContext()),
         ShellCaller.of(System.getenv()),
         new Terminal(System.out, Time.REAL),
         command);

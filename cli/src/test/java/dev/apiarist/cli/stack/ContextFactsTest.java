@@ -2,6 +2,7 @@ package dev.apiarist.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cli.access.ClusterContext;
 import dev.apiarist.cli.access.FakeAws;
 import dev.apiarist.cli.access.MinorVersion;
 import dev.apiarist.cli.stack.files.StubEngine;
@@ -24,8 +25,12 @@ class ContextFactsTest {
   private final FakeAws aws = new FakeAws();
   private final StubEngine engine = new StubEngine();
   private final ContextFacts connected =
-      new ContextFacts(
-          "Apiarist cluster bee", "ssh://bee.us-west-2.123456789012.apiarist", aws.shell());
+      facts("Apiarist cluster bee", "ssh://bee.us-west-2.123456789012.apiarist");
+
+  private ContextFacts facts(String description, String host) {
+    return new ContextFacts(
+        new ClusterContext(ClusterContext.clusterIn(description), host, aws.shell()));
+  }
 
   @BeforeEach
   void runServices() {
@@ -68,7 +73,7 @@ class ContextFactsTest {
 
   @Test
   void neitherAsksNorWarnsOnAPlainSwarm() {
-    assertThat(new ContextFacts("", "ssh://pi", aws.shell()).warnings(engine.swarm("s"))).isEmpty();
+    assertThat(facts("", "ssh://pi").warnings(engine.swarm("s"))).isEmpty();
     assertThat(aws.signers()).isEmpty();
   }
 
@@ -81,8 +86,7 @@ class ContextFactsTest {
     aws.on("DescribeAutoScalingGroups", _ -> HttpAnswer.text(200, "text/xml", group));
     String host = "ssh://bee.us-west-2.123456789012.apiarist";
 
-    assertThat(new ContextFacts(description, host, aws.shell()).version())
-        .hasValue(new MinorVersion(0, 5));
+    assertThat(facts(description, host).version()).hasValue(new MinorVersion(0, 5));
     assertThat(aws.signers()).containsExactly("shell/us-west-2/autoscaling");
   }
 
@@ -101,7 +105,7 @@ class ContextFactsTest {
 
   @Test
   void aPlainSwarmHasNoVersion() {
-    assertThat(new ContextFacts("", "ssh://pi", aws.shell()).version()).isEmpty();
+    assertThat(facts("", "ssh://pi").version()).isEmpty();
     assertThat(aws.signers()).isEmpty();
   }
 
@@ -109,7 +113,7 @@ class ContextFactsTest {
   @ValueSource(strings = {"Apiarist cluster bee", ""})
   void listsTheKeptDisksIfItMay(String description) {
     String host = "ssh://bee.us-west-2.123456789012.apiarist";
-    ContextFacts facts = new ContextFacts(description, host, aws.shell());
+    ContextFacts facts = facts(description, host);
     aws.fail("DescribeVolumes", "UnauthorizedOperation", "no");
     assertThat(facts.keptDisks()).isEmpty();
 
