@@ -11,6 +11,7 @@ import dev.apiarist.infra.stack.ResourceNames;
 import dev.apiarist.json.Json;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
+import dev.apiarist.program.ShellWord;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import dev.apiarist.status.checklist.Checklist;
 import dev.apiarist.store.LeaseStore;
@@ -158,6 +159,18 @@ public final class Cluster {
           "cannot look for a cluster %s on AWS: %s".formatted(name, notLoggedIn.getMessage()),
           notLoggedIn);
     }
+  }
+
+  /** Returns the beginning of a command of the AWS CLI that the user can paste. */
+  public String awsCommand() {
+    if (isLocal()) {
+      return ". %s && aws --endpoint-url %s"
+          .formatted(
+              ShellWord.quote(checkout.environmentFile().toString()),
+              new Server(checkout).ready().awsEndpoint());
+    }
+    Optional<String> profile = Optional.ofNullable(shell.get("AWS_PROFILE"));
+    return "aws" + AwsOptions.asText(Optional.of(aws().region()), profile);
   }
 
   public ClusterStack stack() {

@@ -14,7 +14,6 @@ import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.DemoImages;
 import dev.apiarist.local.engine.Docker;
 import dev.apiarist.local.engine.ImageRegistry;
-import dev.apiarist.program.ShellWord;
 import dev.apiarist.store.StackLogin;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,17 +56,9 @@ public record StackInstaller(Checkout checkout, Cluster cluster, Map<String, Str
     return "Log in as %s. For the password, run: %s ssm get-parameter --name %s/%s --with-decryption --query Parameter.Value --output text"
         .formatted(
             settings.variables().getOrDefault(LoggingStack.USER, StackLogin.USER),
-            awsCommand(),
+            cluster.awsCommand(),
             cluster.names().parameters(),
             login.parameter());
-  }
-
-  private String awsCommand() {
-    String variables = ShellWord.quote(checkout.environmentFile().toString());
-    return cluster
-        .local()
-        .map(it -> ". %s && aws --endpoint-url %s".formatted(variables, it.awsEndpoint()))
-        .orElseGet(() -> "aws --region " + cluster.aws().region());
   }
 
   /** Removes a stack. Its volumes stay. */

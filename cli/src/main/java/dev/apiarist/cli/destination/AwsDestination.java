@@ -54,17 +54,13 @@ record AwsDestination(
   }
 
   @Override
-  public Map<String, String> connectToManager() {
-    return connect(cluster.name());
-  }
-
-  @Override
-  public Map<String, String> reachManager() {
-    return connect(URI.create(host()).getAuthority(), "prepare");
-  }
-
-  private Map<String, String> connect(String... scriptArguments) {
-    if (ContextSetup.run(destination.regionVariables(), scriptArguments) != 0) {
+  public Map<String, String> prepareConnection(boolean repointsContext) {
+    Map<String, String> region = destination.regionVariables();
+    int status =
+        repointsContext
+            ? ContextSetup.run(region, cluster.name())
+            : ContextSetup.run(region, URI.create(host()).getAuthority(), "prepare");
+    if (status != 0) {
       throw new CommandException("cannot connect to the cluster " + cluster.name());
     }
     return Map.of("DOCKER_HOST", host());
@@ -133,13 +129,6 @@ record AwsDestination(
   @Override
   public String describeAddress(Site site, Predicate<String> isRouted) {
     return "The site's address is " + site.address();
-  }
-
-  @Override
-  public String awsCommand() {
-    return "aws"
-        + AwsOptions.asText(
-            Optional.of(destination.region()), Optional.ofNullable(shell.get("AWS_PROFILE")));
   }
 
   /** The context of the cluster's name may be missing, or lead to the local cloud. */

@@ -50,13 +50,8 @@ record LocalDestination(
   }
 
   @Override
-  public Map<String, String> connectToManager() {
+  public Map<String, String> prepareConnection(boolean repointsContext) {
     return endpoints.managers().getFirst().environment();
-  }
-
-  @Override
-  public Map<String, String> reachManager() {
-    return connectToManager();
   }
 
   @Override
@@ -131,11 +126,6 @@ record LocalDestination(
                 + "\n"
             : "";
     return advice + "The site's address is http://%s:%d".formatted(host, port);
-  }
-
-  @Override
-  public String awsCommand() {
-    return "%s && aws --endpoint-url %s".formatted(loadVariables(), endpoints.awsEndpoint());
   }
 
   /** Names no context, because one with the cluster's name may lead to production. */

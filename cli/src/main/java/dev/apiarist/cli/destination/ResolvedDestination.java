@@ -49,11 +49,13 @@ public sealed interface ResolvedDestination extends SwarmChoice
   /** Says where the cluster is, such as "in the local cloud". */
   String place();
 
-  /** Prepares the connection to a manager, and returns Docker's variables for it. */
-  Map<String, String> connectToManager();
-
-  /** Like {@link #connectToManager}, but never points an existing Docker context elsewhere. */
-  Map<String, String> reachManager();
+  /**
+   * Prepares the connection to a manager, and returns the variables with its address.
+   *
+   * @param repointsContext whether an existing Docker context with the cluster's name must lead
+   *     here afterwards. The local cloud never changes a context
+   */
+  Map<String, String> prepareConnection(boolean repointsContext);
 
   /** Whether a Docker endpoint leads to its cluster. */
   boolean hasManagerAt(String dockerHost);
@@ -87,9 +89,6 @@ public sealed interface ResolvedDestination extends SwarmChoice
    */
   String describeAddress(Site site, Predicate<String> isRouted);
 
-  /** Returns the beginning of a command of the AWS CLI that the user can paste. */
-  String awsCommand();
-
   /** Returns what the user must run after a change of the cluster's file. */
   String clusterUpdate();
 
@@ -112,19 +111,25 @@ public sealed interface ResolvedDestination extends SwarmChoice
     var _ = cluster().stack().outputs();
   }
 
+  /** Returns the beginning of a command of the AWS CLI that the user can paste. */
+  default String awsCommand() {
+    return cluster().awsCommand();
+  }
+
+  /** Does what {@code ./apiarist connect} does on AWS, and returns Docker's variables. */
+  default Map<String, String> connectAndRepointContext() {
+    return dockerVariables(prepareConnection(true));
+  }
+
+  /** Connects, and leaves an existing Docker context as it is. The caller closes the result. */
+  default DockerContext openManager() {
+    return DockerContext.of(dockerVariables(prepareConnection(false)));
+  }
+
   /**
    * Returns the variables that lead Docker's command to a manager. They name no context, because
    * another command can point that to a cluster of the same name in another account.
    */
-  default Map<String, String> connect() {
-    return dockerVariables(connectToManager());
-  }
-
-  /** Connects for a command other than a release. The caller closes the result. */
-  default DockerContext openManager() {
-    return DockerContext.of(dockerVariables(reachManager()));
-  }
-
   private Map<String, String> dockerVariables(Map<String, String> manager) {
     Map<String, String> docker = new HashMap<>(destination().regionVariables());
     docker.putAll(manager);

@@ -38,7 +38,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     out.line(target.describe());
     // Before the connection, because this says so if there is no such cluster.
     Optional<Site> site = target.site();
-    Map<String, String> docker = target.connect();
+    Map<String, String> docker = target.connectAndRepointContext();
     try (DockerContext manager = DockerContext.of(docker)) {
       Swarm swarm = Swarm.connect(manager, target.stack(), Time.REAL);
       ReleaseFacts facts = ReleaseFacts.read(project, target, site, swarm, flags.deploy);
