@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
  * @param clusterOptions those that follow the cluster's name
  */
 record DestinationAdvice(ResolvedDestination target, String options, String clusterOptions) {
-  private static final String FLAGS = "(?: --(?:to|service|since|tail) \\S+| --?[a-z][a-z-]*)*";
+  /** ResolvedDestinationTest compares these with the commands' options. */
+  private static final String WITH_VALUE = "-n|--(?:node-host|service|since|tail|timeout|to|watch)";
+
+  private static final String FLAGS = "(?: (?:" + WITH_VALUE + ") \\S+| --?[a-zA-Z][a-z-]*)*";
   private static final String END = "(?![\\w-])";
 
   /** Returns the same text when it is applied again. */

@@ -3,17 +3,22 @@ package dev.apiarist.cli.destination;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.apiarist.cli.Main;
 import dev.apiarist.cli.access.FakeAws;
 import dev.apiarist.cli.release.settings.Destination;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 class ResolvedDestinationTest {
   private final FakeAws aws = new FakeAws();
@@ -75,6 +80,38 @@ class ResolvedDestinationTest {
 
     assertThat(remedies.putInto(advice)).isEqualTo(expected);
     assertThat(remedies.putInto(expected)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "logs, shop_web, production web",
+    "exec, shop_web, production web",
+    "run, shop_web, production web",
+    "stack rollback, shop, production",
+    "stack releases, shop, production"
+  })
+  void aRemedyGetsItsDestinationAfterAnyFlag(String command, String written, String adapted) {
+    DestinationAdvice remedies = new DestinationAdvice(target("123456789012"), "", "");
+    CommandLine found = Main.commands();
+    for (String word : command.split(" ", -1)) {
+      found = Objects.requireNonNull(found.getSubcommands().get(word));
+    }
+    Set<String> chooseSwarm = Set.of("--context", "--compose-file", "--profile", "--region");
+
+    for (OptionSpec option : found.getCommandSpec().options()) {
+      if (!chooseSwarm.contains(option.longestName())) {
+        for (String flag : option.names()) {
+          String value = option.arity().max() > 0 ? " 5" : "";
+          String start = "./apiarist %s %s%s ".formatted(command, flag, value);
+          assertThat(remedies.putInto(start + written)).isEqualTo(start + adapted);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aPrintedCommandOfAwsHasTheDestinationsRegion() {
+    assertThat(target("123456789012").awsCommand()).isEqualTo("aws --region eu-north-1");
   }
 
   @Test
