@@ -119,6 +119,7 @@ public interface BlockVolumes {
   record Mount(String zone, String name, Map<String, String> options) {
     private static final Pattern SLOT = Pattern.compile("\\{\\{\\s*\\.Task\\.Slot\\s*}}");
     private static final Pattern SERVICE = Pattern.compile("\\{\\{\\s*\\.Service\\.Name\\s*}}");
+    private static final String SLOT_OR_NODE_ID = "(\\d+|[a-z0-9]{25})";
 
     public Mount {
       options = Map.copyOf(options);
@@ -147,14 +148,23 @@ public interface BlockVolumes {
       return options.getOrDefault("folder", "");
     }
 
+    /**
+     * Whether {@link #nameFor} gives this volume to some task of a service. Unlike {@link
+     * #canMean}, it does not take {@code shop-staging-1} for a slot of {@code shop}.
+     */
+    public boolean means(String service, String volumeZone, String volume) {
+      String[] parts = SLOT.split(SERVICE.matcher(name).replaceAll(service), -1);
+      return zone.equals(volumeZone) && matches(parts, SLOT_OR_NODE_ID, volume);
+    }
+
     /** Whether a task can mean this volume, whatever its service is called. */
     public boolean canMean(String volumeZone, String volume) {
-      return zone.equals(volumeZone)
-          && Pattern.matches(
-              Stream.of(name.split("\\{\\{.*?}}", -1))
-                  .map(Pattern::quote)
-                  .collect(Collectors.joining(".*")),
-              volume);
+      return zone.equals(volumeZone) && matches(name.split("\\{\\{.*?}}", -1), ".*", volume);
+    }
+
+    private static boolean matches(String[] parts, String placeholder, String volume) {
+      return volume.matches(
+          Stream.of(parts).map(Pattern::quote).collect(Collectors.joining(placeholder)));
     }
   }
 

@@ -136,6 +136,10 @@ class SwarmReaderTest {
       assertThat(mount.canMean("eu-west-1a", "db-2")).isTrue();
       assertThat(mount.canMean("eu-west-1b", "db-2")).isFalse();
       assertThat(mount.canMean("eu-west-1a", "db")).isFalse();
+      assertThat(mount.means("db", "eu-west-1a", "db-2")).isTrue();
+      assertThat(mount.means("db", "eu-west-1a", "db-" + "n".repeat(25))).isTrue();
+      assertThat(mount.means("db", "eu-west-1b", "db-2")).isFalse();
+      assertThat(mount.means("db", "eu-west-1a", "db-staging-2")).isFalse();
     }
 
     @Test

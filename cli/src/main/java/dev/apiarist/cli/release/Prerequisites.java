@@ -9,6 +9,7 @@ import dev.apiarist.cli.release.needs.MissingResource;
 import dev.apiarist.cli.release.needs.Queues;
 import dev.apiarist.cli.release.needs.Secrets;
 import dev.apiarist.cli.release.site.StackRoutes;
+import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.files.AwsSecrets;
 import dev.apiarist.cli.stack.files.SecretSource;
 import dev.apiarist.cli.stack.release.Releases;
@@ -102,20 +103,26 @@ record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets 
         || !facts.swarm().state().services().isEmpty()) {
       return Optional.of("the stack has been deployed before");
     }
-    List<BlockVolumes.Mount> mounts =
-        facts.outline().services().stream()
-            .flatMap(it -> it.service().currentRevision().template().blockMounts().stream())
-            .toList();
-    if (mounts.isEmpty()) {
+    List<Spec> services = facts.outline().services();
+    if (services.stream().allMatch(it -> blockMounts(it).isEmpty())) {
       return Optional.empty();
     }
     var cluster = facts.target().cluster();
     return orAskAdministrator(
             "generate the secrets", cluster.aws().blockVolumes(cluster.name())::volumes)
         .stream()
-        .filter(it -> mounts.stream().anyMatch(mount -> mount.canMean(mount.zone(), it.name())))
+        .filter(volume -> services.stream().anyMatch(it -> mountsInAnyZone(it, volume.name())))
         .map(it -> "the volume " + it.name() + " exists")
         .findFirst();
+  }
+
+  private static boolean mountsInAnyZone(Spec service, String volume) {
+    return blockMounts(service).stream()
+        .anyMatch(it -> it.means(service.name(), it.zone(), volume));
+  }
+
+  private static List<BlockVolumes.Mount> blockMounts(Spec service) {
+    return service.service().currentRevision().template().blockMounts();
   }
 
   private void deployRouter() {
