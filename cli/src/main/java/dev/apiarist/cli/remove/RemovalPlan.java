@@ -4,6 +4,7 @@ import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.report.Table;
+import dev.apiarist.cli.stack.plan.LocalVolumes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,17 +40,17 @@ record RemovalPlan(List<String> services, List<Remnant> remnants, boolean delete
     return "\n" + text + (staying.isEmpty() ? "" : "Dollars: list prices of us-east-1\n");
   }
 
-  /** A node is free to leave a day after its data has lost its service. */
+  /** Refuses local data, because its node may leave a day after the service is removed. */
   void requireNoLoss() {
     List<String> lost =
         remnants.stream()
             .filter(it -> it.kind() == Remnant.Kind.LOCAL_DATA)
             .map(Remnant::what)
             .toList();
-    if (!deletesData && !lost.isEmpty()) {
+    if (!lost.isEmpty()) {
       throw new CommandException(
-          "nothing was changed, because %s would be lost with the node\n  Save the files that you need, and then add --delete-data"
-              .formatted(String.join(" and ", lost)));
+          "nothing was changed, because %s would be lost with the node\n  Save the files that you need, and then add %s"
+              .formatted(String.join(" and ", lost), LocalVolumes.FLAG));
     }
   }
 

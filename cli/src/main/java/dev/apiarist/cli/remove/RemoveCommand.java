@@ -11,6 +11,7 @@ import dev.apiarist.cli.stack.ShutdownHook;
 import dev.apiarist.cli.stack.engine.DockerContext;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
+import dev.apiarist.cli.stack.plan.LocalVolumes;
 import dev.apiarist.cli.stack.release.StackLock;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.DependencyException;
@@ -42,6 +43,12 @@ public final class RemoveCommand implements Callable<Integer> {
           "Also delete its block volumes with their snapshots, its queues and its secrets.")
   private boolean deletesData;
 
+  @Option(
+      names = LocalVolumes.FLAG,
+      description =
+          "Go on even if a service has files on its node. They are lost with that node, and a later release starts empty.")
+  private boolean allowsEmptyVolumes;
+
   @Option(names = "--dry-run", description = "Only show what would change.")
   private boolean isDryRun;
 
@@ -61,7 +68,9 @@ public final class RemoveCommand implements Callable<Integer> {
       List<Remnant> remnants = new DestinationData(target, variables, swarm).find();
       RemovalPlan plan = new RemovalPlan(stack.services(), remnants, deletesData);
       out.plain(plan.text());
-      plan.requireNoLoss();
+      if (!allowsEmptyVolumes) {
+        plan.requireNoLoss();
+      }
       if (isDryRun) {
         out.success("this was a dry run: nothing has changed");
         return 0;
