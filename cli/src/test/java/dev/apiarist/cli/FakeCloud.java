@@ -45,6 +45,8 @@ final class FakeCloud implements AutoCloseable {
   /** How many further reads show the volumes as attached. */
   final AtomicInteger attachedReads = new AtomicInteger();
 
+  volatile boolean isManagerDown;
+
   private final HttpEndpoint manager = HttpEndpoint.open("manager", "127.0.0.1", 0, this::docker);
   private TestStack stack = new TestStack();
 
@@ -83,6 +85,7 @@ final class FakeCloud implements AutoCloseable {
 
   synchronized void reset() {
     stack = new TestStack();
+    isManagerDown = false;
     parameters.clear();
     Stream.of(queues, networks, clusters, volumes, changes, creations, aws.calls())
         .forEach(Collection::clear);
@@ -209,6 +212,9 @@ final class FakeCloud implements AutoCloseable {
   }
 
   private synchronized HttpAnswer docker(HttpCall call) {
+    if (isManagerDown) {
+      return HttpAnswer.text(503, "text/plain", "not a swarm manager");
+    }
     String path = call.path().replaceFirst("^/v[\\d.]+", "");
     if (path.equals("/_ping")) {
       return HttpAnswer.empty(200).with("Api-Version", "1.44");

@@ -1,5 +1,6 @@
 package dev.apiarist.cli;
 
+import static java.util.regex.Matcher.quoteReplacement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.stack.engine.Stored;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class RemoveCommandTest {
@@ -44,7 +47,7 @@ class RemoveCommandTest {
     cloud.stack().deploy("web:1");
     cloud.start("shop-staging", "web:1", Map.of());
     cloud.networks.add("back");
-    cloud.volumes.addAll(List.of("shop-1", "shop-staging-1", "shop-old-1"));
+    cloud.volumes.addAll(List.of("shop-1", "shop-staging-1", "blog_data"));
     cloud.queues.addAll(List.of("shop-jobs", "shop-jobs-dead-letters", "shop-staging-jobs"));
     Stream.of("/shop/db-app", "/shop/maps", "/shop-staging/db-app")
         .forEach(it -> cloud.parameters.put(it, "value"));
@@ -63,7 +66,7 @@ class RemoveCommandTest {
             "the queue shop-jobs",
             "the secret /shop/db-app",
             "./apiarist remove production --delete-data")
-        .doesNotContain("staging", "shop-old");
+        .doesNotContain("staging", "blog");
     assertThat(shell.fail("stack releases production")).contains("no release");
   }
 
@@ -119,13 +122,67 @@ class RemoveCommandTest {
   }
 
   @Test
-  void needsTheWordForFilesThatWouldBeLostWithTheirNode() throws IOException {
+  void filesOnANodeNeedAWordThatDeletesNothing() throws IOException {
     cloud.start("shop", "wiki:1 volume=pages", Map.of());
 
     assertThat(shell.fail("remove production --yes"))
-        .contains("shop_pages would be lost", "--delete-data");
-
+        .contains("shop_pages would be lost", "--allow-empty-volumes")
+        .doesNotContain("--delete-data");
+    assertThat(shell.fail("remove production --delete-data --yes")).contains("would be lost");
     assertThat(cloud.stack().services()).contains("web", "wiki");
+
+    shell.succeed("remove production --allow-empty-volumes --yes");
+
+    assertThat(cloud.stack().services()).containsExactly("shop-staging_web");
+    assertThat(cloud.changes).isEmpty();
+  }
+
+  @Test
+  void keepsEverySecretWhileFilesStay() throws IOException {
+    shell.write("stack.yml", WITH_DATA.replace("\"data:/data\"", "\"/srv/files:/data\""));
+    cloud.volumes.clear();
+    cloud.parameters.put("/shop/live", "the key that encrypts the files");
+
+    shell.succeed("remove production --delete-data --yes");
+
+    assertThat(cloud.parameters).containsKeys("/shop/db-app", "/shop/live");
+  }
+
+  /** The cloud has all volumes in the zone a. */
+  @ParameterizedTest
+  @CsvSource({
+    "'name: \"${STACK}_new\", driver: ebs-a', shop_old",
+    "'name: \"${STACK}_data\", driver: ebs-b', shop_data",
+    "'name: \"db-{{.Task.Slot}}-${STACK}\", driver: ebs-a', db-old-shop",
+    "'name: \"${STACK}_files\"', shop_old"
+  })
+  void listsAndKeepsAVolumeThatItMayHaveMounted(String declared, String volume) throws IOException {
+    shell.write("stack.yml", WITH_DATA.replaceFirst("name: .*ebs-a", quoteReplacement(declared)));
+    cloud.volumes.clear();
+    cloud.volumes.addAll(List.of(volume, "shop-staging_old", "blog_data"));
+
+    assertThat(shell.succeed("remove production --delete-data --yes").output())
+        .containsPattern("the volume " + volume + " .* 1\\.60.* no service mounts it")
+        .doesNotContain("staging", "blog");
+
+    assertThat(cloud.changes).noneMatch(it -> it.matches("Delete(Volume|Snapshot|Parameters).*"));
+  }
+
+  @Test
+  void keepsWhatHasTheStacksNameOnlyInTheMiddleOfItsOwn() throws IOException {
+    shell.write(
+        "stack.yml",
+        WITH_DATA
+            .replace("${STACK}-{{.Task.Slot}}", "old-${STACK}-data")
+            .replace("${STACK}-jobs", "mail-${STACK}-jobs"));
+    cloud.volumes.clear();
+    cloud.volumes.add("old-shop-data");
+    cloud.queues.add("mail-shop-jobs");
+
+    assertThat(shell.succeed("remove production --delete-data --yes").output())
+        .contains("old-shop-data", "mail-shop-jobs", "does not begin with");
+
+    assertThat(cloud.changes).isEmpty();
   }
 
   @Test

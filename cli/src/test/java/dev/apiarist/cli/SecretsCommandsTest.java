@@ -3,6 +3,7 @@ package dev.apiarist.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.CommandShell.Outcome;
+import dev.apiarist.cli.stack.engine.Swarm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -88,6 +89,67 @@ class SecretsCommandsTest {
     assertThat(shell.fail("secrets set local NEW <<< value"))
         .contains("NEW: {labels: {apiarist.from: \"/${STACK}/NEW\"}}");
     assertThat(shell.local.changes).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/shared/stripe-${STACK}-key", "/${STACK}-eu/key"})
+  void asksBeforeItReplacesAValueOutsideTheStacksPath(String source) throws IOException {
+    shell.write("stack.yml", ProjectShell.STACK_FILE.replace("/${STACK}/${KEY:-live}", source));
+    shell.onAws.parameters.put(source.replace("${STACK}", "shop"), "old");
+
+    assertThat(shell.fail("secrets set production API_KEY <<< new"))
+        .contains("does not begin with /shop/");
+  }
+
+  @Test
+  void asksBeforeItChangesAValueThatAStackOfAnotherProjectUses() throws IOException {
+    shell.onAws.parameters.put("/shop/live", "old");
+    shell.onAws.start("blog", "web:1", Map.of());
+    var engine = shell.onAws.stack().engine;
+    Object labels = Map.of("com.docker.stack.namespace", "blog", "apiarist.from", "/shop/live");
+    Swarm.connect(engine, "blog", engine.time)
+        .create("secrets", Map.of("Name", "blog_key", "Labels", labels));
+
+    assertThat(shell.fail("secrets set production API_KEY <<< new"))
+        .contains("the stack blog also uses it");
+    assertThat(shell.fail("secrets remove production API_KEY"))
+        .contains("the stack blog also uses it");
+    assertThat(shell.onAws.changes).isEmpty();
+  }
+
+  @Test
+  void aManagerThatDoesNotAnswerIsOnlyARisk() throws IOException {
+    shell.onAws.parameters.put("/shop/live", "old");
+    shell.onAws.isManagerDown = true;
+
+    assertThat(shell.fail("secrets set production API_KEY <<< new"))
+        .contains("no manager answers", "add --yes");
+    shell.succeed("secrets set production API_KEY --yes <<< new");
+
+    assertThat(shell.onAws.parameters).containsEntry("/shop/live", "new");
+  }
+
+  @Test
+  void onlyAVolumeOfItsOwnStopsAReleaseFromGeneratingAPassword() throws IOException {
+    shell.write(
+        "stack.yml",
+        ProjectShell.STACK_FILE.replace(
+            "services:\n",
+            """
+            volumes: {data: {name: "${STACK}-{{.Task.Slot}}", driver: ebs-b}}
+            services:
+              db: {image: db, volumes: ["data:/data"]}
+            """));
+    Stream.of("/shop/maps", "/shop/live").forEach(it -> shell.local.parameters.put(it, "value"));
+
+    shell.local.volumes.add("shop-1");
+    assertThat(shell.fail("release production --local --create-only"))
+        .contains("the volume shop-1 exists");
+
+    shell.local.volumes.clear();
+    shell.local.volumes.add("shop-staging-1");
+    shell.succeed("release production --local --create-only");
+    assertThat(shell.local.parameters).containsKey("/shop/db-app");
   }
 
   @Test

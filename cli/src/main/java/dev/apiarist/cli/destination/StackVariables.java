@@ -3,6 +3,7 @@ package dev.apiarist.cli.destination;
 import dev.apiarist.cli.access.CommandException;
 import dev.apiarist.cli.release.image.ReleaseImage;
 import dev.apiarist.cli.release.needs.Conflicts;
+import dev.apiarist.cli.release.needs.StackClaims;
 import dev.apiarist.cli.release.settings.Destination;
 import dev.apiarist.cli.release.settings.ProjectFiles;
 import dev.apiarist.cli.stack.engine.Swarm;
@@ -10,6 +11,7 @@ import dev.apiarist.cli.stack.files.StackOutline;
 import dev.apiarist.cli.stack.files.Variables;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.program.ShellWord;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -102,15 +104,24 @@ public record StackVariables(
    */
   public Conflicts conflicts(Destination own, StackOutline outline, Consumer<String> unreadable) {
     Conflicts conflicts = new Conflicts(outline, project.settings().shared());
+    otherDestinations(own, unreadable).forEach(conflicts::compareWith);
+    return conflicts;
+  }
+
+  /** Returns what the project's other destinations in the same region use. */
+  List<StackClaims> otherDestinations(Destination own, Consumer<String> unreadable) {
+    List<StackClaims> others = new ArrayList<>();
     for (Destination other : project.settings().neighboursOf(own)) {
       try {
-        conflicts.compareWith(other.name(), outline(other), other.mayShareCluster(own));
+        others.add(
+            StackClaims.ofDestination(
+                other.name(), other.stack(), outline(other), other.mayShareCluster(own)));
       } catch (CommandException failed) {
         unreadable.accept(
             "cannot compare with the destination " + other.name() + ": " + failed.getMessage());
       }
     }
-    return conflicts;
+    return others;
   }
 
   /** Returns the options that give another command the same files, each after a space. */

@@ -38,7 +38,7 @@ final class DestinationData {
     this.target = target;
     project = variables.project();
     outline = variables.outline(target.destination());
-    others = new OtherUsers(variables, target.destination(), outline);
+    others = new OtherUsers(variables, target.destination());
     others.add(swarm);
     running = swarm.state().services().values().stream().map(LiveService::spec).toList();
     services = Stream.concat(outline.services().stream(), running.stream()).toList();
@@ -90,13 +90,10 @@ final class DestinationData {
   }
 
   /**
-   * @param keepsData whether files stay even with {@code --delete-data}
+   * @param keepsData whether files stay even with {@code --delete-data}. Any secret may be their
+   *     key
    */
   private Collection<Remnant> secrets(boolean keepsData) {
-    List<String> generated =
-        project.settings().generated().stream()
-            .map(it -> SecretSource.parse(outline.sources().getOrDefault(it, "")).name())
-            .toList();
     Map<String, Remnant> found = new TreeMap<>();
     for (String label : outline.sources().values()) {
       SecretSource source = SecretSource.parse(label);
@@ -108,10 +105,10 @@ final class DestinationData {
             Remnant.kept(
                 Remnant.Kind.OTHER, parameter.describe(), cost, "it is no plain parameter"));
       } else if (parameter.exists()) {
-        Optional<String> whyKept =
-            keepsData && generated.contains(source.name())
-                ? Optional.of("the files that stay may need it")
-                : others.ofSecret(source.id());
+        Optional<String> whyKept = others.ofSecret(source.id());
+        if (keepsData && whyKept.isEmpty()) {
+          whyKept = Optional.of("the files that stay may need it");
+        }
         found.put(source.id(), Remnant.of(parameter.describe(), "0", whyKept, parameter::delete));
       }
     }

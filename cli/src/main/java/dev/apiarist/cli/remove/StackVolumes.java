@@ -1,7 +1,5 @@
 package dev.apiarist.cli.remove;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.apiarist.cli.access.AwsAccess;
 import dev.apiarist.cli.destination.OtherUsers;
 import dev.apiarist.cli.report.VolumePrice;
@@ -17,9 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * Finds and deletes the files of a stack.
@@ -29,26 +27,36 @@ import java.util.stream.Stream;
 record StackVolumes(BlockVolumes ec2, AwsAccess aws, OtherUsers others) {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** The slot of a global service's task is the ID of its node. */
-  private static final String SLOT = "(\\d+|[a-z0-9]{25})";
-
-  /** Returns the block volumes that these services mount, or have mounted. */
+  /**
+   * Returns the block volumes that these services mount. It also returns those that they may have
+   * mounted under an earlier name or in another zone, which the command keeps.
+   */
   List<Remnant> blockVolumes(List<Spec> services) {
-    if (services.stream().allMatch(it -> blockMounts(it).isEmpty())) {
-      return List.of();
-    }
     List<Snapshot> snapshots = ec2.snapshots();
-    return ec2.volumes().stream()
-        .filter(volume -> services.stream().anyMatch(it -> mounts(it, volume)))
-        .map(
-            volume ->
-                remnant(
-                    volume,
-                    snapshots.stream().filter(it -> it.volume().equals(volume.id())).count()))
-        .toList();
+    List<Remnant> found = new ArrayList<>();
+    for (Volume volume : ec2.volumes()) {
+      Predicate<Spec> mounts = it -> mounts(it, volume);
+      if (services.stream().anyMatch(mounts)) {
+        found.add(remnant(volume, snapshots, others.ofVolume(volume.name(), mounts)));
+      } else if (mayHaveMounted(services, volume) && !others.claimVolume(volume.name(), mounts)) {
+        String why =
+            "no service mounts it under this name in %s, so it may not be this stack's"
+                .formatted(volume.zone());
+        found.add(remnant(volume, snapshots, Optional.of(why)));
+      }
+    }
+    return found;
   }
 
-  private Remnant remnant(Volume volume, long snapshots) {
+  private boolean mayHaveMounted(List<Spec> services, Volume volume) {
+    return others.isNamedAfterStack(volume.name())
+        || services.stream()
+            .flatMap(it -> blockMounts(it).stream())
+            .anyMatch(it -> it.canMean(it.zone(), volume.name()));
+  }
+
+  private Remnant remnant(Volume volume, List<Snapshot> all, Optional<String> whyKept) {
+    long snapshots = all.stream().filter(it -> it.volume().equals(volume.id())).count();
     String size =
         volume.options().gibibytes() + " GiB" + (snapshots > 0 ? ", snapshots: " + snapshots : "");
     return new Remnant(
@@ -56,7 +64,7 @@ record StackVolumes(BlockVolumes ec2, AwsAccess aws, OtherUsers others) {
         "the volume %s (%s, %s)".formatted(volume.name(), volume.id(), size),
         VolumePrice.text(volume.options())
             + (snapshots > 0 ? ", and 0.05 per GB in snapshots" : ""),
-        others.ofVolume(volume.name(), it -> mounts(it, volume)),
+        whyKept,
         waiter -> awaitDetached(volume, waiter),
         () -> delete(volume));
   }
@@ -99,22 +107,9 @@ record StackVolumes(BlockVolumes ec2, AwsAccess aws, OtherUsers others) {
     return service.service().currentRevision().template().blockMounts();
   }
 
-  /**
-   * Unlike {@link Mount#canMean}, this does not take {@code shop-staging-1} for a slot of {@code
-   * shop}.
-   */
   private static boolean mounts(Spec service, Volume volume) {
-    for (Mount mount : blockMounts(service)) {
-      String name = mount.name().replaceAll("\\{\\{\\s*\\.Service\\.Name\\s*}}", service.name());
-      String pattern =
-          Stream.of(name.split("\\{\\{\\s*\\.Task\\.Slot\\s*}}", -1))
-              .map(Pattern::quote)
-              .collect(joining(SLOT));
-      if (mount.zone().equals(volume.zone()) && volume.name().matches(pattern)) {
-        return true;
-      }
-    }
-    return false;
+    return blockMounts(service).stream()
+        .anyMatch(it -> it.means(service.name(), volume.zone(), volume.name()));
   }
 
   private void awaitDetached(Volume volume, Waiter waiter) {

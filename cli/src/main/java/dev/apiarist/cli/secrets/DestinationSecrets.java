@@ -1,20 +1,26 @@
 package dev.apiarist.cli.secrets;
 
 import dev.apiarist.cli.access.CommandException;
+import dev.apiarist.cli.access.Prompt;
+import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.destination.OtherUsers;
 import dev.apiarist.cli.destination.ResolvedDestination;
 import dev.apiarist.cli.destination.StackVariables;
 import dev.apiarist.cli.release.needs.Parameter;
 import dev.apiarist.cli.report.Table;
+import dev.apiarist.cli.stack.engine.DockerContext;
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.files.SecretSource;
 import dev.apiarist.cli.stack.files.StackOutline;
+import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.json.Json;
+import dev.apiarist.program.ProgramException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The values that the secrets of a stack file have for one destination. */
@@ -48,15 +54,15 @@ final class DestinationSecrets {
   /**
    * Stores a value, and returns the message for the user.
    *
-   * @param confirmation takes a question, and throws unless the command may go on
+   * @param isConfirmed whether {@code --yes} is given
    */
-  String set(String key, Consumer<String> confirmation, Supplier<String> input) {
+  String set(String key, boolean isConfirmed, Supplier<String> input) {
     Parameter parameter = find(key).orElseThrow(() -> undeclared(key));
     Supplier<String> value = () -> checked(key, input.get());
     if (parameter.exists()) {
-      List<String> risks = risks(parameter);
+      List<String> risks = isConfirmed ? List.of() : risks(parameter);
       if (!risks.isEmpty()) {
-        confirmation.accept(question("Replace", parameter, risks));
+        confirm("Replace", parameter, risks);
       }
       // The local cloud has no keys of the user, and cannot describe a parameter.
       Optional<String> kmsKey = target.destination().isLocal() ? Optional.empty() : parameter.key();
@@ -80,17 +86,19 @@ final class DestinationSecrets {
   }
 
   /** Deletes a value, and returns the message for the user. */
-  String remove(String key, Consumer<String> confirmation) {
+  String remove(String key, boolean isConfirmed) {
     Parameter parameter =
         find(key).orElse(new Parameter(target.aws(), "/" + target.stack() + "/" + key));
     if (!parameter.exists()) {
       throw new CommandException("Parameter Store has no " + parameter.name());
     }
-    List<String> risks = risks(parameter);
-    if (!keysOf(parameter).isEmpty()) {
-      risks.add("the stack file names it, so the next release needs a value");
+    if (!isConfirmed) {
+      List<String> risks = risks(parameter);
+      if (!keysOf(parameter).isEmpty()) {
+        risks.add("the stack file names it, so the next release needs a value");
+      }
+      confirm("Delete", parameter, risks);
     }
-    confirmation.accept(question("Delete", parameter, risks));
     parameter.delete();
     return "Deleted %s. Running services and saved releases keep their copy"
         .formatted(parameter.name());
@@ -121,9 +129,13 @@ final class DestinationSecrets {
     if (keysOf(parameter).size() > 1) {
       risks.add("it is the source of " + String.join(" and ", keysOf(parameter)));
     }
-    new OtherUsers(variables, target.destination(), outline)
-        .ofSecret(parameter.name())
-        .ifPresent(risks::add);
+    OtherUsers others = new OtherUsers(variables, target.destination());
+    try (DockerContext manager = target.openManager()) {
+      others.add(Swarm.connect(manager, target.stack(), Time.REAL));
+    } catch (CommandException | DependencyException | ProgramException unreachable) {
+      risks.add("no manager answers, so another stack may use it");
+    }
+    others.ofSecret(parameter.name()).ifPresent(risks::add);
     return risks;
   }
 
@@ -135,9 +147,9 @@ final class DestinationSecrets {
         .toList();
   }
 
-  private static String question(String verb, Parameter parameter, List<String> risks) {
+  private static void confirm(String verb, Parameter parameter, List<String> risks) {
     String note = risks.isEmpty() ? "" : " Note that " + String.join(", and that ", risks) + ".";
-    return verb + " " + parameter.name() + "?" + note;
+    Prompt.standard().confirm(verb + " " + parameter.name() + "?" + note, Terminal.isAttached());
   }
 
   private CommandException undeclared(String key) {

@@ -2,15 +2,12 @@ package dev.apiarist.cli.secrets;
 
 import dev.apiarist.cli.access.Advice;
 import dev.apiarist.cli.access.CommandException;
-import dev.apiarist.cli.access.Prompt;
-import dev.apiarist.cli.access.Terminal;
 import dev.apiarist.cli.destination.DestinationOptions;
 import dev.apiarist.cli.destination.EnvFileOption;
 import dev.apiarist.cli.destination.ResolvedDestination;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,10 +40,6 @@ public final class SecretsCommands {
     }
   }
 
-  private static Consumer<String> confirmation(boolean isConfirmed) {
-    return isConfirmed ? _ -> {} : it -> Prompt.standard().confirm(it, Terminal.isAttached());
-  }
-
   @Command(
       name = "set",
       header = "Store a secret's value for the next release.",
@@ -70,9 +63,7 @@ public final class SecretsCommands {
         throw new CommandException(
             "an argument is unknown, so nothing was stored. The value is no argument, because other programs could read it\n  Type it at the prompt, or pass it as standard input");
       }
-      Advice.out()
-          .println(
-              target.open().set(name, confirmation(isConfirmed), () -> SecretInput.read(name)));
+      Advice.out().println(target.open().set(name, isConfirmed, () -> SecretInput.read(name)));
       return 0;
     }
   }
@@ -106,7 +97,7 @@ public final class SecretsCommands {
 
     @Override
     public Integer call() {
-      Advice.out().println(target.open().remove(name, confirmation(isConfirmed)));
+      Advice.out().println(target.open().remove(name, isConfirmed));
       return 0;
     }
   }

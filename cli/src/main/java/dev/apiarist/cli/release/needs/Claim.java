@@ -11,11 +11,11 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Something that a stack uses, and that another stack could disturb. */
-record Claim(Kind kind, String name) {
+public record Claim(Kind kind, String name) {
   /** The host of a route without a domain. */
   static final String EVERY_HOST = "*";
 
-  enum Kind {
+  public enum Kind {
     /** A value in Parameter Store or Secrets Manager. */
     PARAMETER,
     /** A secret in the swarm. */
@@ -56,7 +56,7 @@ record Claim(Kind kind, String name) {
   }
 
   /** Whether an entry of {@code shared} means it. */
-  boolean isNamed(String entry) {
+  public boolean isNamed(String entry) {
     return name.equals(entry)
         || (kind == Kind.PARAMETER && name.equals(SecretSource.parse(entry).name()))
         || (kind == Kind.ROLE && entry.equals("/" + name))

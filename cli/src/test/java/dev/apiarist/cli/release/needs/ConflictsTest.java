@@ -56,7 +56,8 @@ class ConflictsTest {
     deploy("shop", Outlines.example("shop"));
     Conflicts staging = new Conflicts(Outlines.example("staging"), List.of());
 
-    staging.compareWith("production", Outlines.example("shop"), true);
+    staging.compareWith(
+        StackClaims.ofDestination("production", "shop", Outlines.example("shop"), true));
     staging.compareWith(swarm("staging"));
 
     assertThatCode(staging::requireNone).doesNotThrowAnyException();
@@ -79,7 +80,8 @@ class ConflictsTest {
   void anotherClusterSharesOnlyParametersAndQueues() {
     Conflicts staging = new Conflicts(Outlines.of("staging", FIXED), List.of("jobs"));
 
-    staging.compareWith("production", Outlines.of("shop", FIXED), false);
+    staging.compareWith(
+        StackClaims.ofDestination("production", "shop", Outlines.of("shop", FIXED), false));
 
     assertThatThrownBy(staging::requireNone).hasMessageEndingWith("[\"/shop/db\"]");
   }
@@ -89,7 +91,8 @@ class ConflictsTest {
     deploy("shop", Outlines.of("shop", FIXED));
     Conflicts production = new Conflicts(Outlines.of("shop", FIXED), List.of());
 
-    production.compareWith("staging", Outlines.of("staging", FIXED), true);
+    production.compareWith(
+        StackClaims.ofDestination("staging", "staging", Outlines.of("staging", FIXED), true));
     production.compareWith(swarm("shop"));
 
     assertThatCode(production::requireNone).doesNotThrowAnyException();
