@@ -45,6 +45,9 @@ final class FakeCloud implements AutoCloseable {
   /** How many further reads show the volumes as attached. */
   final AtomicInteger attachedReads = new AtomicInteger();
 
+  /** How many further reads of tasks show a running one, once the stack has no service. */
+  final AtomicInteger stoppingReads = new AtomicInteger();
+
   volatile boolean isManagerDown;
 
   private final HttpEndpoint manager = HttpEndpoint.open("manager", "127.0.0.1", 0, this::docker);
@@ -225,6 +228,13 @@ final class FakeCloud implements AutoCloseable {
           200,
           "application/json",
           Json.write(networks.stream().map(it -> Map.of("Id", it)).toList()));
+    }
+    if (path.equals("/tasks")
+        && !stack.services().contains("web")
+        && stoppingReads.getAndDecrement() > 0) {
+      String node = stack.engine.swarm.nodes().getFirst().id().value();
+      Object task = Map.of("NodeID", node, "Status", Map.of("State", "running"));
+      return HttpAnswer.text(200, "application/json", Json.write(List.of(task)));
     }
     if (path.equals("/services/create")) {
       creations.add(

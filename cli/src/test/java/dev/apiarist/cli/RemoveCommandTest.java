@@ -71,6 +71,15 @@ class RemoveCommandTest {
   }
 
   @Test
+  void waitsForATaskThatStillFinishesItsJob() throws IOException {
+    cloud.stoppingReads.set(3);
+
+    assertThat(shell.succeed("remove production --yes").output()).contains("tasks are stopping");
+
+    assertThat(cloud.stoppingReads).hasNegativeValue();
+  }
+
+  @Test
   void changesNothingWithoutConsent() throws IOException {
     assertThat(shell.fail("remove production --delete-data"))
         .contains("and delete its data?", "add --yes");

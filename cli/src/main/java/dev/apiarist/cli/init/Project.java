@@ -186,6 +186,8 @@ record Project(Map<Question, String> answers, Application application) {
     values.put("java", application.jdbc().isPresent());
     values.put("jdbc", jdbc().map(Application.Jdbc::values).stream().toList());
     values.put("driver", application.hasMySqlDriver() ? "mysql" : "mariadb");
+    // Otherwise MySQL's driver reads a column that MariaDB lacks, and Hibernate finds no dialect.
+    values.put("driverOptions", application.hasMySqlDriver() ? "?useInformationSchema=false" : "");
     values.put("springBoot", application.framework() == Application.Framework.SPRING_BOOT);
     values.put("wordPressDatabase", hasWordPressDatabase());
     values.put("wordPressFiles", hasDisposableWordPress() ? WordPress.VOLUME : "");

@@ -43,6 +43,10 @@ record StackRemoval(Swarm swarm) {
 
   void run(Waiter waiter) {
     swarm.state().services().values().forEach(swarm::remove);
+    // Swarm would remove their network, although a worker may still finish its job.
+    while (waiter.read(swarm::runningTasks) > 0) {
+      awaitTasks(waiter);
+    }
     for (String kind : Stored.KINDS) {
       swarm.stored(kind).stream()
           .filter(it -> it.label(StackDeployment.LOCK_EXPIRY).isEmpty())
@@ -61,9 +65,13 @@ record StackRemoval(Swarm swarm) {
         if (!refused.reason().contains("in use by task")) {
           throw refused;
         }
-        waiter.waitFor(swarm.stack(), "its tasks are stopping");
-        waiter.pause();
+        awaitTasks(waiter);
       }
     }
+  }
+
+  private void awaitTasks(Waiter waiter) {
+    waiter.waitFor(swarm.stack(), "its tasks are stopping");
+    waiter.pause();
   }
 }

@@ -85,17 +85,16 @@ class ApplicationsTest {
   class Java {
     @ParameterizedTest
     @CsvSource({
-      "org.springframework.boot, SPRING_DATASOURCE_, URL=jdbc:postgresql://db:5432",
-      "org.springframework.boot|mysql-connector-j, SPRING_DATASOURCE_, URL=jdbc:mysql://db:3306",
-      "io.quarkus|quarkus-jdbc-mariadb, QUARKUS_DATASOURCE_, JDBC_URL=jdbc:mariadb://db:3306",
-      "io.javalin, JDBC_DATABASE_, URL=jdbc:postgresql://db:5432"
+      "org.springframework.boot, SPRING_DATASOURCE_, URL=jdbc:postgresql://db:5432/my_shop",
+      "org.springframework.boot|mysql-connector-j, SPRING_DATASOURCE_, URL=jdbc:mysql://db:3306/my_shop?useInformationSchema=false",
+      "io.quarkus|quarkus-jdbc-mariadb, QUARKUS_DATASOURCE_, JDBC_URL=jdbc:mariadb://db:3306/my_shop",
+      "io.javalin, JDBC_DATABASE_, URL=jdbc:postgresql://db:5432/my_shop"
     })
     void getsAJdbcAddressWithoutThePassword(String build, String prefix, String address) {
       write("pom.xml", build);
 
       assertThat(variables())
-          .contains(
-              prefix + address + "/my_shop", prefix + "USERNAME=login", prefix + "PASSWORD=secret");
+          .contains(prefix + address, prefix + "USERNAME=login", prefix + "PASSWORD=secret");
       assertThat(printed()).contains("It gets " + prefix);
     }
 

@@ -1,10 +1,10 @@
 package dev.apiarist.cli.release.image;
 
-import dev.apiarist.docker.RegistryHeader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.apiarist.cli.stack.engine.Image;
 import dev.apiarist.cluster.port.RegistryLogin;
+import dev.apiarist.docker.RegistryHeader;
 import dev.apiarist.program.Command;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,9 +27,7 @@ public record Registry(String host, String hostForThisMachine, Optional<Registry
 
   /** Returns the header {@code X-Registry-Auth} for an image; empty for one of another registry. */
   public String headerFor(Image image) {
-    return image.reference().startsWith(host + "/")
-        ? login.map(RegistryHeader::of).orElse("")
-        : "";
+    return image.reference().startsWith(host + "/") ? login.map(RegistryHeader::of).orElse("") : "";
   }
 
   /** Returns the name under which this machine pushes and pulls an image. */

@@ -108,6 +108,19 @@ public final class Swarm {
     return new StackState(services, nodes, now);
   }
 
+  /** Counts the stack's tasks that run on a Ready node, also those of removed services. */
+  public long runningTasks() {
+    Set<String> ready =
+        nodes().stream()
+            .filter(Node::isReady)
+            .map(it -> it.id().value())
+            .collect(Collectors.toSet());
+    return ofStack("tasks").stream()
+        .filter(it -> Json.textAt(it, "", "Status", "State").equals("running"))
+        .filter(it -> ready.contains(Json.textAt(it, "", "NodeID")))
+        .count();
+  }
+
   /** Returns the services of all stacks, without their tasks. */
   public List<LiveService> allServices() {
     return Json.listAt(get("/services")).stream()
