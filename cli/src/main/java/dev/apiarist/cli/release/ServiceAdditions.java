@@ -24,26 +24,30 @@ import org.jspecify.annotations.Nullable;
 record ServiceAdditions(
     BuiltService service, Optional<String> localAws, BooleanSupplier hasHealthPage) {
   private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration START_INTERVAL = Duration.ofSeconds(1);
   private static final Duration START_PERIOD = Duration.ofMinutes(2);
 
-  /** A service keeps an earlier version's scripts until it restarts for another reason. */
+  /**
+   * A service keeps an earlier version's scripts and times until it restarts for another reason.
+   */
   Spec apply(Optional<LiveService> live) {
     if (live.isPresent()) {
       Object container = Json.at(live.get().spec().json(), "TaskTemplate", "ContainerSpec");
       Spec asDeployed =
           with(
               deployed(InlineScript.HEALTH, Json.textsAt(container, "Healthcheck", "Test")),
-              deployed(InlineScript.FIRST_SIGNAL, Json.textsAt(container, "Command")));
+              deployed(InlineScript.FIRST_SIGNAL, Json.textsAt(container, "Command")),
+              Json.at(container, "Healthcheck", "StartInterval") != null);
       SpecMerger merger = new SpecMerger(ServiceDefaults.STANDARD);
       if (!merger.changes(asDeployed, live.get()).affectsContainers()) {
         return asDeployed;
       }
       List<String> check = Json.textsAt(container, "Healthcheck", "Test");
       if (reliesOnMissingPage(check)) {
-        return with(deployed(InlineScript.HEALTH, check), InlineScript.FIRST_SIGNAL);
+        return with(deployed(InlineScript.HEALTH, check), InlineScript.FIRST_SIGNAL, true);
       }
     }
-    return with(InlineScript.HEALTH, InlineScript.FIRST_SIGNAL);
+    return with(InlineScript.HEALTH, InlineScript.FIRST_SIGNAL, true);
   }
 
   /**
@@ -61,13 +65,15 @@ record ServiceAdditions(
     return script.versionIn(command).orElse(script);
   }
 
-  private Spec with(InlineScript health, InlineScript firstSignal) {
+  private Spec with(InlineScript health, InlineScript firstSignal, boolean checksEarly) {
     return service
         .spec()
         .edit(
             json -> {
               var container = Json.objectAt(json, "TaskTemplate", "ContainerSpec");
-              service.healthArguments().ifPresent(it -> addCheck(container, health.command(it)));
+              service
+                  .healthArguments()
+                  .ifPresent(it -> addCheck(container, health.command(it), checksEarly));
               if (service.takesFirstSignal()) {
                 container.put("Command", firstSignal.command(service.entrypoint()));
                 container.put("Args", service.arguments());
@@ -79,13 +85,17 @@ record ServiceAdditions(
   }
 
   /** The stack file may set the times. */
-  private static void addCheck(Map<String, @Nullable Object> container, List<String> command) {
+  private static void addCheck(
+      Map<String, @Nullable Object> container, List<String> command, boolean checksEarly) {
     Map<String, @Nullable Object> check = Json.objectAt(container, "Healthcheck");
     List<String> test = new ArrayList<>(List.of("CMD"));
     test.addAll(command);
     check.put("Test", test);
     check.putIfAbsent("Interval", HEALTH_INTERVAL.toNanos());
     check.putIfAbsent("StartPeriod", START_PERIOD.toNanos());
+    if (checksEarly) {
+      check.putIfAbsent("StartInterval", START_INTERVAL.toNanos());
+    }
     container.put("Healthcheck", check);
   }
 

@@ -73,6 +73,21 @@ class ServiceAdditionsTest {
   }
 
   @Test
+  void aServiceGetsItsFirstCheckAfterASecondOnceItRestartsAnyway() {
+    Spec old =
+        add(WEB, Optional.empty())
+            .edit(
+                it ->
+                    Json.objectAt(it, "TaskTemplate", "ContainerSpec", "Healthcheck")
+                        .remove("StartInterval"));
+    Spec next = WEB.withImage(new Image("shop:2"));
+
+    assertThat(Json.write(add(WEB, Optional.of(old)).json())).doesNotContain("StartInterval");
+    assertThat(Json.write(add(next, Optional.of(old)).json()))
+        .contains("\"StartInterval\":1000000000");
+  }
+
+  @Test
   void aHealthCheckInTheFileStays() {
     Spec own = WEB.withoutHealthCheck();
 
