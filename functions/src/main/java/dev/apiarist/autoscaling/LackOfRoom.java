@@ -3,19 +3,26 @@ package dev.apiarist.autoscaling;
 import dev.apiarist.autoscaling.forecast.GroupCompatibility;
 import dev.apiarist.autoscaling.forecast.GroupForecast;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
+import dev.apiarist.autoscaling.grow.PendingTaskPlanner;
+import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.TaskSpecRevision;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.ClusterSnapshot;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** Keeps an alert about missing replicas from buying nodes that would not help. */
+/** Answers questions about the tasks for which Swarm finds no node. */
 public final class LackOfRoom {
   private LackOfRoom() {}
 
   /**
    * Whether Swarm has found no node for a task of these services, and a new node of the pool would
-   * take it. A node of unknown size may take any task.
+   * take it. A node of unknown size may take any task. Without such a task, an alert about missing
+   * replicas buys nothing.
    */
   public static boolean exists(ClusterSnapshot snapshot, Collection<String> services, String pool) {
     PlanningContext context = new PlanningContext(snapshot, SimulationRuns.DEFAULT);
@@ -23,12 +30,36 @@ public final class LackOfRoom {
     List<GroupForecast> sizes =
         context.groups.stream().filter(it -> it.pool().equals(pool)).toList();
     return context.swarm.tasks().stream()
-        .filter(it -> it.isPending() && it.hasNoSuitableNode())
+        .filter(LackOfRoom::hasNoNode)
         .filter(it -> services.contains(context.name(it.service())))
         .map(Task::revision)
         .anyMatch(
             task ->
                 sizes.stream()
                     .anyMatch(size -> size.template().isEmpty() || fit.perNode(task, size) > 0));
+  }
+
+  public static boolean hasNoNode(Task task) {
+    return task.isPending() && task.hasNoSuitableNode();
+  }
+
+  /** Finds the services that share their pools with tasks for which no node will come. */
+  public static Predicate<Service> competitors(ClusterSnapshot snapshot) {
+    PlanningContext context = new PlanningContext(snapshot, SimulationRuns.DEFAULT);
+    GroupCompatibility fit = new GroupCompatibility(context);
+    List<TaskSpecRevision> unplaced =
+        new PendingTaskPlanner(context, context.currentState.run(context.runs), new ArrayList<>())
+            .withoutRoom();
+    return service ->
+        unplaced.stream()
+            .anyMatch(
+                it ->
+                    it.service().equals(service.id())
+                        || !Collections.disjoint(
+                            pools(fit, it), pools(fit, service.currentRevision())));
+  }
+
+  private static List<String> pools(GroupCompatibility fit, TaskSpecRevision revision) {
+    return fit.compatibleGroups(revision).stream().map(GroupForecast::pool).toList();
   }
 }

@@ -23,7 +23,7 @@ public final class ServiceLabels {
   private static final String SINGLE =
       """
       scaleMin scaleMax scaleUpBy scaleDownBy scaleDownAfter autoscale sleepAfter
-      requests cpu memory warmUp cron runTimeout reschedule protect evacuate kind migration accept
+      requests cpu memory reserve warmUp cron runTimeout reschedule protect evacuate kind migration accept
       evacuating surge relieved previousImage promotedFrom resumed runUntil dataPin disposable
       scrapePort scrapeInterval scrapeTimeout scrapeType metricsPath errorAlarm
       notify distribute shortName nodeInfo\

@@ -297,7 +297,7 @@ public record RemovalOrder(List<Candidate> instances, Optional<String> obstacle)
         new GroupPolicy(
             false,
             ScaleDown.ON,
-            Duration.ZERO,
+            Optional.of(Duration.ZERO),
             count + members.size(),
             0,
             Optional.empty(),

@@ -68,6 +68,11 @@ public record ReplicaDemand(Kind kind, double tasks, String reason, Map<String, 
         kind, tasks, reason, Map.of("label", label, "load", load, "perTask", perTask));
   }
 
+  /** Whether this label has measured it. */
+  public boolean isOf(String label) {
+    return label.equals(inputs.get("label"));
+  }
+
   /** Whether the label gave a number at all. */
   public boolean isKnown() {
     return kind != Kind.INCOMPLETE || tasks > 0;

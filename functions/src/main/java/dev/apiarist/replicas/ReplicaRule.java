@@ -40,7 +40,15 @@ public record ReplicaRule(int min, int max, Duration downAfter, int downBy) {
    * @param window for the next decision, if the service gets these replicas
    */
   public record Result(
-      int replicas, int needed, String reason, Map<String, String> inputs, ReplicaWindow window) {}
+      int replicas, int needed, String reason, Map<String, String> inputs, ReplicaWindow window) {
+    public Result withNeeded(int other) {
+      return new Result(replicas, other, reason, inputs, window);
+    }
+
+    public Result withRemark(String remark) {
+      return new Result(replicas, needed, reason + "; " + remark, inputs, window);
+    }
+  }
 
   /**
    * Decides for a service.

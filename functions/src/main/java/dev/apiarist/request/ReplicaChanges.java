@@ -340,11 +340,11 @@ public record ReplicaChanges(
     }
     return memory
         .get(ScalingRecord.SCALING, service.id().value())
-        .filter(last -> last.isCurrent(clients.now()) && last.needed() > to)
+        .filter(last -> last.isCurrent(clients.now()) && last.fewest() > to)
         .map(
             last ->
                 new Refusal(
-                    Limit.LABELS, Math.min(last.needed(), replicas(service)), last.reason()));
+                    Limit.LABELS, Math.min(last.fewest(), replicas(service)), last.reason()));
   }
 
   private Optional<String> requestForMore(Service service) {

@@ -5,6 +5,8 @@ import dev.apiarist.json.Json;
 import dev.apiarist.replicas.BeyondMaximum;
 import dev.apiarist.replicas.ReplicaRule;
 import dev.apiarist.replicas.ReplicaWindow;
+import dev.apiarist.replicas.Reserve;
+import dev.apiarist.replicas.UsualRise;
 import dev.apiarist.replicas.WakeThreshold;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
@@ -22,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas what the service had after the decision
  * @param reason completes "12 replicas: "
  * @param unread why its queue or metric gave no number; otherwise empty text
- * @param needed what its labels asked for. No request takes the service below this number, because
- *     the controller would scale it up again
+ * @param needed what its labels asked for, without the reserve
  * @param knownAt when a label last gave a number
  */
 public record ScalingRecord(
@@ -35,7 +36,8 @@ public record ScalingRecord(
     Instant knownAt,
     ReplicaWindow window,
     WakeThreshold wakeThreshold,
-    Optional<BeyondMaximum> excess) {
+    Optional<BeyondMaximum> excess,
+    Reserve reserve) {
   /** Only a swarm with scaling labels reads this list. */
   static final String LIST = "replicas";
 
@@ -53,7 +55,8 @@ public record ScalingRecord(
           Instant.EPOCH,
           ReplicaWindow.EMPTY,
           WakeThreshold.LOWEST,
-          Optional.empty());
+          Optional.empty(),
+          Reserve.NONE);
 
   /** Returns the last decision for a service, or {@link #NONE}. */
   public static ScalingRecord of(Service service, ControllerMemory memory) {
@@ -62,11 +65,11 @@ public record ScalingRecord(
 
   public ScalingRecord with(WakeThreshold other) {
     return new ScalingRecord(
-        version, replicas, reason, unread, needed, knownAt, window, other, excess);
+        version, replicas, reason, unread, needed, knownAt, window, other, excess, reserve);
   }
 
   /** Returns the record after an early decision, which leaves the time of the last regular one. */
-  public ScalingRecord afterEarlyStep(long seenVersion, ReplicaRule.Result step) {
+  public ScalingRecord afterEarlyStep(long seenVersion, ReplicaRule.Result step, Reserve next) {
     ReplicaWindow higher =
         new ReplicaWindow(window.decidedAt(), step.replicas(), step.window().peaks());
     return new ScalingRecord(
@@ -78,7 +81,8 @@ public record ScalingRecord(
         knownAt,
         higher,
         wakeThreshold,
-        excess);
+        excess,
+        next);
   }
 
   /**
@@ -88,7 +92,12 @@ public record ScalingRecord(
   public ScalingRecord stoppedAt(int reached, int kept, String why) {
     ReplicaWindow other = new ReplicaWindow(window.decidedAt(), kept, window.peaks());
     return new ScalingRecord(
-        version, reached, why, unread, needed, knownAt, other, wakeThreshold, excess);
+        version, reached, why, unread, needed, knownAt, other, wakeThreshold, excess, reserve);
+  }
+
+  /** No request takes the service below this number, because it would be scaled up again. */
+  int fewest() {
+    return Math.max(needed, reserve.asked());
   }
 
   /** Returns the need beyond {@code scaleMax}, if it has lasted for long enough to be a problem. */
@@ -146,7 +155,19 @@ public record ScalingRecord(
                     it.replicas(),
                     "overloaded",
                     it.isOverloaded())));
+    if (!reserve.equals(Reserve.NONE)) {
+      tree.put("reserve", tree(reserve));
+    }
     return tree;
+  }
+
+  private static Map<String, @Nullable Object> tree(Reserve reserve) {
+    return Json.object(
+        "rise", reserve.rise().nanoCpus(),
+        "recent", reserve.rise().recent(),
+        "asked", reserve.asked(),
+        "held", reserve.held(),
+        "droppedAt", reserve.droppedAt().toString());
   }
 
   private static ScalingRecord read(Map<String, @Nullable Object> tree) {
@@ -164,12 +185,23 @@ public record ScalingRecord(
                 .map(it -> new ReplicaWindow.Peak(time(it, "at"), number(it, "replicas")))
                 .toList()),
         wakeThreshold(tree.get("wakeThreshold")),
-        Optional.ofNullable(tree.get("excess")).map(ScalingRecord::excess));
+        Optional.ofNullable(tree.get("excess")).map(ScalingRecord::excess),
+        reserve(tree.get("reserve")));
   }
 
   private static WakeThreshold wakeThreshold(@Nullable Object tree) {
     return new WakeThreshold(
         number(tree, "raises"), time(tree, "changedAt"), time(tree, "addedAt"));
+  }
+
+  private static Reserve reserve(@Nullable Object tree) {
+    return new Reserve(
+        new UsualRise(
+            Json.longAt(tree, 0, "rise"),
+            Json.listAt(tree, "recent").stream().map(it -> Json.longAt(it, 0)).toList()),
+        number(tree, "asked"),
+        number(tree, "held"),
+        time(tree, "droppedAt"));
   }
 
   private static BeyondMaximum excess(Object tree) {

@@ -48,7 +48,7 @@ public record CapacitySettings(
   public static final CapacitySettings DEFAULT =
       new CapacitySettings(
           new GroupPolicy(
-              true, ScaleDown.ADVISE, Duration.ofMinutes(10), 10, 0, Optional.empty(), List.of()),
+              true, ScaleDown.ADVISE, Optional.empty(), 10, 0, Optional.empty(), List.of()),
           Map.of(),
           true,
           Duration.ofSeconds(10),
@@ -173,8 +173,7 @@ public record CapacitySettings(
    *
    * @param scaleUp whether it gets nodes for pending tasks
    * @param scaleDown whether unneeded nodes are removed
-   * @param consolidateAfter how long a node must be unneeded before it is removed; the controller
-   *     measures this time
+   * @param chosenWait the key {@code consolidateAfter}, if the user has set it
    * @param maxUnavailable how many nodes can be terminating at the same time
    * @param priority decides between equally suitable groups; the highest gets the nodes
    * @param headroom spare capacity to keep free
@@ -183,7 +182,7 @@ public record CapacitySettings(
   public record GroupPolicy(
       boolean scaleUp,
       ScaleDown scaleDown,
-      Duration consolidateAfter,
+      Optional<Duration> chosenWait,
       int maxUnavailable,
       int priority,
       Optional<Headroom> headroom,
@@ -201,7 +200,7 @@ public record CapacitySettings(
               group.has("sizes")
                   ? readScaleDown(root.section("capacity"), ScaleDown.ON)
                   : cluster.scaleDown,
-              cluster.consolidateAfter,
+              cluster.chosenWait,
               cluster.maxUnavailable,
               0,
               Optional.empty(),
@@ -214,8 +213,9 @@ public record CapacitySettings(
       return new GroupPolicy(
           section.isOn("scaleUp", inherited.scaleUp),
           readScaleDown(section, inherited.scaleDown),
-          section.duration(
-              "consolidateAfter", inherited.consolidateAfter, ZERO, Duration.ofDays(7)),
+          section
+              .optional(DURATION, "consolidateAfter", ZERO, Duration.ofDays(7))
+              .or(inherited::chosenWait),
           section.integer("maxUnavailable", inherited.maxUnavailable, 1, 500),
           isGroup
               ? section.integer(
@@ -229,9 +229,14 @@ public record CapacitySettings(
           readWindows(section, inherited.windows));
     }
 
+    /** Returns how long a node must be unneeded before it is removed. */
+    public Duration consolidateAfter() {
+      return chosenWait.orElse(Duration.ofMinutes(10));
+    }
+
     private GroupPolicy with(ScaleDown other) {
       return new GroupPolicy(
-          scaleUp, other, consolidateAfter, maxUnavailable, priority, headroom, windows);
+          scaleUp, other, chosenWait, maxUnavailable, priority, headroom, windows);
     }
 
     private static List<Schedule> readWindows(Section section, List<Schedule> inherited) {
@@ -247,7 +252,9 @@ public record CapacitySettings(
       Map<String, @Nullable Object> tree = new LinkedHashMap<>();
       putChanged(tree, "scaleUp", scaleUp, inherited.scaleUp);
       putChanged(tree, "scaleDown", scaleDown, inherited.scaleDown);
-      putChanged(tree, "consolidateAfter", consolidateAfter, inherited.consolidateAfter);
+      if (!chosenWait.equals(inherited.chosenWait)) {
+        tree.put("consolidateAfter", DURATION.write(consolidateAfter()));
+      }
       putChanged(tree, "maxUnavailable", maxUnavailable, inherited.maxUnavailable);
       putChanged(tree, "priority", priority, inherited.priority);
       if (!windows.equals(inherited.windows)) {

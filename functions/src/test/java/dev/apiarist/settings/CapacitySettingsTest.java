@@ -72,7 +72,7 @@ class CapacitySettingsTest {
               new GroupPolicy(
                   true,
                   ScaleDown.ON,
-                  Duration.ofHours(1),
+                  Optional.of(Duration.ofHours(1)),
                   2,
                   -1,
                   Optional.of(new Headroom(2, 250_000_000, 1L << 30, List.of("a==b"))),

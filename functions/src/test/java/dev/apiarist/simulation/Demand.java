@@ -66,6 +66,9 @@ final class Demand {
     Map<String, String> labels = new HashMap<>();
     labels.put("apiarist.scaleMin", String.valueOf(line.number("min", 1)));
     labels.put("apiarist.scaleMax", String.valueOf(max()));
+    if (line.has("noReserve")) {
+      labels.put("apiarist.reserve", "off");
+    }
     switch (line.text("scaleBy")) {
       case "cpu" -> labels.put("apiarist.cpu", line.number("cpuTarget", PERCENT) + "%");
       case "memory" -> {}
@@ -145,6 +148,11 @@ final class Demand {
     long wanted = Math.round(share * line.number("cpuTarget", PERCENT) / 100 * full);
     return Resources.ofMilliAndMib(
         line.has("cpuLimit") ? wanted : Math.min(full, wanted), idleMemory());
+  }
+
+  /** Whether its load needs more CPU than its serving tasks reserve. */
+  boolean lacksCpu() {
+    return load() * line.number("cpuTarget", PERCENT) / 100 > workload.serving().size();
   }
 
   private Resources reservation() {

@@ -23,6 +23,7 @@ import dev.apiarist.fake.TaskTemplates;
 import dev.apiarist.json.Json;
 import dev.apiarist.node.AbsentWorkers;
 import dev.apiarist.replicas.ReplicaWindow;
+import dev.apiarist.replicas.Reserve;
 import dev.apiarist.replicas.WakeThreshold;
 import dev.apiarist.request.ScalingRecord;
 import dev.apiarist.settings.CapacitySettings;
@@ -120,7 +121,8 @@ class ClusterStatusTest {
                 now,
                 new ReplicaWindow(now, 2, List.of()),
                 WakeThreshold.LOWEST,
-                Optional.empty()));
+                Optional.empty(),
+                Reserve.NONE));
 
     Object report = new StatusReport("", "", List.of()).write(status(), now);
     assertThat(Json.at(Json.listAt(report, "services").getFirst(), "scaling"))

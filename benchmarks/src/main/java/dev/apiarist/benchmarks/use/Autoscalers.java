@@ -30,8 +30,10 @@ final class Autoscalers {
     private final MeasuredService measured;
     private double[] cpus = {};
 
-    ApiaristByCpu(int percent, int min) {
-      measured = new MeasuredService(percent, ScaledService.TASKS_PER_NODE, min, ScaledService.MAX);
+    ApiaristByCpu(int percent, boolean hasLimit, int min) {
+      measured =
+          new MeasuredService(
+              percent, hasLimit, ScaledService.TASKS_PER_NODE, min, ScaledService.MAX);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.apiarist.benchmarks.use;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -7,7 +8,7 @@ import java.util.Iterator;
 /**
  * A model of a service's tasks and their nodes, in steps of 5 seconds. A task serves 30 seconds
  * after it has found room. A node holds four tasks, joins 150 seconds after it was bought, and
- * leaves when it was not needed for ten minutes.
+ * leaves when it was not needed for some time.
  */
 final class ScaledService {
   static final int SECONDS_PER_STEP = 5;
@@ -17,6 +18,9 @@ final class ScaledService {
   static final int MAX = 60;
   static final int TASKS_PER_NODE = 4;
 
+  /** The default of Apiarist and of Kubernetes' Cluster Autoscaler. */
+  static final Duration NODE_WAIT = Duration.ofMinutes(10);
+
   private static final int START = steps(30);
   private static final int BOOT = steps(150);
 
@@ -25,15 +29,15 @@ final class ScaledService {
   int replicas;
 
   /** The sums over all steps so far. */
-  private Cost sum = new Cost(0, 0, 0);
+  private Cost sum = new Cost(0, 0, 0, 0);
 
   private final History serving = new History();
-  private final RecentMaximum nodesNeeded = new RecentMaximum(10 * MINUTE);
+  private final RecentMaximum nodesNeeded;
   private final Deque<Integer> tasksReadyAt = new ArrayDeque<>();
   private final Deque<Integer> nodesReadyAt = new ArrayDeque<>();
 
   /** What the service costs in a day. */
-  record Cost(double replicaHours, double nodeHours, double changes) {}
+  record Cost(double replicaHours, double nodeHours, double changes, double launches) {}
 
   /** One value for each step, of which the last hour is kept. */
   static final class History {
@@ -54,7 +58,8 @@ final class ScaledService {
     }
   }
 
-  ScaledService(int min) {
+  ScaledService(int min, Duration nodeWait) {
+    this.nodesNeeded = new RecentMaximum(steps((int) nodeWait.toSeconds()));
     this.min = min;
     this.replicas = min;
   }
@@ -71,6 +76,7 @@ final class ScaledService {
   /** Lets a step pass with these replicas. Returns how many tasks serve in it. */
   int step(int wanted) {
     int before = replicas;
+    int nodes = nodesReadyAt.size();
     replicas = Math.clamp(wanted, min, MAX);
     now++;
     resize(nodesReadyAt, nodesNeeded.add(Math.ceilDiv(replicas, TASKS_PER_NODE)), now + BOOT);
@@ -79,7 +85,8 @@ final class ScaledService {
         new Cost(
             sum.replicaHours + tasksReadyAt.size(),
             sum.nodeHours + nodesReadyAt.size(),
-            sum.changes + (before == replicas ? 0 : 1));
+            sum.changes + (before == replicas ? 0 : 1),
+            sum.launches + Math.max(0, nodesReadyAt.size() - nodes));
     int ready = ready(tasksReadyAt, 0);
     serving.add(ready);
     return ready;
@@ -102,7 +109,10 @@ final class ScaledService {
   Cost cost() {
     double days = (now + 1.0) / DAY;
     return new Cost(
-        sum.replicaHours / HOUR / days, sum.nodeHours / HOUR / days, sum.changes / days);
+        sum.replicaHours / HOUR / days,
+        sum.nodeHours / HOUR / days,
+        sum.changes / days,
+        sum.launches / days);
   }
 
   private static void resize(Deque<Integer> readyAt, int size, int newReadyAt) {

@@ -1,6 +1,6 @@
 package dev.apiarist.benchmarks.use;
 
-import dev.apiarist.benchmarks.use.ServiceRows.Goals;
+import dev.apiarist.benchmarks.use.CpuRows.Goals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +24,12 @@ public final class UseBenchmark {
       return;
     }
     List<Consumer<Report>> tables = new ArrayList<>();
-    tables.add(report -> ServiceRows.byCpu(loads.services(), Goals.STANDARD, report));
-    tables.add(report -> ServiceRows.steady(STEADY_LOADS, 3, report));
-    loads.queues().forEach(queue -> tables.add(report -> ServiceRows.byQueue(queue, report)));
+    CpuRows byCpu = CpuRows.of(loads.services());
+    Goals goals = arguments.length == 0 ? Goals.GENERATED : Goals.TRACES;
+    tables.add(report -> byCpu.compareMethods(goals, report));
+    tables.add(byCpu::compareServices);
+    tables.add(report -> CpuRows.steady(STEADY_LOADS, 3, report));
+    loads.queues().forEach(queue -> tables.add(report -> QueueRows.compare(queue, report)));
     loads
         .swarms()
         .forEach(

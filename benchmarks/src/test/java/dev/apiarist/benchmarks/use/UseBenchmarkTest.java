@@ -4,6 +4,7 @@ import static dev.apiarist.benchmarks.use.TracedService.DAY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -86,8 +87,8 @@ class UseBenchmarkTest {
 
   @Test
   void givesATaskTheSameNoiseWhateverTheEarlierReplicasWere() {
-    NoisyTasks few = new NoisyTasks(1);
-    NoisyTasks many = new NoisyTasks(1);
+    NoisyTasks few = new NoisyTasks(1, true);
+    NoisyTasks many = new NoisyTasks(1, true);
     few.step(1, 2);
     many.step(1, 9);
 
@@ -96,12 +97,20 @@ class UseBenchmarkTest {
 
   @Test
   void variesTheUseOfTasksByFifteenPercentUpToTheirLimit() {
-    double[] cpus = new NoisyTasks(1).step(5000, 10_000);
+    double[] cpus = new NoisyTasks(1, true).step(5000, 10_000);
 
     double variance =
         DoubleStream.of(cpus).map(it -> Math.pow(it / 0.5 - 1, 2)).sum() / cpus.length;
     assertThat(Math.sqrt(variance)).isBetween(0.145, 0.155);
-    assertThat(new NoisyTasks(1).step(9, 3)).containsOnly(1);
+    assertThat(new NoisyTasks(1, true).step(9, 3)).containsOnly(1);
+  }
+
+  @Test
+  void onlyTheirNodeLimitsTasksWithoutALimit() {
+    double[] cpus = new NoisyTasks(1, false).step(10, 5);
+
+    assertThat(DoubleStream.of(cpus).limit(4).sum()).isCloseTo(4, within(1e-9));
+    assertThat(cpus[4]).isGreaterThan(1);
   }
 
   @Test
@@ -118,8 +127,8 @@ class UseBenchmarkTest {
     Report strict = new Report();
     Report lenient = new Report();
 
-    ServiceRows.byCpu(List.of(waves), new ServiceRows.Goals(9, 0.5, 9), strict);
-    ServiceRows.byCpu(List.of(waves), new ServiceRows.Goals(9, 9, 9), lenient);
+    CpuRows.of(List.of(waves)).compareMethods(new CpuRows.Goals(9, 0.5, 9, 9), strict);
+    CpuRows.of(List.of(waves)).compareMethods(new CpuRows.Goals(9, 9, 9, 9), lenient);
 
     assertThat(strict.toString()).containsOnlyOnce("GOAL MISSED").contains("MISSED node-hours");
     assertThat(lenient.hasMissed()).as("%s", lenient).isFalse();

@@ -141,6 +141,14 @@ public final class PendingTaskPlanner {
     return tasks;
   }
 
+  /** Returns the versions with pending tasks that get no room, even after the planned growth. */
+  public List<TaskSpecRevision> withoutRoom() {
+    return baseline.groups().stream()
+        .filter(it -> !it.taskIds().isEmpty() && scaledUp.shortfall(it.revision()) > 0)
+        .map(TaskGroupResult::revision)
+        .toList();
+  }
+
   public boolean hasPendingTasksFor(GroupForecast group) {
     return scaledUp.added(group) > 0
         || waiting.keySet().stream().anyMatch(it -> fit.perNode(it, group) > 0)

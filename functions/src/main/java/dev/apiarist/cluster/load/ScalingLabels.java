@@ -26,6 +26,7 @@ public final class ScalingLabels {
 
   private static final String SCHEDULE = "schedule";
   private static final String WARM_UP = "warmUp";
+  private static final String RESERVE = "reserve";
   private static final String DOWN_AFTER = "scaleDownAfter";
   private static final String SCHEDULE_EXAMPLE = "6 " + Schedule.EXAMPLE;
   private static final Pattern PIN = Pattern.compile("(?i)\\s*node\\.(id|hostname)\\s*==.+");
@@ -44,6 +45,7 @@ public final class ScalingLabels {
   private final List<String> otherProblems = new ArrayList<>();
   private final List<String> adjustments = new ArrayList<>();
   private Optional<Duration> downAfter = Optional.empty();
+  private boolean keepsReserve = true;
   private boolean scales;
 
   private ScalingLabels(Service service, Optional<Integer> min, Optional<Integer> max) {
@@ -58,6 +60,7 @@ public final class ScalingLabels {
     labels.readSources();
     labels.readDownAfter();
     labels.checkWarmUp();
+    labels.readReserve();
     if (min.equals(Optional.of(0)) && losesDataAtZero(service)) {
       labels.adjust(
           "scaleMin",
@@ -145,6 +148,11 @@ public final class ScalingLabels {
 
   public Optional<UseTarget> cpuTarget() {
     return useTargets.stream().filter(it -> it.resource() == UseTarget.Resource.CPU).findFirst();
+  }
+
+  /** Returns the CPU target, unless the service does without a reserve for its usual rise. */
+  public Optional<UseTarget> reserveTarget() {
+    return keepsReserve ? cpuTarget() : Optional.empty();
   }
 
   public List<Scheduled> schedules() {
@@ -238,6 +246,17 @@ public final class ScalingLabels {
       report(WARM_UP, "must be a duration of at most 1h, such as 5m, not " + text);
     } else if (!text.isEmpty() && !has("cpu") && !has("memory")) {
       report(WARM_UP, "has no effect without apiarist.cpu or apiarist.memory");
+    }
+  }
+
+  private void readReserve() {
+    String text = service.label(RESERVE).orElse("").strip();
+    Optional<Boolean> isOn = Quantities.readSwitch(text);
+    keepsReserve = isOn.orElse(true);
+    if (!text.isEmpty() && isOn.isEmpty()) {
+      report(RESERVE, "must be on or off, not " + text);
+    } else if (isOn.orElse(false) && !has("cpu")) {
+      report(RESERVE, "has no effect without apiarist.cpu");
     }
   }
 

@@ -35,6 +35,7 @@ import dev.apiarist.pass.Purchases;
 import dev.apiarist.pass.Shortage;
 import dev.apiarist.pass.SwarmMemory;
 import dev.apiarist.pass.UsageStore;
+import dev.apiarist.replicas.Reserve;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.settings.CapacitySettings;
 import dev.apiarist.settings.Section;
@@ -76,6 +77,9 @@ public final class ClusterObserver implements Snapshots {
   /** A node got a cheaper replacement, so it is the first to be unneeded, and gets no other. */
   public static final Kind<Boolean> REPLACED =
       Kind.present("REPLACED", Duration.ofHours(6)).in("unneeded");
+
+  /** By pool: a service with a reserve has just removed replicas there, after its own long wait. */
+  public static final Kind<Boolean> FREED = Kind.present("FREED", Reserve.NODE_WAIT).in("unneeded");
 
   /** Until when a group gets no more nodes, because its launches are suspended or blocked. */
   static final Kind<Instant> SCALE_UP_BLOCKED =

@@ -336,6 +336,10 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
     if (target.resource() == UseTarget.Resource.MEMORY) {
       return Math.round(amount / (1 << 20)) + " MiB";
     }
+    return cpus(amount);
+  }
+
+  static String cpus(double amount) {
     String cpus =
         BigDecimal.valueOf(Math.round(amount * 1000), 3)
             .round(new MathContext(3))

@@ -35,8 +35,8 @@ import java.util.Optional;
 
 /**
  * Lets the real {@link ServiceAutoscaler} scale a service with the label {@code apiarist.cpu} for a
- * benchmark, in steps of five seconds. Each task reserves one CPU and is limited to it. The tasks
- * fill their nodes in order, and none dies.
+ * benchmark, in steps of five seconds. Each task reserves one CPU, and may be limited to it. The
+ * tasks fill their nodes in order, and none dies.
  */
 public final class MeasuredService {
   private static final Duration STEP = Duration.ofSeconds(CpuWatcher.INTERVAL);
@@ -58,7 +58,7 @@ public final class MeasuredService {
   private int wakes;
   private int answeredWakes;
 
-  public MeasuredService(int percent, int tasksPerNode, int min, int max) {
+  public MeasuredService(int percent, boolean hasLimit, int tasksPerNode, int min, int max) {
     this.tasksPerNode = tasksPerNode;
     for (int i = 0; i < Math.ceilDiv(max, tasksPerNode); i++) {
       String instance = "i-%017d".formatted(i);
@@ -79,7 +79,8 @@ public final class MeasuredService {
         it ->
             it.replicas(min)
                 .labels(labels)
-                .template(limited(TestCluster.reserving(1, 0), ONE_CPU)));
+                .template(
+                    limited(TestCluster.reserving(1, 0), hasLimit ? ONE_CPU : Resources.NONE)));
     cluster.measuresUsage = true;
     cluster.parameters.put(
         "managers", "[{\"instance\":\"i-00000000000000099\",\"address\":\"10.0.0.1\"}]");

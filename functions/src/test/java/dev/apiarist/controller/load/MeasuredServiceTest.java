@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MeasuredServiceTest {
   /** Two tasks with a target of 0.7 CPUs. Their node reports 15 and 45 seconds into each minute. */
-  private final MeasuredService service = new MeasuredService(70, 4, 2, 12);
+  private final MeasuredService service = new MeasuredService(70, true, 4, 2, 12);
 
   /** Lets some tasks use the same CPU for a time, and returns the replicas. */
   private int run(int seconds, int tasks, double cpusOfEach) {

@@ -1,0 +1,164 @@
+package dev.apiarist.controller.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.use.Usage;
+import dev.apiarist.controller.capacity.ClusterObserver;
+import dev.apiarist.request.ScalingRecord;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each task reserves 0.1 CPUs. The calm load needs two tasks, and a burst needs eight. */
+class ReserveTest extends AutoscalerScenario {
+  private static final double CALM = 0.13;
+  private static final double BURST = 0.53;
+
+  /** Returns the replicas when the window has forgotten the last burst. */
+  private int afterBursts(int count) {
+    for (int i = 0; i < count; i++) {
+      load(CALM);
+      minutes(5);
+      load(BURST);
+      minutes(4);
+    }
+    load(CALM);
+    return minutes(20);
+  }
+
+  private ScalingRecord record() {
+    return ScalingRecord.of(cluster.swarm.service(id), cluster.clients().memory());
+  }
+
+  private long learnt() {
+    return record().reserve().rise().nanoCpus();
+  }
+
+  @Test
+  void aServiceWithFrequentBurstsKeepsEnoughToBearTheNextOne() {
+    service(2, "cpu=70%");
+
+    assertThat(afterBursts(30)).isEqualTo(6);
+
+    assertThat(reason())
+        .matches(
+            "its tasks use 0.13 CPUs.*; 4 of them are a reserve, because its use often rises by 0.39\\d? CPUs within 3 minutes");
+    assertThat(record().needed()).isEqualTo(2);
+    assertThat(request(-2)).contains("a reserve");
+    assertThat(minutes(1)).isEqualTo(6);
+  }
+
+  @Test
+  void theReserveFadesWhileTheLoadIsCalm() {
+    service(2, "cpu=70%");
+    afterBursts(30);
+
+    assertThat(minutes(12 * 60)).isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cpu=70%, reserve=, 1", "cpu=70%, reserve=off, 30"})
+  void oneSpikeOrTheLabelLeavesNoReserve(String target, String label, int bursts) {
+    service(2, target, label);
+
+    assertThat(afterBursts(bursts)).isEqualTo(2);
+    assertThat(reason()).doesNotContain("reserve");
+  }
+
+  @Test
+  void aCalmServiceAboveItsReservationGetsNothingExtra() {
+    service(2, "cpu=200%");
+    load(0.39);
+
+    assertThat(minutes(20)).isEqualTo(2);
+  }
+
+  @Test
+  void theReserveAloneIsNoNeedBeyondTheMaximum() {
+    service(2, "cpu=70%", "scaleMax=4");
+
+    assertThat(afterBursts(30)).isEqualTo(4);
+
+    assertThat(record().excess()).isEmpty();
+  }
+
+  @Test
+  void itLearnsNothingFromTasksThatStart() {
+    service(2, "cpu=70%");
+    load(0.1);
+    minutes(5);
+    Set<String> old = running().stream().map(Task::id).collect(Collectors.toSet());
+    cpus = task -> old.contains(task.id()) ? 0.05 : age(task) < 100 ? 1 : 0;
+
+    scale(8);
+    minutes(10);
+
+    assertThat(learnt()).isZero();
+  }
+
+  @Test
+  void itLearnsNothingFromARelease() {
+    service(2, "cpu=70%");
+    load(0.05);
+    minutes(5);
+
+    cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.IN_PROGRESS);
+    load(CALM);
+    minutes(1);
+    cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.COMPLETED);
+    minutes(10);
+
+    assertThat(learnt()).isZero();
+  }
+
+  @Test
+  void itLearnsNothingFromAReportThatReturns() {
+    service(2, "cpu=70%");
+    load(0.05);
+    minutes(5);
+
+    silent.put(
+        running().getFirst().node().orElseThrow(),
+        new Usage.Missing(cluster.clock.instant(), true));
+    load(CALM);
+    minutes(10);
+    silent.clear();
+    minutes(10);
+
+    assertThat(learnt()).isZero();
+  }
+
+  @Test
+  void anIdleWorkerStillGoesToZero() {
+    service(2, "cpu=70%", "scaleMin=0", scheduleOfAnotherDay(1));
+    assertThat(afterBursts(30)).isEqualTo(6);
+
+    load(0.01);
+
+    assertThat(minutes(20)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"reserve=on, true", "reserve=off, false", "scaleDownAfter=10m, false"})
+  void onlyALongWaitWithTheReserveShortensTheWaitOfNodes(String label, boolean isShort) {
+    service(4, "cpu=70%", label);
+    load(CALM);
+
+    while (minutes(1) == 4) {
+      assertThat(freedPools()).isEmpty();
+    }
+
+    assertThat(freedPools()).hasSize(isShort ? 1 : 0);
+    minutes(3);
+    assertThat(freedPools()).isEmpty();
+  }
+
+  private List<String> freedPools() {
+    return cluster.clients().memory().subjects(ClusterObserver.FREED);
+  }
+}
