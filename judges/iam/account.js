@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{kind: 'resource', type: string, ref: string, properties: any}} Resource
- * @typedef {{kind: 'permission', caller: string, action: string, resource: string}} Permission
+ * @typedef {{kind: 'permission', caller: string, action: string, resource: string, keys?: Record<string, string[]>}} Permission
  * @typedef {{kind: 'call', caller: string, service: string, operation: string, input?: any, output?: any}} Call
  * @typedef {Resource | Permission | Call} Entry
  * @typedef {Record<string, string>} Tags

@@ -74,12 +74,20 @@ function request(account, name, check) {
 }
 
 /**
+ * iam-simulate drops an encryption context. Tags, which it compares in the same way, stand in for it in policies and requests.
+ *
+ * @type {(request: Request) => Request}
+ */
+const withKnownKeys = request => JSON.parse(JSON.stringify(request).replaceAll('kms:EncryptionContext:', 'aws:PrincipalTag/'));
+
+/**
  * Returns `Allowed`, `ExplicitlyDenied`, `ImplicitlyDenied`, or why the request or a policy is invalid.
  *
- * @param {Request} request
+ * @param {Request} asked
  * @returns {Promise<string>}
  */
-export async function evaluate({ role, action, resource, keys, policies, resourcePolicy }) {
+export async function evaluate(asked) {
+  const { role, action, resource, keys, policies, resourcePolicy } = withKnownKeys(asked);
   const simulation = {
     request: { principal: `arn:aws:iam::${ACCOUNT}:role/${role}`, action, resource: { resource, accountId: ACCOUNT }, contextVariables: keys },
     identityPolicies: policies.map((policy, index) => ({ name: `policy ${index}`, policy })),

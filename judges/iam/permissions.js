@@ -59,7 +59,7 @@ export async function checks(entry, account) {
  * @param {Permission} permission
  * @returns {Check[]}
  */
-function ofPermission({ action, resource }) {
+function ofPermission({ action, resource, keys = {} }) {
   if (action === 'lambda:InvokeFunctionUrl') {
     // https://docs.aws.amazon.com/lambda/latest/dg/urls-auth.html
     return [
@@ -67,7 +67,8 @@ function ofPermission({ action, resource }) {
       { action: 'lambda:InvokeFunction', resource, keys: { 'lambda:InvokedViaFunctionUrl': 'true' } },
     ];
   }
-  return /^(ecr|kms|s3):/.test(action) ? [{ action, resource, keys: {} }] : [];
+  const single = Object.fromEntries(Object.entries(keys).map(([key, [value]]) => [key, value]));
+  return /^(ecr|kms|s3):/.test(action) ? [{ action, resource, keys: single }] : [];
 }
 
 /**

@@ -37,13 +37,10 @@ const secret = name => arn('secretsmanager', `secret:${name}`);
 const WORKFLOW = workflow('shop', [parameter('mail/key')], [secret('stripe-??????')]);
 const ON_CALL = [managed('apiarist-shop-on-call')];
 
-// The evaluator drops an encryption context. Tags, which it compares in the same way, stand in for it in policies and requests.
-const withKnownKeys = request => JSON.parse(JSON.stringify(request).replaceAll('kms:EncryptionContext:', 'aws:PrincipalTag/'));
-
 async function assertAll(result, policies, calls) {
   for (const [action, resource = '*', keys = {}] of calls) {
     const resourcePolicy = resource === KEY ? find(it => it.Description?.startsWith('Encrypts the secrets')).KeyPolicy : undefined;
-    assert.equal(await evaluate(withKnownKeys({ role: 'person', action, resource, keys, policies, resourcePolicy })), result, `${action} ${resource}`);
+    assert.equal(await evaluate({ role: 'person', action, resource, keys, policies, resourcePolicy }), result, `${action} ${resource}`);
   }
 }
 

@@ -67,10 +67,20 @@ public final class CallLog {
   }
 
   /** Records a permission that a service has checked, such as the use of a KMS key. */
-  public void permission(AwsCaller caller, String action, String resource) {
+  public void permission(
+      AwsCaller caller, String action, String resource, Map<String, List<String>> keys) {
     append(
         Json.object(
-            "kind", "permission", "caller", caller.arn(), "action", action, "resource", resource));
+            "kind",
+            "permission",
+            "caller",
+            caller.arn(),
+            "action",
+            action,
+            "resource",
+            resource,
+            "keys",
+            keys));
   }
 
   /** Records a signed request and its answer, as they were sent. */

@@ -109,8 +109,19 @@ public final class Identities implements Authenticator {
 
   /** Checks the policies of the caller's role for a request without condition keys. */
   public void authorize(AwsCaller caller, String action, String resource) {
-    callLog.permission(caller, action, resource);
+    callLog.permission(caller, action, resource, Map.of());
     authorize(caller, action, resource, Map.of());
+  }
+
+  /**
+   * Checks the use of a key for a parameter, whose ARN is the encryption context
+   * (https://docs.aws.amazon.com/systems-manager/latest/userguide/secure-string-parameter-kms-encryption.html).
+   */
+  public void authorizeKey(AwsCaller caller, String action, String key, String parameter) {
+    Map<String, List<String>> context =
+        Map.of("kms:EncryptionContext:PARAMETER_ARN", List.of(parameter));
+    callLog.permission(caller, action, key, context);
+    authorize(caller, action, key, context);
   }
 
   @Override

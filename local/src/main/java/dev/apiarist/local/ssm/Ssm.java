@@ -150,7 +150,8 @@ public final class Ssm implements AwsService {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     boolean hidden = parameter.type().equals("SecureString") && !decrypt;
     if (decrypt && !parameter.key().isEmpty()) {
-      identities.authorize(request.caller(), "kms:Decrypt", parameter.key());
+      identities.authorizeKey(
+          request.caller(), "kms:Decrypt", parameter.key(), arnPrefix + parameter.name());
     }
     json.put("Name", parameter.name());
     json.put("Type", parameter.type());

@@ -33,7 +33,7 @@ class CallLogTest {
     CallLog log = new CallLog(Optional.of(folder));
 
     log.resource("AWS::IAM::Role", "node", Json.object("Path", "/"));
-    log.permission(CALLER, "kms:Decrypt", "key");
+    log.permission(CALLER, "kms:Decrypt", "key", Map.of());
     log.call(CALLER, "sqs", CALL, HttpAnswer.text(400, "text/plain", "no"));
 
     List<String> lines = Files.readAllLines(files().getFirst());
