@@ -213,9 +213,7 @@ public record CapacitySettings(
       return new GroupPolicy(
           section.isOn("scaleUp", inherited.scaleUp),
           readScaleDown(section, inherited.scaleDown),
-          section
-              .optional(DURATION, "consolidateAfter", ZERO, Duration.ofDays(7))
-              .or(inherited::chosenWait),
+          readChosenWait(section, inherited),
           section.integer("maxUnavailable", inherited.maxUnavailable, 1, 500),
           isGroup
               ? section.integer(
@@ -237,6 +235,12 @@ public record CapacitySettings(
     private GroupPolicy with(ScaleDown other) {
       return new GroupPolicy(
           scaleUp, other, chosenWait, maxUnavailable, priority, headroom, windows);
+    }
+
+    private static Optional<Duration> readChosenWait(Section section, GroupPolicy inherited) {
+      String key = "consolidateAfter";
+      Duration wait = section.duration(key, inherited.consolidateAfter(), ZERO, Duration.ofDays(7));
+      return section.has(key) ? Optional.of(wait) : inherited.chosenWait;
     }
 
     private static List<Schedule> readWindows(Section section, List<Schedule> inherited) {
