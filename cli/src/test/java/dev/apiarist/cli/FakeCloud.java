@@ -48,6 +48,9 @@ final class FakeCloud implements AutoCloseable {
   /** How many further reads of tasks show a running one, once the stack has no service. */
   final AtomicInteger stoppingReads = new AtomicInteger();
 
+  /** Happens at each of those reads. */
+  volatile Runnable whileStopping = () -> {};
+
   volatile boolean isManagerDown;
 
   private final HttpEndpoint manager = HttpEndpoint.open("manager", "127.0.0.1", 0, this::docker);
@@ -89,6 +92,7 @@ final class FakeCloud implements AutoCloseable {
   synchronized void reset() {
     stack = new TestStack();
     isManagerDown = false;
+    whileStopping = () -> {};
     parameters.clear();
     Stream.of(queues, networks, clusters, volumes, changes, creations, aws.calls())
         .forEach(Collection::clear);
@@ -232,6 +236,7 @@ final class FakeCloud implements AutoCloseable {
     if (path.equals("/tasks")
         && !stack.services().contains("web")
         && stoppingReads.getAndDecrement() > 0) {
+      whileStopping.run();
       String node = stack.engine.swarm.nodes().getFirst().id().value();
       Object task = Map.of("NodeID", node, "Status", Map.of("State", "running"));
       return HttpAnswer.text(200, "application/json", Json.write(List.of(task)));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.apiarist.cli.stack.engine.Stored;
 import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +82,28 @@ class RemoveCommandTest {
   }
 
   @Test
+  void waitsForATaskWhoseNodeIsUnknownAfterAChangeOfLeader() throws IOException {
+    FakeSwarm swarm = cloud.stack().engine.swarm;
+    cloud.whileStopping = () -> swarm.state(swarm.nodes().getFirst().id(), Node.State.UNKNOWN);
+    cloud.stoppingReads.set(4);
+
+    shell.succeed("remove production --yes");
+
+    assertThat(cloud.stoppingReads).hasNegativeValue();
+  }
+
+  @Test
+  void deletesNothingIfAnotherStackHasBegunToUseTheDataMeanwhile() throws IOException {
+    cloud.whileStopping = this::startAReaderOfTheVolume;
+    cloud.stoppingReads.set(1);
+
+    assertThat(shell.fail("remove production --delete-data --yes"))
+        .contains("no data was deleted", "the stack backup also uses it");
+
+    assertThat(cloud.changes).isEmpty();
+  }
+
+  @Test
   void changesNothingWithoutConsent() throws IOException {
     assertThat(shell.fail("remove production --delete-data"))
         .contains("and delete its data?", "add --yes");
@@ -107,8 +131,7 @@ class RemoveCommandTest {
             "DeleteParameters /shop/db-app");
   }
 
-  @Test
-  void keepsAVolumeThatAnotherStackMountsAndItsPassword() throws IOException {
+  private void startAReaderOfTheVolume() {
     Object options = Map.of("DriverConfig", Map.of("Name", "ebs-a"));
     Object mount =
         Map.of(
@@ -123,6 +146,11 @@ class RemoveCommandTest {
             "VolumeOptions",
             options);
     cloud.start("backup", "copy:1", Map.of("Mounts", List.of(mount)));
+  }
+
+  @Test
+  void keepsAVolumeThatAnotherStackMountsAndItsPassword() throws IOException {
+    startAReaderOfTheVolume();
 
     assertThat(shell.succeed("remove production --delete-data --yes").output())
         .contains("the stack backup also uses it");

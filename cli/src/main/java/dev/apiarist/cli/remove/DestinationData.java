@@ -30,22 +30,24 @@ final class DestinationData {
   private final ResolvedDestination target;
   private final ProjectFiles project;
   private final StackOutline outline;
+  private final Swarm swarm;
   private final OtherUsers others;
   private final List<Spec> running;
   private final List<Spec> services;
 
   DestinationData(ResolvedDestination target, StackVariables variables, Swarm swarm) {
     this.target = target;
+    this.swarm = swarm;
     project = variables.project();
     outline = variables.outline(target.destination());
     others = new OtherUsers(variables, target.destination());
-    others.add(swarm);
     running = swarm.state().services().values().stream().map(LiveService::spec).toList();
     services = Stream.concat(outline.services().stream(), running.stream()).toList();
   }
 
   /** Returns them in the order of their deletion. Secrets follow the data that needs them. */
   List<Remnant> find() {
+    others.add(swarm);
     BlockVolumes ec2 = target.cluster().aws().blockVolumes(target.cluster().name());
     List<Remnant> found =
         new ArrayList<>(new StackVolumes(ec2, target.aws(), others).blockVolumes(services));

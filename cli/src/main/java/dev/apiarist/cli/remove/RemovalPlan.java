@@ -7,6 +7,7 @@ import dev.apiarist.cli.report.Table;
 import dev.apiarist.cli.stack.plan.LocalVolumes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * What a removal takes away, and what it leaves.
@@ -51,6 +52,21 @@ record RemovalPlan(List<String> services, List<Remnant> remnants, boolean delete
       throw new CommandException(
           "nothing was changed, because %s would be lost with the node\n  Save the files that you need, and then add %s"
               .formatted(String.join(" and ", lost), LocalVolumes.FLAG));
+    }
+  }
+
+  /** Another stack may have begun to use the data while the command asked and waited. */
+  void requireNoNewUser(Supplier<List<Remnant>> now) {
+    if (deleted().isEmpty()) {
+      return;
+    }
+    List<String> kept = remnants.stream().filter(it -> !isDeleted(it)).map(Remnant::what).toList();
+    for (Remnant remnant : now.get()) {
+      if (!isDeleted(remnant) && !kept.contains(remnant.what())) {
+        throw new CommandException(
+            "no data was deleted, because %s must stay now: %s"
+                .formatted(remnant.what(), remnant.whyKept().orElseThrow()));
+      }
     }
   }
 

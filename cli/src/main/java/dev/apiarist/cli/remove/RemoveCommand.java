@@ -16,7 +16,6 @@ import dev.apiarist.cli.stack.release.StackLock;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.DependencyException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,8 +64,8 @@ public final class RemoveCommand implements Callable<Integer> {
       Swarm swarm = Swarm.connect(manager, target.stack(), Time.REAL);
       StackRemoval stack = new StackRemoval(swarm);
       stack.requireNoOtherUser();
-      List<Remnant> remnants = new DestinationData(target, variables, swarm).find();
-      RemovalPlan plan = new RemovalPlan(stack.services(), remnants, deletesData);
+      DestinationData data = new DestinationData(target, variables, swarm);
+      RemovalPlan plan = new RemovalPlan(stack.services(), data.find(), deletesData);
       out.plain(plan.text());
       if (!allowsEmptyVolumes) {
         plan.requireNoLoss();
@@ -78,7 +77,7 @@ public final class RemoveCommand implements Callable<Integer> {
       if (!isConfirmed) {
         Prompt.standard().confirm(plan.question(target), Terminal.isAttached());
       }
-      remove(swarm, plan, out);
+      remove(swarm, plan, data, out);
       out.success(target.destination().name() + " is removed");
       plan.advice(target.destination(), variables.envFileOptions()).forEach(out::plain);
     }
@@ -86,7 +85,7 @@ public final class RemoveCommand implements Callable<Integer> {
   }
 
   /** Keeps the lock until the data is gone, so that no release begins to use it. */
-  private static void remove(Swarm swarm, RemovalPlan plan, Terminal out) {
+  private static void remove(Swarm swarm, RemovalPlan plan, DestinationData data, Terminal out) {
     StackLock lock = StackLock.of(swarm, "a removal", System.getProperty("user.name"));
     Waiter waiter = new Waiter(Time.REAL, TIMEOUT, out::line);
     try (var _ = new ShutdownHook(lock::release)) {
@@ -95,8 +94,9 @@ public final class RemoveCommand implements Callable<Integer> {
           Time.REAL,
           guarded -> {
             new StackRemoval(guarded).run(waiter);
+            plan.deleted().forEach(it -> it.awaitUnused().accept(waiter));
+            plan.requireNoNewUser(data::find);
             for (Remnant next : plan.deleted()) {
-              next.awaitUnused().accept(waiter);
               lock.require();
               out.line("deleting " + next.what());
               next.deletion().run();

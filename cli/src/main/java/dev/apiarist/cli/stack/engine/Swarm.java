@@ -108,16 +108,19 @@ public final class Swarm {
     return new StackState(services, nodes, now);
   }
 
-  /** Counts the stack's tasks that run on a Ready node, also those of removed services. */
+  /**
+   * Counts the stack's tasks that may run, also those of removed services. After a change of
+   * leader, working nodes are unknown, so only a node that is down runs nothing.
+   */
   public long runningTasks() {
-    Set<String> ready =
+    Set<String> alive =
         nodes().stream()
-            .filter(Node::isReady)
+            .filter(it -> it.state() != Node.State.DOWN)
             .map(it -> it.id().value())
             .collect(Collectors.toSet());
     return ofStack("tasks").stream()
         .filter(it -> Json.textAt(it, "", "Status", "State").equals("running"))
-        .filter(it -> ready.contains(Json.textAt(it, "", "NodeID")))
+        .filter(it -> alive.contains(Json.textAt(it, "", "NodeID")))
         .count();
   }
 
