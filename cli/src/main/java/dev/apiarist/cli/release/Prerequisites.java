@@ -13,7 +13,6 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.files.AwsSecrets;
 import dev.apiarist.cli.stack.files.SecretSource;
 import dev.apiarist.cli.stack.release.Releases;
-import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.ErrorCode;
 import dev.apiarist.local.checkout.Checkout;
@@ -104,7 +103,7 @@ record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets 
       return Optional.of("the stack has been deployed before");
     }
     List<Spec> services = facts.outline().services();
-    if (services.stream().allMatch(it -> blockMounts(it).isEmpty())) {
+    if (services.stream().allMatch(it -> it.blockMounts().isEmpty())) {
       return Optional.empty();
     }
     var cluster = facts.target().cluster();
@@ -117,12 +116,8 @@ record Prerequisites(ReleaseFacts facts, Map<String, String> docker, AwsSecrets 
   }
 
   private static boolean mountsInAnyZone(Spec service, String volume) {
-    return blockMounts(service).stream()
+    return service.blockMounts().stream()
         .anyMatch(it -> it.means(service.name(), it.zone(), volume));
-  }
-
-  private static List<BlockVolumes.Mount> blockMounts(Spec service) {
-    return service.service().currentRevision().template().blockMounts();
   }
 
   private void deployRouter() {

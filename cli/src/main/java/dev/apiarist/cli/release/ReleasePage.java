@@ -25,19 +25,7 @@ record ReleasePage(
    */
   Page of(List<BuiltService> built, Function<String, Image> images, Consumer<String> warnings) {
     String service = site.service();
-    Optional<TaskCheck> direct =
-        client(built, service)
-            .filter(_ -> site.requestFor(outside.page()).isPresent())
-            .map(
-                it ->
-                    new TaskCheck(
-                        outside, site::requestFor, () -> images.apply(it), tasks, logins));
-    if (direct.isEmpty()) {
-      site.requireOwnAnswerWithoutTasks(whyNotDirect());
-      warnings.accept(
-          whyNotDirect()
-              + ". So users reach a new version before the check, which relies on the proxy");
-    }
+    Optional<TaskCheck> direct = direct(built, images, warnings);
     boolean mayBeAnothers = direct.isPresent() && site.mayGetAnotherAnswer();
     return new Page(
         outside.page().toString(),
@@ -49,13 +37,27 @@ record ReleasePage(
             it -> new TemporaryTaskCheck(tasks.swarm(), tasks.time(), tasks.messages(), it::run)));
   }
 
-  private String whyNotDirect() {
-    return "the check cannot ask %s itself, because %s"
-        .formatted(
-            site.service(),
-            site.requestFor(outside.page()).isEmpty()
-                ? "its labels do not name one port for plain HTTP"
-                : "no image of the project has sh, and bash, curl or wget");
+  /** Returns the check that asks the service's own tasks, or warns that there can be none. */
+  private Optional<TaskCheck> direct(
+      List<BuiltService> built, Function<String, Image> images, Consumer<String> warnings) {
+    boolean hasPort = site.requestFor(outside.page()).isPresent();
+    Optional<String> client = client(built, site.service());
+    if (hasPort && client.isPresent()) {
+      return Optional.of(
+          new TaskCheck(
+              outside, site::requestFor, () -> images.apply(client.get()), tasks, logins));
+    }
+    String why =
+        "the check cannot ask %s itself, because %s"
+            .formatted(
+                site.service(),
+                hasPort
+                    ? "no image of the project has sh, and bash, curl or wget"
+                    : "its labels do not name one port for plain HTTP");
+    site.requireOwnAnswerWithoutTasks(why);
+    warnings.accept(
+        why + ". So users reach a new version before the check, which relies on the proxy");
+    return Optional.empty();
   }
 
   /** The answer at the site's address may be that of an old site, to which a proxy still leads. */

@@ -51,7 +51,7 @@ record StackVolumes(BlockVolumes ec2, AwsAccess aws, OtherUsers others) {
   private boolean mayHaveMounted(List<Spec> services, Volume volume) {
     return others.isNamedAfterStack(volume.name())
         || services.stream()
-            .flatMap(it -> blockMounts(it).stream())
+            .flatMap(it -> it.blockMounts().stream())
             .anyMatch(it -> it.canMean(it.zone(), volume.name()));
   }
 
@@ -78,7 +78,7 @@ record StackVolumes(BlockVolumes ec2, AwsAccess aws, OtherUsers others) {
     Map<String, Remnant> found = new TreeMap<>();
     for (Spec spec : services) {
       List<String> sources = new ArrayList<>(spec.storage());
-      sources.removeAll(blockMounts(spec).stream().map(Mount::name).toList());
+      sources.removeAll(spec.blockMounts().stream().map(Mount::name).toList());
       sources.removeIf(spec.service()::usesAsCache);
       sources.forEach(it -> found.put(it, otherFiles(it, spec, running)));
     }
@@ -103,12 +103,8 @@ record StackVolumes(BlockVolumes ec2, AwsAccess aws, OtherUsers others) {
     return service.service().localData().stream().anyMatch(it -> it.source().equals(source));
   }
 
-  private static List<Mount> blockMounts(Spec service) {
-    return service.service().currentRevision().template().blockMounts();
-  }
-
   private static boolean mounts(Spec service, Volume volume) {
-    return blockMounts(service).stream()
+    return service.blockMounts().stream()
         .anyMatch(it -> it.means(service.name(), volume.zone(), volume.name()));
   }
 

@@ -1,5 +1,6 @@
 package dev.apiarist.cli.stack.engine;
 
+import dev.apiarist.cluster.BlockVolumes;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskTemplate.HostPort;
 import dev.apiarist.cluster.Workload;
@@ -114,6 +115,10 @@ public final class Spec {
     Set<HostPort> ports = new HashSet<>(service().publishedPorts());
     ports.removeAll(service().hostPorts());
     return ports;
+  }
+
+  public List<BlockVolumes.Mount> blockMounts() {
+    return service().currentRevision().template().blockMounts();
   }
 
   /** Returns the named volumes and the paths on their nodes that its tasks may write to. */

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Plans a deployment: the migrations, a trial of the new version, the services, and the rest. */
+/** Plans a deployment: the migrations, a check of the new version, the services, and the rest. */
 public final class DeploymentPlanner {
   /**
    * What the user has asked for.
