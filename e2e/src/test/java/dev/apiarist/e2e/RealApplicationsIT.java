@@ -221,7 +221,12 @@ class RealApplicationsIT {
     URI site = release(press, "local");
 
     WordPressVisitor visitor = new WordPressVisitor(press, site.getAuthority(), site.getPort());
-    visitor.installAndLogIn("Beekeeping");
+    String showPassword = "apiarist exec local web -- cat /run/secrets/first_password";
+    assertThat(visitor.install("Taken", "a-visitors-choice"))
+        .contains(showPassword.replace("local", "DESTINATION"));
+    String password = press.succeed(showPassword);
+    assertThat(visitor.install("Beekeeping", password)).contains("WordPress has been installed");
+    visitor.logIn(password);
     String upload = visitor.upload("Bees make honey.");
     assertThat(visitor.get("/")).contains("<title>Beekeeping");
     assertThat(visitor.statusOf("/wp-admin/plugin-install.php")).isEqualTo("403");

@@ -16,8 +16,6 @@ final class WordPressVisitor {
   /** Answers only a visitor who is logged in. */
   static final String NONCE = "/wp-admin/admin-ajax.php?action=rest-nonce";
 
-  private static final String PASSWORD = "only-for-this-test";
-
   private final OperatorShell shell;
   private final String host;
   private final int port;
@@ -31,14 +29,17 @@ final class WordPressVisitor {
     this.port = port;
   }
 
-  void installAndLogIn(String title) {
+  /** Returns the installer's answer. */
+  String install(String title, String password) {
     String form =
         "weblog_title=%s&user_name=owner&admin_email=owner@example.com&admin_password=%s&admin_password2=%2$s"
-            .formatted(title, PASSWORD);
-    assertThat(request("/wp-admin/install.php?step=2", "--fail --data " + ShellWord.quote(form)))
-        .contains("WordPress has been installed");
+            .formatted(title, password);
+    return request("/wp-admin/install.php?step=2", "--data " + ShellWord.quote(form));
+  }
+
+  void logIn(String password) {
     String answer =
-        request("/wp-login.php", "--fail --include --data 'log=owner&pwd=%s'".formatted(PASSWORD));
+        request("/wp-login.php", "--fail --include --data 'log=owner&pwd=%s'".formatted(password));
     cookies = String.join("; ", headers(answer, "set-cookie"));
     assertThat(cookies).contains("wordpress_logged_in_");
   }

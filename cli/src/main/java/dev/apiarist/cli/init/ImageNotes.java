@@ -79,7 +79,8 @@ record ImageNotes(Project project, ProjectFolder folder) {
     }
     if (project.application().isWordPress()) {
       notes.add(
-          "Open the site right after its first release: WordPress lets the first visitor create the administrator.");
+          "So that no visitor takes the new site, its installer accepts only this password: "
+              + WordPress.SHOW_FIRST_PASSWORD);
       notes.add(
           "Begin a command of `run` or of a worker with docker-ensure-installed.sh, which gives its task the files of WordPress.");
     }

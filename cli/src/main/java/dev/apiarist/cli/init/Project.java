@@ -165,7 +165,11 @@ record Project(Map<Question, String> answers, Application application) {
   }
 
   private Map<String, Object> secrets() {
-    Set<String> own = new LinkedHashSet<>(application.isWordPress() ? WordPress.KEYS : List.of());
+    Set<String> own = new LinkedHashSet<>();
+    if (application.isWordPress()) {
+      own.add(WordPress.FIRST_PASSWORD);
+      own.addAll(WordPress.KEYS);
+    }
     if (has(Question.SECRETS)) {
       own.addAll(List.of(get(Question.SECRETS).split(",", -1)));
     }
@@ -189,6 +193,9 @@ record Project(Map<Question, String> answers, Application application) {
     // Otherwise MySQL's driver reads a column that MariaDB lacks, and Hibernate finds no dialect.
     values.put("driverOptions", application.hasMySqlDriver() ? "?useInformationSchema=false" : "");
     values.put("springBoot", application.framework() == Application.Framework.SPRING_BOOT);
+    values.put("wordPress", application.isWordPress());
+    values.put("firstPassword", WordPress.FIRST_PASSWORD);
+    values.put("showFirstPassword", WordPress.SHOW_FIRST_PASSWORD);
     values.put("wordPressDatabase", hasWordPressDatabase());
     values.put("wordPressFiles", hasDisposableWordPress() ? WordPress.VOLUME : "");
     values.put("taskMemory", application.jdbc().isPresent() ? "384M" : "256M");

@@ -22,5 +22,11 @@ final class WordPress {
           .flatMap(it -> Stream.of("WORDPRESS_" + it + "_KEY", "WORDPRESS_" + it + "_SALT"))
           .toList();
 
+  /** The secret that the installer asks for. WordPress itself lets any visitor install it. */
+  static final String FIRST_PASSWORD = "first_password";
+
+  static final String SHOW_FIRST_PASSWORD =
+      "apiarist exec DESTINATION web -- cat /run/secrets/" + FIRST_PASSWORD;
+
   private WordPress() {}
 }

@@ -198,10 +198,19 @@ class ApplicationsTest {
               "WORDPRESS_DB_USER=login",
               "WORDPRESS_DB_PASSWORD=secret");
       assertThat(Json.textsAt(stack(), "x-app", "secrets"))
-          .hasSize(9)
-          .contains("WORDPRESS_AUTH_KEY", "WORDPRESS_NONCE_SALT")
+          .hasSize(10)
+          .contains("WORDPRESS_AUTH_KEY", "WORDPRESS_NONCE_SALT", "first_password")
           .isSubsetOf(Json.textsAt(stack(), "x-apiarist", "generated"))
           .isSubsetOf(Json.objectAt(stack(), "secrets").keySet());
+    }
+
+    /** RealApplicationsIT shows that WordPress obeys. */
+    @Test
+    void guardsItsInstallerBeforeTheUsersOwnSettings() {
+      assertThat(String.join("\n", variables()))
+          .containsSubsequence(
+              "WORDPRESS_CONFIG_EXTRA=", "/first_password'), $_POST['admin_password']", "own();");
+      assertThat(printed()).contains("exec DESTINATION web -- cat /run/secrets/first_password");
     }
 
     @Test
@@ -283,7 +292,7 @@ class ApplicationsTest {
     String script = file("deploy/start.sh").replace("/run/secrets", secrets.toString());
     return Command.run(
             Wait.QUICK.limit(),
-            Map.of("DATABASE_LOGIN", "login"),
+            Map.of("DATABASE_LOGIN", "login", "WORDPRESS_CONFIG_EXTRA", "own();"),
             List.of("sh", "-c", script, "start.sh", "env"))
         .required("start.sh")
         .lines()
