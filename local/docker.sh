@@ -126,7 +126,7 @@ release_engine() {
     say "another checkout's cluster is running: the node images are kept"
   else
     [[ ${#images[@]} -eq 0 ]] || docker rmi --force "${images[@]}" >/dev/null || say "Docker could not remove all node images"
-    rm -rf --one-file-system "$CACHE"/node[-.]*
+    rm -rf --one-file-system "$CACHE"/{node[-.]*,validated}
     rmdir "$CACHE" 2>/dev/null || true
   fi
   stop_engine

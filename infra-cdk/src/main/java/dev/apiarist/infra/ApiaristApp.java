@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Synthesises the stack for {@code apiarist.yaml} into a cloud assembly. Requires Node.js, but no
@@ -39,9 +40,17 @@ public final class ApiaristApp {
       Options options = Options.parse(arguments, environment);
       ClusterConfig config = options.overrides().applyTo(ConfigReader.read(options.config()));
       Path artifact = options.artifact().orElseGet(FunctionsArtifact::file);
+      Optional<RememberedValidation> validation =
+          Optional.ofNullable(environment.get(RememberedValidation.FOLDER_VARIABLE))
+              .map(it -> new RememberedValidation(Path.of(it)));
       out.println(
           Synthesis.synthesise(
-              config, options.id(), artifact, options.out(), it -> err.println("Warning: " + it)));
+              config,
+              options.id(),
+              artifact,
+              options.out(),
+              validation,
+              it -> err.println("Warning: " + it)));
       return 0;
     } catch (ConfigException | UsageException refused) {
       err.println(refused.getMessage());

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import software.amazon.awscdk.App;
 import software.amazon.awscdk.AppProps;
+import software.amazon.awscdk.Validations;
 import software.amazon.awscdk.services.lambda.Code;
 
 /** Turns a configuration into a cloud assembly. The same input produces an identical template. */
@@ -45,7 +46,7 @@ public final class Synthesis {
    */
   public static Path synthesise(
       ClusterConfig config, Optional<String> id, Path artifact, Path out) {
-    return synthesise(config, id, artifact, out, _ -> {});
+    return synthesise(config, id, artifact, out, Optional.empty(), _ -> {});
   }
 
   /** Also passes on Apiarist's own warnings, which otherwise only the CDK's CLI shows. */
@@ -54,13 +55,16 @@ public final class Synthesis {
       Optional<String> id,
       Path artifact,
       Path out,
+      Optional<RememberedValidation> validation,
       Consumer<String> warnings) {
     AwsLimits limits = new AwsLimits(warnings);
     limits.checkLists(config);
     App app = app(out);
+    validation.ifPresent(it -> Validations.of(app).addPlugins(it));
     SwarmStack stack = add(app, config, id, artifact);
     Path template = out.resolve(stack.getTemplateFile());
     write(app, template, limits);
+    validation.ifPresent(it -> it.rememberIfClean(out));
     stack.getNode().getMetadata().stream()
         .map(it -> String.valueOf(it.getData()))
         .filter(it -> it.contains(OWN_WARNING))

@@ -68,6 +68,7 @@ class AwsLimitsTest {
         Optional.empty(),
         Stacks.artifact(),
         out,
+        Optional.empty(),
         warnings::add);
   }
 

@@ -32,6 +32,15 @@ class LauncherTest extends LauncherCheckout {
         .endsWith("Main " + command + " --snapshot pom.xml in " + Path.of("").toAbsolutePath());
   }
 
+  @Test
+  void replacesTheCdksValidationUnlessTheUserHasSwitchedItOff() throws IOException {
+    fakeProgram("jdk/bin/java", "echo \"$CDK_VALIDATION:$APIARIST_VALIDATED\"");
+
+    assertThat(launch(Map.of("CDK_VALIDATION", ""), "synth").output())
+        .isEqualTo("false:" + checkout + "/cache/validated");
+    assertThat(launch(Map.of("CDK_VALIDATION", "false"), "synth").output()).isEqualTo("false:");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"bootstrap", "deploy", "diff", "destroy", "synth"})
   void removesTheFilesThatTheCdkLeaves(String command) throws IOException {
