@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 
 /** Prints the script with which bash and zsh complete commands and options. */
 @Command(
-    name = "completion",
+    name = CompletionCommand.NAME,
     header = "Print a completion script for bash and zsh.",
     description = {
       "The script completes commands and options. To load it into your current shell, run"
@@ -18,6 +18,8 @@ import picocli.CommandLine.Spec;
       "See docs/install.md#shell-completion."
     })
 final class CompletionCommand implements Callable<Integer> {
+  static final String NAME = "completion";
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override

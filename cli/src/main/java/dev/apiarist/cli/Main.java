@@ -53,7 +53,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,7 +69,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "./apiarist",
     header = "Runs a Docker Swarm on AWS, or the same cluster on this machine.",
-    synopsisSubcommandLabel = "COMMAND",
+    customSynopsis = "./apiarist [-h] [--version] COMMAND",
     commandListHeading = "",
     footer = {"", "For help with a command, run ./apiarist COMMAND --help."})
 public final class Main {
@@ -96,7 +98,10 @@ public final class Main {
 
   /** Runs a command, whose remedies users can paste. */
   static int runWithRemedies(String... arguments) {
-    CommandLine commands = commands().setErr(Advice.errWriter());
+    String first = arguments.length == 0 ? "" : arguments[0];
+    CommandLine commands =
+        commands(Checkout.here(), it -> first.equals(it) || first.equals(CompletionCommand.NAME))
+            .setErr(Advice.errWriter());
     if (InstalledName.isWanted()) {
       InstalledName.useInHelpOf(commands);
       Advice.adaptWith(it -> InstalledName.shorten(CommandCluster.putInto(it, commands)));
@@ -119,7 +124,6 @@ public final class Main {
     // picocli would replace a program's argument @FILE with that file's words, even after --.
     commandLine.setExpandAtFiles(arguments.length == 0 || !arguments[0].matches("exec|run"));
     try {
-      HttpsSettings.apply(System.getenv());
       return commandLine.execute(arguments);
     } catch (OutOfMemoryError full) {
       commandLine.getErr().println(OUT_OF_MEMORY);
@@ -130,6 +134,11 @@ public final class Main {
   }
 
   private static int execute(ParseResult parsed) {
+    Integer afterHelp = CommandLine.executeHelpRequest(parsed);
+    if (afterHelp != null) {
+      return afterHelp;
+    }
+    HttpsSettings.apply(System.getenv());
     CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
     AwsOptions.of(command).forEach(it -> it.requireAppliedTo(System.getenv()));
     return new RunLast().execute(parsed);
@@ -225,16 +234,19 @@ public final class Main {
   }
 
   static CommandLine commands(Checkout checkout) {
+    return commands(checkout, _ -> true);
+  }
+
+  /** The help lists all commands, but only those with a wanted name can run. */
+  private static CommandLine commands(Checkout checkout, Predicate<String> isWanted) {
     // The launcher script recognises a release by the same file.
     List<CommandGroup> groups = groups(Files.exists(checkout.root().resolve("lib/apiarist.jar")));
     // The CLI speaks English, and picocli sorts options by the default locale.
     Locale.setDefault(Locale.ROOT);
-    CommandLine all = new CommandLine(new Main()).addSubcommand(new ServeCommand());
-    for (CommandGroup group : groups) {
-      for (CommandLine command : group.commands()) {
-        all.addSubcommand(command);
-      }
-    }
+    CommandLine all = new CommandLine(new Main());
+    Stream.concat(Stream.of(CommandGroup.of("Hidden", new ServeCommand())), groups.stream())
+        .flatMap(it -> it.commands(isWanted).stream())
+        .forEach(all::addSubcommand);
     all.getHelpSectionMap()
         .put(
             UsageMessageSpec.SECTION_KEY_COMMAND_LIST,

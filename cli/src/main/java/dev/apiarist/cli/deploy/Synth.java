@@ -40,6 +40,7 @@ public final class Synth {
   static List<String> command(Path temporary) {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1",
         "-Djava.io.tmpdir=" + temporary,
         "-cp",
         System.getProperty("java.class.path"),

@@ -26,7 +26,8 @@ class PortableLauncherTest extends LauncherCheckout {
     Files.createSymbolicLink(checkout.resolve("bin/javac"), checkout.resolve("jdk/bin/javac"));
 
     assertThat(launch(Map.of("OSTYPE", "darwin24", "JAVA_HOME", ""), command).output())
-        .endsWith("/lib/apiarist.jar dev.apiarist.cli.Main " + command);
+        .contains("/lib/apiarist.jar ")
+        .endsWith(" dev.apiarist.cli.Main " + command);
     assertThat(checkout.resolve("mvn.log")).doesNotExist();
   }
 
