@@ -43,9 +43,15 @@ public final class LackOfRoom {
     return task.isPending() && task.hasNoSuitableNode();
   }
 
-  /** Finds the services that share their pools with tasks for which no node will come. */
+  /**
+   * Finds the services that share their nodes with tasks for which no node will come. It finds none
+   * while the nodes have not reported.
+   */
   public static Predicate<Service> competitors(ClusterSnapshot snapshot) {
     PlanningContext context = new PlanningContext(snapshot, SimulationRuns.DEFAULT);
+    if (context.isStateUnknown() || context.awaitsDescription()) {
+      return _ -> false;
+    }
     GroupCompatibility fit = new GroupCompatibility(context);
     List<TaskSpecRevision> unplaced =
         new PendingTaskPlanner(context, context.currentState.run(context.runs), new ArrayList<>())
@@ -55,8 +61,12 @@ public final class LackOfRoom {
             .anyMatch(
                 it ->
                     it.service().equals(service.id())
-                        || !Collections.disjoint(
-                            pools(fit, it), pools(fit, service.currentRevision())));
+                        || shareNodes(pools(fit, it), pools(fit, service.currentRevision())));
+  }
+
+  /** Tasks without a pool have only the managers, and the nodes of no group. */
+  private static boolean shareNodes(List<String> pools, List<String> others) {
+    return pools.isEmpty() ? others.isEmpty() : !Collections.disjoint(pools, others);
   }
 
   private static List<String> pools(GroupCompatibility fit, TaskSpecRevision revision) {

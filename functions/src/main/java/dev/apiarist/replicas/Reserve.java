@@ -38,6 +38,11 @@ public record Reserve(UsualRise rise, int asked, int held, Instant droppedAt) {
     return new Reserve(other, asked, held, droppedAt);
   }
 
+  /** Returns it for a service that has not got this many of the decided replicas. */
+  public Reserve lacking(int replicas) {
+    return new Reserve(rise, asked, Math.clamp(held - replicas, 0, held), droppedAt);
+  }
+
   public Reserve dropped(Instant now) {
     return new Reserve(rise, asked, held, now);
   }

@@ -91,8 +91,9 @@ public record ScalingRecord(
    */
   public ScalingRecord stoppedAt(int reached, int kept, String why) {
     ReplicaWindow other = new ReplicaWindow(window.decidedAt(), kept, window.peaks());
+    Reserve held = reserve.lacking(replicas - reached);
     return new ScalingRecord(
-        version, reached, why, unread, needed, knownAt, other, wakeThreshold, excess, reserve);
+        version, reached, why, unread, needed, knownAt, other, wakeThreshold, excess, held);
   }
 
   /** No request takes the service below this number, because it would be scaled up again. */

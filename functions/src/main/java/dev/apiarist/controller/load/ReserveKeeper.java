@@ -56,13 +56,11 @@ final class ReserveKeeper {
             .flatMap(it -> state.usage().of(it).stream())
             .map(it -> it.current().nanoCpus())
             .toList();
-    long placed =
-        state.tasksOf(service).stream().filter(it -> it.isDesired() && !it.isPending()).count();
     return last.reserve()
         .with(
             rise.after(
                 uses.stream().mapToLong(it -> it).sum(),
-                uses.size() >= placed && !use.isThrottled(service),
+                uses.size() >= use.placedTasks(service) && !use.isThrottled(service),
                 target.get().perTask().movePointRight(9).longValue()));
   }
 
@@ -77,20 +75,21 @@ final class ReserveKeeper {
   Decision decide(
       Service service,
       ScalingLabels labels,
-      Reserve reserve,
+      Reserve learnt,
       ReplicaRule rule,
       List<ReplicaDemand> demands,
       ReplicaWindow earlier) {
     int replicas = service.replicas().orElse(0);
     ReplicaRule.Result plain = rule.decide(replicas, demands, earlier, now);
     ReplicaRule.Result full =
-        rule.decide(replicas, withReserve(demands, labels, reserve), earlier, now);
-    if (full.needed() <= plain.needed() && reserve.held() == 0) {
-      return new Decision(plain, reserve.after(replicas, plain, 0));
+        labels
+            .reserveTarget()
+            .map(it -> rule.decide(replicas, withReserve(demands, it, learnt), earlier, now))
+            .orElse(plain);
+    if (full.needed() <= plain.needed() && learnt.held() == 0) {
+      return new Decision(plain, learnt.after(replicas, plain, 0));
     }
-    if (takesMissingRoom(service)) {
-      reserve = reserve.dropped(now);
-    }
+    Reserve reserve = takesMissingRoom(service) ? learnt.dropped(now) : learnt;
     if (reserve.isDropped(now)) {
       ReplicaRule.Result result = rule.decide(replicas, demands, reserve.takenFrom(earlier), now);
       return new Decision(
@@ -102,16 +101,13 @@ final class ReserveKeeper {
     return new Decision(next.held() == 0 ? result : result.withRemark(describe(next)), next);
   }
 
-  /** A service that may stop asks for no task while it is idle, so it gets no reserve then. */
+  /** Adds the reserve's demand, unless the service is idle and may stop. */
   private static List<ReplicaDemand> withReserve(
-      List<ReplicaDemand> demands, ScalingLabels labels, Reserve reserve) {
+      List<ReplicaDemand> demands, UseTarget target, Reserve reserve) {
     List<ReplicaDemand> all = new ArrayList<>(demands);
     for (ReplicaDemand demand : demands) {
       if (demand.tasks() > 0 && demand.isOf(UseTarget.Resource.CPU.label())) {
-        labels
-            .reserveTarget()
-            .ifPresent(
-                it -> all.add(reserve.demand(demand, it.perTask().doubleValue(), it.percent())));
+        all.add(reserve.demand(demand, target.perTask().doubleValue(), target.percent()));
       }
     }
     return all;

@@ -274,15 +274,18 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
         && replicas > Math.max(labels.min().orElse(0), labels.scalesToZero() ? 0 : 1);
   }
 
-  /** A task that waits for a node is no missing value: it uses nothing. */
+  /** Counts the tasks whose use should be known. One that waits for a node uses nothing. */
+  long placedTasks(Service service) {
+    return state.tasksOf(service).stream().filter(it -> it.isDesired() && !it.isPending()).count();
+  }
+
   private Optional<String> whyIncomplete(Service service, int measured) {
-    long placed =
-        state.tasksOf(service).stream().filter(it -> it.isDesired() && !it.isPending()).count();
     if (service.surge().isPresent() || service.isUpdating()) {
       return Optional.of("its tasks are being " + (service.isUpdating() ? "updated" : "moved"));
     }
     long pending = state.tasksOf(service).stream().filter(Task::isPending).count();
-    long unknown = Math.max(placed, service.replicas().orElse(0) - pending) - measured;
+    long unknown =
+        Math.max(placedTasks(service), service.replicas().orElse(0) - pending) - measured;
     return unknown > 0
         ? Optional.of("the use of %d of its tasks is unknown".formatted(unknown))
         : Optional.empty();

@@ -53,6 +53,15 @@ class ReserveTest extends AutoscalerScenario {
     assertThat(minutes(1)).isEqualTo(6);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 0", "3, 1", "6, 4", "9, 4"})
+  void replicasThatWereNotWrittenAreNoReserve(int reached, int held) {
+    service(2, "cpu=70%");
+    afterBursts(30);
+
+    assertThat(record().stoppedAt(reached, reached, "a lock").reserve().held()).isEqualTo(held);
+  }
+
   @Test
   void theReserveFadesWhileTheLoadIsCalm() {
     service(2, "cpu=70%");

@@ -1,0 +1,52 @@
+package dev.apiarist.autoscaling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.Service;
+import dev.apiarist.fake.TestCluster;
+import dev.apiarist.snapshot.ClusterSnapshot;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The service shop fills half of the only node, on which a task of reports does not fit. */
+class LackOfRoomTest {
+  private final TestCluster cluster =
+      new TestCluster().service("shop", 1, 1).service("reports", 1.5, 1).pending("reports", 1);
+
+  private List<String> competitors() {
+    ClusterSnapshot snapshot = cluster.running("shop", "n1").snapshot();
+    return snapshot.swarm().services().stream()
+        .filter(LackOfRoom.competitors(snapshot))
+        .map(Service::name)
+        .toList();
+  }
+
+  @Test
+  void servicesCompeteInAGroupThatCannotGrow() {
+    cluster.nodes("n1").group("web", 1, 1, "n1");
+
+    assertThat(competitors()).containsExactlyInAnyOrder("shop", "reports");
+  }
+
+  @Test
+  void nobodyCompetesInAGroupThatCanGrow() {
+    cluster.nodes("n1").group("web", 1, 2, "n1");
+
+    assertThat(competitors()).isEmpty();
+  }
+
+  @Test
+  void servicesCompeteForTheNodesOfAClusterWithoutGroups() {
+    cluster.nodes("n1");
+
+    assertThat(competitors()).containsExactlyInAnyOrder("shop", "reports");
+  }
+
+  @Test
+  void nobodyCompetesAfterAChangeOfLeader() {
+    cluster.unavailable("n1", Node.State.UNKNOWN, Node.Availability.ACTIVE);
+
+    assertThat(competitors()).isEmpty();
+  }
+}
