@@ -83,7 +83,7 @@ record TaskCheck(
         : Answer.direct(0, "nothing listens on 0.0.0.0:" + request.port(), Optional.empty());
   }
 
-  /** Swarm may fail to show the log, and the redirect may lead to the page that is broken. */
+  /** Reads a redirect from the log. An unknown target fails, because that page may be broken. */
   private static Answer redirect(String log) {
     Optional<String> line = log.lines().filter(it -> it.startsWith(LOCATION)).findFirst();
     if (line.isEmpty()) {
