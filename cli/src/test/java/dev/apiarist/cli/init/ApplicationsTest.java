@@ -112,6 +112,17 @@ class ApplicationsTest {
     }
 
     @Test
+    void springBootBelievesTheRouterThatARequestCameByHttps() {
+      write("pom.xml", SPRING);
+
+      String variable = "SERVER_TOMCAT_REMOTEIP_INTERNALPROXIES";
+      String trusted = Json.textAt(stack(), "", "x-app", "environment", variable);
+
+      assertThat("198.18.0.11").matches(trusted);
+      assertThat("203.0.113.7").doesNotMatch(trusted);
+    }
+
+    @Test
     void otherApplicationsGetNothingOfIt() {
       assertThat(project().files().toString()).doesNotContain("jdbc", "SERVER_PORT", "JVM");
     }
