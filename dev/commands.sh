@@ -36,7 +36,8 @@ forget_build() {
 # The linters compile unchanged sources too, and a finding leaves classes missing.
 maven_with_linters() {
   forget_build
-  (cd "$ROOT" && "$MAVEN" -B "$@")
+  # Error Prone keeps one core busy for minutes, so the optimising compiler pays off.
+  (cd "$ROOT" && MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" "$MAVEN" -B "$@")
 }
 
 # build_tests_with maven_with_linters|maven_without_linters: builds every module with its tests and their class path.
