@@ -20,9 +20,7 @@ class LauncherBuildTest extends LauncherCheckout {
     assertThat(first.output())
         .as(first.error())
         .contains(
-            "-cp "
-                + checkout
-                + "/cli/target/classes:some.jar -XX:TieredStopAtLevel=1 dev.apiarist.cli.Main up --fast");
+            "-cp " + checkout + "/cli/target/classes:some.jar dev.apiarist.cli.Main up --fast");
     assertThat(second.succeeded()).isTrue();
     assertThat(
             Files.readString(checkout.resolve("mvn.log")).lines().filter(LauncherBuildTest::builds))

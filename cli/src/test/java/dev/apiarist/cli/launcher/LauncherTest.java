@@ -32,6 +32,13 @@ class LauncherTest extends LauncherCheckout {
         .endsWith("Main " + command + " --snapshot pom.xml in " + Path.of("").toAbsolutePath());
   }
 
+  /** Without the optimising compiler, each secret of a release takes four times as long. */
+  @Test
+  void onlyShortCommandsGoWithoutTheOptimisingCompiler() {
+    assertThat(launch("status").output()).contains("TieredStopAtLevel=1");
+    assertThat(launch("release").output()).endsWith("release").doesNotContain("TieredStopAtLevel");
+  }
+
   @Test
   void replacesTheCdksValidationUnlessTheUserHasSwitchedItOff() throws IOException {
     fakeProgram("jdk/bin/java", "echo \"$CDK_VALIDATION:$APIARIST_VALIDATED\"");
