@@ -30,7 +30,9 @@ public record TemporaryTaskCheck(
     try (var _ = new ShutdownHook(service::remove)) {
       try {
         service.create(login);
-        Task task = awaitStart(service, version.name(), waiter);
+        HealthAnswers health = new HealthAnswers(swarm, time);
+        Task task = awaitStart(service, version.name(), health, waiter);
+        Optional<String> neverHealthy = task.hasEnded() ? health.lastError(task) : Optional.empty();
         Optional<String> fault = Optional.empty();
         if (task.isRunning()) {
           waiter.waitFor(version.name(), "its temporary task gets the page");
@@ -38,7 +40,8 @@ public record TemporaryTaskCheck(
           task = read(service).orElse(task);
         }
         if (task.hasEnded()) {
-          fault = Optional.of(TaskTexts.failure(task) + TaskTexts.advice(task, version));
+          String cause = TaskTexts.failure(task) + TaskTexts.advice(task, version);
+          fault = Optional.of(neverHealthy.orElse(cause));
         }
         if (fault.isPresent()) {
           failed.accept(task);
@@ -55,14 +58,14 @@ public record TemporaryTaskCheck(
   }
 
   /** Returns the task when it is healthy, or has ended. */
-  private static Task awaitStart(TemporaryService service, String name, Waiter waiter)
-      throws Stopped {
+  private static Task awaitStart(
+      TemporaryService service, String name, HealthAnswers health, Waiter waiter) throws Stopped {
     while (true) {
       Optional<Task> task = read(service);
       if (task.filter(it -> it.isRunning() || it.hasEnded()).isPresent()) {
         return task.get();
       }
-      String obstacle = task.map(Task::error).orElse("");
+      String obstacle = task.map(it -> health.recentError(it).orElse(it.error())).orElse("");
       waiter.waitFor(
           name,
           "its temporary task " + (obstacle.isEmpty() ? "is starting" : "waits: " + obstacle));

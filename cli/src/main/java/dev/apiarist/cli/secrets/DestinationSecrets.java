@@ -157,7 +157,7 @@ final class DestinationSecrets {
         """
         the stack file has no secret %1$s from AWS, so no service would get the value. Add these lines first:
             under secrets:                  %1$s: {labels: {%2$s: "/${STACK}/%1$s"}}
-            under x-app, or a service:      secrets: [%1$s]\
+            in x-app's or a service's list: secrets: [..., %1$s]\
         """
             .formatted(key, SecretSource.LABEL));
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page of a release is requested as early as its service allows. */
@@ -205,6 +206,33 @@ class CheckFirstTest extends StackScenario {
     failToDeploy("web:2 health", "api:2 health starts=50", "--probe=web:1", "--no-rollback");
 
     assertThat(stack.engine.time.instant()).isAfter(start.plusSeconds(50));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/, true", "/shop, false"})
+  void onlyAChangeOfItsRouteLetsThePageWaitForTheWatch(String path, boolean isEarly) {
+    String routed = " health volume=data label=apiarist.port=80 label=apiarist.servicePath=";
+    deploy("web:1" + routed + "/");
+    String next = "web:2" + routed + path + " label=team=shop";
+
+    Duration taken =
+        timeOf(() -> failToDeploy(next, "--probe=web:1", "--watch=60", "--no-rollback"));
+
+    assertThat(taken.toSeconds() < 60).isEqualTo(isEarly);
+  }
+
+  @Test
+  void aHealthPageThatIsMissingIsNoSlowStart() {
+    deploy("web:1 health start-first");
+    String line =
+        "\napiarist: the health check of http://127.0.0.1:80/up for http://shop.test got ";
+    stack.engine.moreLog = line + "no answer" + line + "404. Set x-apiarist.health";
+
+    assertThat(failToDeploy("web:2 health start-first unhealthy starts=30", "--probe=web:1"))
+        .containsSubsequence(
+            "its temporary task waits: its health page http://127.0.0.1:80/up answers 404",
+            "new version of shop_web: its health page http://127.0.0.1:80/up answers 404. Set")
+        .doesNotContain("start_period");
   }
 
   @Test

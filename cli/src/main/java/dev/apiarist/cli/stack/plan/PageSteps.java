@@ -3,6 +3,8 @@ package dev.apiarist.cli.stack.plan;
 import dev.apiarist.cli.stack.engine.Changes;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.routing.ServiceRoutes;
+import dev.apiarist.routing.ServiceRoutes.Endpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,10 +116,7 @@ record PageSteps(Situation situation, Page page, Map<String, WantedService> serv
    */
   Optional<Step> earlyProbe() {
     boolean keepsRoute =
-        Optional.ofNullable(services.get(page.service()))
-            .flatMap(this::changes)
-            .filter(it -> !it.affectsOwnLabels())
-            .isPresent();
+        Optional.ofNullable(services.get(page.service())).filter(this::keepsRoute).isPresent();
     boolean restartsAny =
         services.values().stream()
             .flatMap(it -> changes(it).stream())
@@ -125,5 +124,17 @@ record PageSteps(Situation situation, Page page, Map<String, WantedService> serv
     return keepsRoute && restartsAny && tried().isEmpty()
         ? Optional.of(new Step.EarlyProbe(page))
         : Optional.empty();
+  }
+
+  /** Any label may belong to another proxy's route, but the router's routes can be compared. */
+  private boolean keepsRoute(WantedService wanted) {
+    List<Endpoint> routes =
+        situation
+            .live(wanted.spec())
+            .map(it -> ServiceRoutes.endpoints(it.service()))
+            .orElse(List.of());
+    return routes.isEmpty()
+        ? changes(wanted).filter(it -> !it.affectsOwnLabels()).isPresent()
+        : routes.equals(ServiceRoutes.endpoints(situation.complete(wanted.spec()).service()));
   }
 }

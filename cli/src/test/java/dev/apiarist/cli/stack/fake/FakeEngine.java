@@ -29,6 +29,10 @@ public final class FakeEngine implements Engine {
   public final FakeServiceApi services = new FakeServiceApi(swarm);
   public final FakeRegistry registry = new FakeRegistry();
   public final Containers containers = new Containers(swarm, services, registry, time);
+
+  /** Ends the log of each task. */
+  public String moreLog = "";
+
   private final FakeObjects configs = new FakeObjects("config", time);
   private final FakeObjects secrets = new FakeObjects("secret", time);
   private final NodeId manager;
@@ -101,7 +105,7 @@ public final class FakeEngine implements Engine {
   public String log(String task) {
     return swarm.tasks().stream()
         .filter(it -> it.id().equals(task))
-        .map(it -> "the log of " + containers.program(it))
+        .map(it -> "the log of " + containers.program(it) + moreLog)
         .findFirst()
         .orElse("no such task");
   }

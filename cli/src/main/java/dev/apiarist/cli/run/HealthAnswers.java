@@ -1,0 +1,51 @@
+package dev.apiarist.cli.run;
+
+import dev.apiarist.cli.stack.engine.Swarm;
+import dev.apiarist.cli.stack.engine.Time;
+import dev.apiarist.cluster.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Tells a wrong answer of a task's health page from a slow start, by what health.sh logs. */
+final class HealthAnswers {
+  private static final Pattern LINE =
+      Pattern.compile("apiarist: the health check of (\\S+) for \\S+ got (.*)");
+
+  /** A log takes seconds to read, and most tasks are healthy sooner. */
+  private static final Duration INTERVAL = Duration.ofSeconds(15);
+
+  private final Swarm swarm;
+  private final Time time;
+  private Instant readAt;
+  private Optional<String> error = Optional.empty();
+
+  HealthAnswers(Swarm swarm, Time time) {
+    this.swarm = swarm;
+    this.time = time;
+    readAt = time.instant();
+  }
+
+  /** Like {@link #lastError}, but it reads the log only now and then. */
+  Optional<String> recentError(Task task) {
+    boolean isDue = task.state() == Task.State.STARTING && isOld();
+    return isDue ? lastError(task) : error;
+  }
+
+  private boolean isOld() {
+    return time.instant().isAfter(readAt.plus(INTERVAL));
+  }
+
+  /** Describes the last failed check, if the page has answered it. */
+  Optional<String> lastError(Task task) {
+    error =
+        LINE.matcher(swarm.log(task))
+            .results()
+            .reduce((_, later) -> later)
+            .filter(it -> it.group(2).matches("\\d{3}.*"))
+            .map(it -> "its health page %s answers %s".formatted(it.group(1), it.group(2)));
+    readAt = time.instant();
+    return error;
+  }
+}
