@@ -48,6 +48,8 @@ final class FakeCloud implements AutoCloseable {
   /** How many further reads of tasks show a running one, once the stack has no service. */
   final AtomicInteger stoppingReads = new AtomicInteger();
 
+  volatile String stoppingState = "running";
+
   /** Happens at each of those reads. */
   volatile Runnable whileStopping = () -> {};
 
@@ -93,6 +95,7 @@ final class FakeCloud implements AutoCloseable {
     stack = new TestStack();
     isManagerDown = false;
     whileStopping = () -> {};
+    stoppingState = "running";
     parameters.clear();
     Stream.of(queues, networks, clusters, volumes, changes, creations, aws.calls())
         .forEach(Collection::clear);
@@ -238,7 +241,7 @@ final class FakeCloud implements AutoCloseable {
         && stoppingReads.getAndDecrement() > 0) {
       whileStopping.run();
       String node = stack.engine.swarm.nodes().getFirst().id().value();
-      Object task = Map.of("NodeID", node, "Status", Map.of("State", "running"));
+      Object task = Map.of("NodeID", node, "Status", Map.of("State", stoppingState));
       return HttpAnswer.text(200, "application/json", Json.write(List.of(task)));
     }
     if (path.equals("/services/create")) {

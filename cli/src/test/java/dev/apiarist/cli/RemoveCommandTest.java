@@ -72,8 +72,10 @@ class RemoveCommandTest {
     assertThat(shell.fail("stack releases production")).contains("no release");
   }
 
-  @Test
-  void waitsForATaskThatStillFinishesItsJob() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"running", "starting"})
+  void waitsForATaskThatStillFinishesItsJob(String state) throws IOException {
+    cloud.stoppingState = state;
     cloud.stoppingReads.set(3);
 
     assertThat(shell.succeed("remove production --yes").output()).contains("tasks are stopping");

@@ -109,8 +109,8 @@ public final class Swarm {
   }
 
   /**
-   * Counts the stack's tasks that may run, also those of removed services. After a change of
-   * leader, working nodes are unknown, so only a node that is down runs nothing.
+   * Counts the stack's tasks that may run, healthy or not, also those of removed services. After a
+   * change of leader, working nodes are unknown, so only a node that is down runs nothing.
    */
   public long runningTasks() {
     Set<String> alive =
@@ -119,7 +119,7 @@ public final class Swarm {
             .map(it -> it.id().value())
             .collect(Collectors.toSet());
     return ofStack("tasks").stream()
-        .filter(it -> Json.textAt(it, "", "Status", "State").equals("running"))
+        .filter(it -> Json.textAt(it, "", "Status", "State").matches("starting|running"))
         .filter(it -> alive.contains(Json.textAt(it, "", "NodeID")))
         .count();
   }
