@@ -334,8 +334,8 @@ public record VolumeReconciler(
             Action.DETACH, Optional.empty(), "no task has used it for ten minutes");
       }
       VolumeStep step = VolumeStep.next(volume, age(volume), isWritten, state.nodes(), tasks);
-      if (step.action() == Action.ATTACH && mayLackImage()) {
-        return VolumeStep.of(Action.NONE, "its task must pull its image first");
+      if (step.action() == Action.ATTACH && mayBeRejected()) {
+        return VolumeStep.of(Action.NONE, "a node must accept its task first");
       }
       if (step.action() != Action.FORCE || isWritten || volume.state() != State.ATTACHED) {
         return step;
@@ -350,15 +350,16 @@ public record VolumeReconciler(
     }
 
     /**
-     * While pulls fail, Swarm tries another node every few seconds. A volume that followed would
-     * keep the controller running. A node asks for the volume only when it has the image: see
-     * {@code Prepare} in moby's daemon/cluster/executor/container/controller.go.
+     * While nodes reject a task, as for a missing image or folder, Swarm tries another one every
+     * few seconds. A volume that followed would keep the controller running. A node asks for the
+     * volume only when it has accepted the task: see {@code Prepare} in moby's
+     * daemon/cluster/executor/container/controller.go.
      */
-    private boolean mayLackImage() {
+    private boolean mayBeRejected() {
       return !memory.has(VolumeRequests.VOLUME_ASKED, id)
           && use.service()
               .flatMap(it -> Workload.lastEnded(state.swarm().tasksOf(it.id())))
-              .filter(task -> task.cause().isOfPull())
+              .filter(task -> task.state() == Task.State.REJECTED || task.cause().isOfPull())
               .isPresent();
     }
 
