@@ -78,8 +78,9 @@ final class Uses {
     return fault == null || fault.until <= world.now ? "" : fault.kind;
   }
 
+  /** The controller drops a report that is too old or impossible. */
   boolean isSilent(Machine machine) {
-    return List.of("missing", "stale").contains(fault(machine));
+    return List.of("missing", "stale", "huge").contains(fault(machine));
   }
 
   boolean reportsTruly(Machine machine) {
