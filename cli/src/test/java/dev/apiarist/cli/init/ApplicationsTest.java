@@ -119,7 +119,9 @@ class ApplicationsTest {
       String trusted = Json.textAt(stack(), "", "x-app", "environment", variable);
 
       assertThat("198.18.0.11").matches(trusted);
-      assertThat("203.0.113.7").doesNotMatch(trusted);
+      assertThat("100.64.0.3").matches(trusted);
+      assertThat(List.of("203.0.113.7", "100.63.0.1", "100.7.1.1", "100.10.1.1", "100.128.0.1"))
+          .noneMatch(it -> it.matches(trusted));
     }
 
     @Test
@@ -225,6 +227,28 @@ class ApplicationsTest {
     }
 
     @Test
+    void keepsTheGuardBesideSettingsFromFiles() {
+      Path file = home.resolve("extra.php");
+      Checkout.writePrivately(file, "fromFile();");
+      Checkout.writePrivately(home.resolve("secrets/WORDPRESS_CONFIG_EXTRA"), "fromSecret();");
+
+      assertThat(start(Map.of("WORDPRESS_CONFIG_EXTRA_FILE", file.toString())).required("start.sh"))
+          .containsSubsequence("$_POST['admin_password']", "fromSecret();", "fromFile();")
+          .doesNotContain("WORDPRESS_CONFIG_EXTRA_FILE");
+    }
+
+    @Test
+    void refusesAConfigurationThatLeavesOutTheGuard() {
+      Path own = home.resolve("wordpress/wp-config.php");
+      String line = "eval(getenv('WORDPRESS_CONFIG_EXTRA'));";
+      Checkout.writePrivately(own, "<?php");
+      assertThatThrownBy(() -> variables()).hasMessageContaining(line);
+
+      Checkout.writePrivately(own, "<?php " + line);
+      assertThat(variables()).contains("WORDPRESS_DB_HOST=db");
+    }
+
+    @Test
     void keepsItsUploadsAndInstallsNothingThatItWouldLose() {
       assertThat(Json.texts(Json.objectAt(stack(), "services", "web", "deploy", "labels")))
           .containsEntry("apiarist.port", "80")
@@ -298,15 +322,19 @@ class ApplicationsTest {
 
   /** Returns the variables that start.sh gives to the application. */
   private List<String> variables() {
+    return start(Map.of("WORDPRESS_CONFIG_EXTRA", "own();")).required("start.sh").lines().toList();
+  }
+
+  private Command.Result start(Map<String, String> variables) {
     Path secrets = home.resolve("secrets");
     Checkout.writePrivately(secrets.resolve("db_app"), "secret");
-    String script = file("deploy/start.sh").replace("/run/secrets", secrets.toString());
+    String script =
+        file("deploy/start.sh")
+            .replace("/run/secrets", secrets.toString())
+            .replace("/usr/src", home.toString());
     return Command.run(
-            Wait.QUICK.limit(),
-            Map.of("DATABASE_LOGIN", "login", "WORDPRESS_CONFIG_EXTRA", "own();"),
-            List.of("sh", "-c", script, "start.sh", "env"))
-        .required("start.sh")
-        .lines()
-        .toList();
+        Wait.QUICK.limit(),
+        variables,
+        List.of("sh", "-c", "DATABASE_LOGIN=login\n" + script, "start.sh", "env"));
   }
 }
