@@ -16,8 +16,8 @@ import software.amazon.awscdk.IPolicyValidationPlugin;
 import software.amazon.awscdk.PolicyValidationPluginReport;
 
 /**
- * Runs the CDK's validation, unless the same template has passed it without a finding. That saves
- * half of a synthesis. The launcher switches off the CDK's own run, and names the folder.
+ * Runs the CDK's validation, unless the same template has passed it without a finding. That saves a
+ * third of a synthesis. The launcher switches off the CDK's own run, and names the folder.
  */
 final class RememberedValidation implements IPolicyValidationPlugin {
   static final String FOLDER_VARIABLE = "APIARIST_VALIDATED";
@@ -48,7 +48,7 @@ final class RememberedValidation implements IPolicyValidationPlugin {
     return new CloudFormationValidatePlugin().validate(context);
   }
 
-  /** Only the assembly's report says which findings were acknowledged. */
+  /** Notes the templates if the assembly's report, which omits acknowledged findings, has none. */
   void rememberIfClean(Path assembly) {
     if (validatedNow.isEmpty() || hasFindings(assembly.resolve("validation-report.json"))) {
       return;
@@ -65,7 +65,10 @@ final class RememberedValidation implements IPolicyValidationPlugin {
 
   private static boolean hasFindings(Path report) {
     return Json.listAt(Json.parse(read(report)), "pluginReports").stream()
-        .anyMatch(it -> !Json.listAt(it, "violations").isEmpty());
+        .anyMatch(
+            it ->
+                !Json.textAt(it, "", "conclusion").equals("success")
+                    || !Json.listAt(it, "violations").isEmpty());
   }
 
   private static String fingerprint(IPolicyValidationContext context) {
