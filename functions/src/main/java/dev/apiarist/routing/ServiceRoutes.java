@@ -72,6 +72,11 @@ public final class ServiceRoutes {
     return RouterConfiguration.haproxy(services, RouterSetup.UNKNOWN).problems();
   }
 
+  /** Whether the router treats the requests for two versions of a service alike. */
+  public static boolean areSame(Service one, Service other) {
+    return of(one).equals(of(other));
+  }
+
   public static boolean exist(Service service) {
     return !of(service).isEmpty();
   }

@@ -1,7 +1,9 @@
 package dev.apiarist.cli.run;
 
+import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
+import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cluster.Task;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +29,7 @@ final class HealthAnswers {
     readAt = time.instant();
   }
 
-  /** Like {@link #lastError}, but it reads the log only now and then. */
+  /** Describes the last failed check of a starting task. It reads the log only now and then. */
   Optional<String> recentError(Task task) {
     boolean isDue = task.state() == Task.State.STARTING && isOld();
     return isDue ? lastError(task) : error;
@@ -37,8 +39,17 @@ final class HealthAnswers {
     return time.instant().isAfter(readAt.plus(INTERVAL));
   }
 
+  /** Says why a task has ended. Waiting longer cures no 4xx, so that answer replaces the advice. */
+  String explain(Task ended, Spec version) {
+    Optional<String> answer = lastError(ended);
+    boolean isRefused = answer.filter(it -> it.matches(".* answers 4\\d\\d.*")).isPresent();
+    return TaskTexts.failure(ended)
+        + answer.map(it -> ", and " + it).orElse("")
+        + (isRefused ? "" : TaskTexts.advice(ended, version));
+  }
+
   /** Describes the last failed check, if the page has answered it. */
-  Optional<String> lastError(Task task) {
+  private Optional<String> lastError(Task task) {
     error =
         LINE.matcher(swarm.log(task))
             .results()

@@ -5,7 +5,6 @@ import dev.apiarist.cli.stack.engine.Spec;
 import dev.apiarist.cli.stack.engine.Swarm;
 import dev.apiarist.cli.stack.engine.Time;
 import dev.apiarist.cli.stack.plan.VersionCheck;
-import dev.apiarist.cli.stack.watch.TaskTexts;
 import dev.apiarist.cli.stack.watch.Waiter;
 import dev.apiarist.cluster.Task;
 import java.util.Optional;
@@ -32,7 +31,6 @@ public record TemporaryTaskCheck(
         service.create(login);
         HealthAnswers health = new HealthAnswers(swarm, time);
         Task task = awaitStart(service, version.name(), health, waiter);
-        Optional<String> neverHealthy = task.hasEnded() ? health.lastError(task) : Optional.empty();
         Optional<String> fault = Optional.empty();
         if (task.isRunning()) {
           waiter.waitFor(version.name(), "its temporary task gets the page");
@@ -40,8 +38,7 @@ public record TemporaryTaskCheck(
           task = read(service).orElse(task);
         }
         if (task.hasEnded()) {
-          String cause = TaskTexts.failure(task) + TaskTexts.advice(task, version);
-          fault = Optional.of(neverHealthy.orElse(cause));
+          fault = Optional.of(health.explain(task, version));
         }
         if (fault.isPresent()) {
           failed.accept(task);

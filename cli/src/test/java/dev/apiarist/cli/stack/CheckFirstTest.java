@@ -209,7 +209,7 @@ class CheckFirstTest extends StackScenario {
   }
 
   @ParameterizedTest
-  @CsvSource({"/, true", "/shop, false"})
+  @CsvSource({"/, true", "/shop, false", "/ label=apiarist.timeoutServer=90, false"})
   void onlyAChangeOfItsRouteLetsThePageWaitForTheWatch(String path, boolean isEarly) {
     String routed = " health volume=data label=apiarist.port=80 label=apiarist.servicePath=";
     deploy("web:1" + routed + "/");
@@ -231,8 +231,19 @@ class CheckFirstTest extends StackScenario {
     assertThat(failToDeploy("web:2 health start-first unhealthy starts=30", "--probe=web:1"))
         .containsSubsequence(
             "its temporary task waits: its health page http://127.0.0.1:80/up answers 404",
-            "new version of shop_web: its health page http://127.0.0.1:80/up answers 404. Set")
+            "new version of shop_web: a task has",
+            ", and its health page http://127.0.0.1:80/up answers 404. Set")
         .doesNotContain("start_period");
+  }
+
+  @Test
+  void aHealthPageThatIsNotReadyMayBeASlowStart() {
+    deploy("web:1 health start-first");
+    stack.engine.moreLog =
+        "\napiarist: the health check of http://127.0.0.1:80/up for http://shop.test got 503";
+
+    assertThat(failToDeploy("web:2 health start-first unhealthy starts=30", "--probe=web:1"))
+        .containsSubsequence("a task has", "/up answers 503", "start_period");
   }
 
   @Test

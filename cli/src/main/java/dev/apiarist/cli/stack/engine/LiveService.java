@@ -122,7 +122,7 @@ public final class LiveService {
 
   /** Whether Swarm has undone the last update, or is undoing it. */
   public boolean isReverted() {
-    return Json.textAt(json, "", "UpdateStatus", "State").startsWith("rollback");
+    return service.specs().isRollback();
   }
 
   public boolean isUpdateInProgress() {

@@ -4,7 +4,6 @@ import dev.apiarist.cli.stack.engine.Changes;
 import dev.apiarist.cli.stack.files.WantedService;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.routing.ServiceRoutes;
-import dev.apiarist.routing.ServiceRoutes.Endpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,15 +125,13 @@ record PageSteps(Situation situation, Page page, Map<String, WantedService> serv
         : Optional.empty();
   }
 
-  /** Any label may belong to another proxy's route, but the router's routes can be compared. */
+  /** Whether its route stays. Without one of the router, any label may be another proxy's. */
   private boolean keepsRoute(WantedService wanted) {
-    List<Endpoint> routes =
-        situation
-            .live(wanted.spec())
-            .map(it -> ServiceRoutes.endpoints(it.service()))
-            .orElse(List.of());
-    return routes.isEmpty()
-        ? changes(wanted).filter(it -> !it.affectsOwnLabels()).isPresent()
-        : routes.equals(ServiceRoutes.endpoints(situation.complete(wanted.spec()).service()));
+    Service next = situation.complete(wanted.spec()).service();
+    return situation
+        .live(wanted.spec())
+        .filter(it -> ServiceRoutes.exist(it.service()))
+        .map(it -> ServiceRoutes.areSame(it.service(), next))
+        .orElseGet(() -> changes(wanted).filter(it -> !it.affectsOwnLabels()).isPresent());
   }
 }
