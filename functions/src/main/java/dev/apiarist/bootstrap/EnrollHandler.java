@@ -403,7 +403,10 @@ public final class EnrollHandler {
     return new EnrollResponse.Text("application/x-pem-file", Map.of(), issued);
   }
 
-  /** Lists the images in Amazon ECR that a new worker should pull, one in each line. */
+  /**
+   * Lists the images in Amazon ECR that a new worker should pull, one in each line. It joins
+   * meanwhile, but takes tasks only when it confirms that.
+   */
   private EnrollResponse listImages(JoiningInstance instance) {
     SwarmClient swarm = clients.swarm();
     if (swarm.services().stream().noneMatch(Service::isImageInEcr)) {
@@ -414,6 +417,9 @@ public final class EnrollHandler {
     Map<String, String> headers = new TreeMap<>();
     if (!instance.warm()) { // no task waits for an instance that enters a warm pool
       images.awaited().ifPresent(count -> headers.put("apiarist-awaited", Integer.toString(count)));
+      if (images.awaited().orElse(images.all().size()) > 0) {
+        clients.memory().renew(PendingLifecycleAction.PULLING, instance.id().value(), true);
+      }
     }
     String lines = images.all().stream().map(image -> image + "\n").collect(Collectors.joining());
     return new EnrollResponse.Text("text/plain", headers, lines);
@@ -436,6 +442,11 @@ public final class EnrollHandler {
 
   /** Confirms that an instance has joined, and records its warning about missing features. */
   private EnrollResponse confirmJoin(JoiningInstance instance, EnrollRequest request) {
+    ControllerMemory memory = clients.memory();
+    if (memory.has(PendingLifecycleAction.PULLING, instance.id().value())) {
+      memory.forget(PendingLifecycleAction.PULLING, instance.id().value());
+      controller.wake();
+    }
     Instant launched = instance.instance().launchedAt();
     Instant now = clients.now();
     String timings = request.timings(launched, now);

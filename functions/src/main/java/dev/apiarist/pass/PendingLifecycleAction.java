@@ -33,6 +33,9 @@ public record PendingLifecycleAction(
   /** An instance of a warm pool is prepared, and can be stopped until it is needed. */
   public static final Kind<Boolean> PREPARED = Kind.present("PREPARED", Duration.ofHours(2));
 
+  /** A new worker pulls the images of its first tasks. It stays paused for at most this long. */
+  public static final Kind<Boolean> PULLING = Kind.present("PULLING", Duration.ofMinutes(1));
+
   public InstanceId instance() {
     return hook.instance();
   }

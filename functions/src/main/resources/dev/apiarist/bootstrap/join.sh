@@ -3,6 +3,7 @@
 : "${root?}" "${run?}" "${instance?}" "${role?}" "${deadline?}" "${started?}"
 
 manager_marker=/etc/apiarist/manager # contains the ID of an instance that became a manager
+action=''                            # what enroll has last told this machine to do
 
 # leave: clears a failed attempt to join, so that the next one can start. The managers may already
 # count this machine as a member, in which case leaving could cost the quorum. So a manager asks first.
@@ -47,7 +48,7 @@ wait_for_state() {
 }
 
 join_swarm() {
-  local state pause=2 action='' word=joined
+  local state pause=2
   while :; do
     state=$(wait_for_state)
     case $state in
@@ -69,6 +70,10 @@ join_swarm() {
     pause=$((pause < 30 ? pause * 2 : 30))
   done
   ! is_hidden || give_up 'its restore was interrupted'
+}
+
+confirm_join() {
+  local word=joined
   [[ $action != init ]] || word=initialised
   [[ -n $action ]] || seconds='' # it had joined before
   warning=$(printf '%s' "${warning% }" | printable)

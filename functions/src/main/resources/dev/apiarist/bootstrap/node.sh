@@ -116,12 +116,12 @@ start_engine
 [[ -z $volume_driver ]] || api GET /volumes >/dev/null
 check_engine
 step_done engine
-if [[ $role == worker && $(swarm_state) == inactive ]]; then
-  wait_for_images
-  step_done images
-fi
+if [[ $role == worker && $(swarm_state) == inactive ]]; then start_pulls; fi
+[[ -z $warm ]] || wait_for_images # it is stopped soon after it asks to join
 install_loader_service
 join_swarm
+wait_for_images # until the confirmation, the controller leaves the node paused
+confirm_join
 install_service apiarist-prune 'removes old containers and images' @PROGRAM_PRUNE@
 if [[ $role == manager ]]; then
   install_service apiarist-events 'wakes the controller when services or nodes change' @PROGRAM_EVENTS@

@@ -1,6 +1,8 @@
 #!/bin/bash
-# Pulls images before a worker joins. A part of the node script.
-: "${run?}" "${region?}" "${socket?}" "${timeout?}" "${warm?}"
+# Pulls images while a worker joins. A part of the node script.
+: "${run?}" "${region?}" "${socket?}" "${timeout?}" "${warm?}" "${last?}"
+
+pulls='' # the descriptor from which the output of pull_images is read
 
 # report <problem>: logs a problem, and prints it for the caller of pull_images.
 report() {
@@ -34,28 +36,38 @@ pull_image() {
   if [[ $image == "$registry"/* ]]; then report "$problem"; else log "$problem"; fi
 }
 
-# pull_images: pulls the images that services may start here, and prints the problems. If tasks are pending, enroll says how many of
-# the first images they need, and a NUL character follows those.
+# pull_images <awaited>: pulls the images of $run/list, and prints the problems. A NUL character follows the awaited first ones.
 pull_images() {
-  local run=$run/images image registry='' login='' awaited pulled=0
-  trap '' PIPE # the caller stops reading when the node joins
-  mkdir -p "$run"
-  [[ $(request_once images) == *200 ]] || return 0
-  awaited=$(header apiarist-awaited)
-  mv -f "$run/response" "$run/list"
+  local image registry='' login='' pulled=0
+  trap '' PIPE # the caller stops reading when the node takes tasks
   if grep -q "\.dkr\.ecr\.$region\.amazonaws\.com/" "$run/list"; then get_login; fi
   while read -r image; do
-    [[ $pulled != "$awaited" ]] || printf '\0' 2>/dev/null || :
+    [[ $pulled != "$1" ]] || printf '\0' 2>/dev/null || :
     pull_image "$image"
     pulled=$((pulled + 1))
   done <"$run/list"
 }
 
+# start_pulls: pulls in the background the images that services may start here. If tasks are pending, enroll says how many of the
+# first images they need.
+start_pulls() {
+  local run=$run/images
+  mkdir -p "$run"
+  [[ $(request_once images) == *200 ]] || return 0
+  mv -f "$run/response" "$run/list"
+  exec {pulls}< <(pull_images "$(header apiarist-awaited)" || :)
+}
+
 # wait_for_images: returns when the pending tasks have their images, or else when all images are pulled, but after a minute at the
 # latest. The other pulls continue in the background.
 wait_for_images() {
+  [[ -n $pulls ]] || return 0
   local problems limit=$((timeout < 240 ? timeout / 4 + 1 : 60))
-  [[ -z $warm ]] || limit=$((timeout / 2)) # it is stopped soon after it asks to join
-  read -r -d '' -t "$limit" problems < <(pull_images) || :
+  [[ -z $warm ]] || limit=$((timeout / 2))
+  last=$SECONDS # the time until now belongs to the join
+  read -r -d '' -t "$limit" -u "$pulls" problems || :
+  exec {pulls}<&-
+  pulls=''
   warning+=$problems
+  step_done images
 }

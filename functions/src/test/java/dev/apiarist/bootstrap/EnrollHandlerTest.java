@@ -12,7 +12,9 @@ import dev.apiarist.controller.volume.VolumeNote;
 import dev.apiarist.controller.volume.VolumeRequests;
 import dev.apiarist.fake.EnrollTestCluster;
 import dev.apiarist.json.Json;
+import dev.apiarist.pass.PendingLifecycleAction;
 import dev.apiarist.settings.Section;
+import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.Decision;
 import dev.apiarist.store.Decision.Outcome;
 import dev.apiarist.store.DecisionKind;
@@ -123,6 +125,20 @@ class EnrollHandlerTest {
       cluster.swarm.change(twin, it -> it.image(ECR + "pending"));
 
       assertThat(images()).isEqualTo(awaited(1, ECR + "pending\n" + ECR + "idle\n"));
+    }
+
+    @Test
+    void holdBackTheWorkersTasksUntilItConfirmsItsJoin() {
+      images();
+      assertThat(pulling()).containsExactly(worker.id().value());
+
+      cluster.join(worker, Node.Role.WORKER);
+      assertThat(pulling()).isEmpty();
+    }
+
+    private List<String> pulling() {
+      return new ControllerMemory(cluster.leases, cluster.clock.instant())
+          .subjects(PendingLifecycleAction.PULLING);
     }
 
     @Test

@@ -50,6 +50,9 @@ final class FakeEngine implements AutoCloseable {
   private int requestsUntilJoined = -1;
   private String version = "25.0.8";
 
+  /** Complete when the engine has been told to enter a swarm. */
+  final CompletableFuture<Boolean> entered = new CompletableFuture<>();
+
   /** The pull of each of these images ends when its future is complete. */
   final Map<String, CompletableFuture<Boolean>> slowPulls = new ConcurrentHashMap<>();
 
@@ -170,6 +173,7 @@ final class FakeEngine implements AutoCloseable {
       cluster.swarm.nodesOf(instance.id()).forEach(node -> cluster.swarm.kill(node.id()));
       return response(200, "");
     }
+    entered.complete(true);
     Map<String, @Nullable Object> requested = Json.parseObject(body);
     if (!state.equals("inactive") && !requested.containsKey("ForceNewCluster")) {
       return response(503, "{\"message\":\"This node is already part of a swarm.\"}");

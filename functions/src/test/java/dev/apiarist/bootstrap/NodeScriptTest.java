@@ -967,12 +967,13 @@ class NodeScriptTest {
     }
 
     @Test
-    void arePulledBeforeTheNodeJoins() throws IOException {
+    void arePulledWhileTheNodeJoins() throws IOException {
       addService("proxy", "haproxy");
+      worker.engine.slowPulls.put(API, worker.engine.entered);
 
       Commands.Result result = assertBoots(worker);
 
-      assertThat(worker.engine.calls).containsExactly(PULL_API, JOIN);
+      assertThat(worker.engine.calls).containsExactly(JOIN, PULL_API);
       assertThat(problems()).isEmpty();
       assertThat(result.output() + worker.file("curl.log"))
           .doesNotContain("pass???word", "eyJ1c2Vy");
@@ -984,7 +985,7 @@ class NodeScriptTest {
 
       assertBoots(worker);
 
-      assertThat(worker.engine.calls).containsExactly("pull " + API, JOIN);
+      assertThat(worker.engine.calls).containsExactlyInAnyOrder("pull " + API, JOIN);
       assertThat(problems())
           .containsExactly("it joined, but it got no login to Amazon ECR: AccessDeniedException.");
     }
@@ -995,7 +996,7 @@ class NodeScriptTest {
 
       assertBoots(worker);
 
-      assertThat(worker.engine.calls).hasSize(3).contains(PULL_API).endsWith(JOIN);
+      assertThat(worker.engine.calls).hasSize(3).contains(PULL_API, JOIN);
       assertThat(problems())
           .singleElement()
           .asString()
@@ -1020,7 +1021,7 @@ class NodeScriptTest {
 
       assertBoots(worker);
 
-      assertThat(worker.engine.calls).containsExactly(PULL_URGENT, JOIN);
+      assertThat(worker.engine.calls).containsExactlyInAnyOrder(PULL_URGENT, JOIN);
       assertThat(problems()).singleElement().asString().contains("could not pull " + URGENT);
       assertPullsApiLater(pull);
     }
@@ -1048,7 +1049,7 @@ class NodeScriptTest {
           i++) {
         Thread.sleep(50);
       }
-      assertThat(worker.engine.calls).endsWith(JOIN, PULL_API);
+      assertThat(worker.engine.calls).contains(JOIN).endsWith(PULL_API);
     }
 
     private void addService(String name, String image) {

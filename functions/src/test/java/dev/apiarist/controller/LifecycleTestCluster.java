@@ -172,6 +172,11 @@ public final class LifecycleTestCluster extends ControllerTestCluster {
     return instance;
   }
 
+  public void pulls(InstanceId instance) {
+    new ControllerMemory(leases, clock.instant())
+        .put(PendingLifecycleAction.PULLING, instance.value(), true);
+  }
+
   /** Stores a bootstrap failure, as the enroll function does. */
   public void bootstrapFails(InstanceId instance, String reason) {
     new ControllerMemory(leases, clock.instant())

@@ -29,9 +29,10 @@ import java.util.Optional;
  * Handles launch lifecycle hooks: registers the node of each new instance.
  *
  * <p>The hook is completed with CONTINUE when the managers show the node as Ready, in the role of
- * its group, bound to the instance and labelled. Until then the node is paused and takes no tasks.
- * If it is not Ready within the join timeout, the launch is abandoned and Auto Scaling replaces the
- * instance. A manager goes through {@link ManagerWithdrawal} first.
+ * its group, bound to the instance and labelled, and the node has its first images. Until then the
+ * node is paused and takes no tasks. If it is not Ready within the join timeout, the launch is
+ * abandoned and Auto Scaling replaces the instance. A manager goes through {@link
+ * ManagerWithdrawal} first.
  *
  * <p>An outage of the managers says nothing about the node, so it can prolong the launch by up to
  * {@link #LONGEST_OUTAGE}. That is far less than Auto Scaling keeps a hook open. The first managers
@@ -117,6 +118,9 @@ public record LaunchHandler(
         clients.managerChange().begin(launch.instance());
       }
       return waitOrAbandon(state, launch, notReady.get());
+    }
+    if (state.memory().has(PendingLifecycleAction.PULLING, instance.id().value())) {
+      return waitFor(launch, "it pulls the images of its first tasks");
     }
     Map<String, String> labels = NodeLabels.desired(launch.group(), instance, policy.tagLabels());
     // One change for labels and availability: a registered node is never left paused.

@@ -56,6 +56,19 @@ class LaunchHandlerTest {
     }
 
     @Test
+    void staysPausedWhileItPullsButOnlyForAMinute() {
+      InstanceId instance = cluster.launchWithoutBoot();
+      cluster.pulls(instance);
+      cluster.boot(instance);
+
+      cluster.run(Duration.ofSeconds(50));
+      assertThat(cluster.node(instance).availability()).isEqualTo(Node.Availability.PAUSE);
+
+      cluster.run(Duration.ofSeconds(30));
+      assertThat(cluster.node(instance).availability()).isEqualTo(Node.Availability.ACTIVE);
+    }
+
+    @Test
     void hasItsHostnameInTheJournal() {
       InstanceId instance = cluster.launch(1).getFirst();
       cluster.runUntilIdle();
