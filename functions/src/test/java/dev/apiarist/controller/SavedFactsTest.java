@@ -60,7 +60,7 @@ class SavedFactsTest {
       Json.parseObject(
           """
           {
-            "LEFT_BY_RESTORE": {}, "FREED": {},
+            "LEFT_BY_RESTORE": {}, "FREED": {}, "PULLING": {},
             "LATE_SLEEP": {"since": "2027-01-09T12:00:00Z", "why": "it is being updated"},
             "CREDIT_EXCESS": {"since": "2027-01-09T12:00:00Z", "dollars": 0.25},
             "DISK_MARKED": {"for": ""}, "WITHOUT_DATA": {}, "DISKS_REVIEWED": {}, "NO_KEPT_DISKS": {},
