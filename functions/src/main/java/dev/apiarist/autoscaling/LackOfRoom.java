@@ -1,23 +1,42 @@
 package dev.apiarist.autoscaling;
 
+import static java.util.stream.Collectors.toSet;
+
 import dev.apiarist.autoscaling.forecast.GroupCompatibility;
 import dev.apiarist.autoscaling.forecast.GroupForecast;
 import dev.apiarist.autoscaling.forecast.PlanningContext;
 import dev.apiarist.autoscaling.grow.PendingTaskPlanner;
+import dev.apiarist.cluster.Node;
+import dev.apiarist.cluster.NodeId;
 import dev.apiarist.cluster.Service;
+import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.TaskSpecRevision;
+import dev.apiarist.scheduler.Constraint;
 import dev.apiarist.scheduler.SimulationRuns;
 import dev.apiarist.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Answers questions about the tasks for which Swarm finds no node. */
+/** The tasks for which Swarm finds no node, and for which no node will come. */
 public final class LackOfRoom {
-  private LackOfRoom() {}
+  public static final LackOfRoom NONE = new LackOfRoom(List.of());
+
+  /**
+   * @param rivals the services with a task on a node that its constraints admit, and itself
+   */
+  private record Lack(Service service, int tasks, Set<ServiceId> rivals) {}
+
+  private final List<Lack> lacks;
+
+  private LackOfRoom(List<Lack> lacks) {
+    this.lacks = lacks;
+  }
 
   /**
    * Whether Swarm has found no node for a task of these services, and a new node of the pool would
@@ -30,7 +49,7 @@ public final class LackOfRoom {
     List<GroupForecast> sizes =
         context.groups.stream().filter(it -> it.pool().equals(pool)).toList();
     return context.swarm.tasks().stream()
-        .filter(LackOfRoom::hasNoNode)
+        .filter(Task::hasNoSuitableNode)
         .filter(it -> services.contains(context.name(it.service())))
         .map(Task::revision)
         .anyMatch(
@@ -39,37 +58,51 @@ public final class LackOfRoom {
                     .anyMatch(size -> size.template().isEmpty() || fit.perNode(task, size) > 0));
   }
 
-  public static boolean hasNoNode(Task task) {
-    return task.isPending() && task.hasNoSuitableNode();
-  }
-
-  /**
-   * Finds the services that share their nodes with tasks for which no node will come. It finds none
-   * while the nodes have not reported.
-   */
-  public static Predicate<Service> competitors(ClusterSnapshot snapshot) {
+  /** Finds none while the nodes have not reported. */
+  public static LackOfRoom in(ClusterSnapshot snapshot) {
     PlanningContext context = new PlanningContext(snapshot, SimulationRuns.DEFAULT);
-    if (context.isStateUnknown() || context.awaitsDescription()) {
-      return _ -> false;
+    if (!context.knowsNodes()) {
+      return NONE;
     }
-    GroupCompatibility fit = new GroupCompatibility(context);
-    List<TaskSpecRevision> unplaced =
+    Map<TaskSpecRevision, Integer> unplaced =
         new PendingTaskPlanner(context, context.currentState.run(context.runs), new ArrayList<>())
             .withoutRoom();
-    return service ->
-        unplaced.stream()
-            .anyMatch(
-                it ->
-                    it.service().equals(service.id())
-                        || shareNodes(pools(fit, it), pools(fit, service.currentRevision())));
+    List<Lack> lacks = new ArrayList<>();
+    for (Service service : snapshot.swarm().services()) {
+      unplaced.forEach(
+          (revision, tasks) -> {
+            if (revision.service().equals(service.id())) {
+              lacks.add(new Lack(service, tasks, rivals(snapshot, revision)));
+            }
+          });
+    }
+    return new LackOfRoom(lacks);
   }
 
-  /** Tasks without a pool have only the managers, and the nodes of no group. */
-  private static boolean shareNodes(List<String> pools, List<String> others) {
-    return pools.isEmpty() ? others.isEmpty() : !Collections.disjoint(pools, others);
+  private static Set<ServiceId> rivals(ClusterSnapshot snapshot, TaskSpecRevision revision) {
+    List<String> constraints = revision.template().requirements().constraints();
+    Set<NodeId> nodes =
+        snapshot.swarm().nodes().stream()
+            .filter(it -> it.isSchedulable() && Constraint.areMet(it, constraints))
+            .map(Node::id)
+            .collect(toSet());
+    Stream<ServiceId> present =
+        snapshot.swarm().tasks().stream()
+            .filter(it -> it.isActive() && it.node().filter(nodes::contains).isPresent())
+            .map(Task::service);
+    return Stream.concat(present, Stream.of(revision.service())).collect(toSet());
   }
 
-  private static List<String> pools(GroupCompatibility fit, TaskSpecRevision revision) {
-    return fit.compatibleGroups(revision).stream().map(GroupForecast::pool).toList();
+  public int tasksOf(Service service) {
+    return lacks.stream()
+        .filter(it -> it.service().id().equals(service.id()))
+        .mapToInt(Lack::tasks)
+        .sum();
+  }
+
+  /** Whether a service takes room that the tasks of one of the matching services lack. */
+  public boolean competesWith(Service service, Predicate<Service> others) {
+    return lacks.stream()
+        .anyMatch(it -> it.rivals().contains(service.id()) && others.test(it.service()));
   }
 }

@@ -47,6 +47,10 @@ public record ReplicaDemand(Kind kind, double tasks, String reason, Map<String, 
     return new ReplicaDemand(Kind.EXACT, tasks, reason, Map.of());
   }
 
+  public ReplicaDemand atMost(int most) {
+    return new ReplicaDemand(kind, Math.min(tasks, most), reason, inputs);
+  }
+
   /** Returns this demand within a bound, and with the reason for the bound. */
   public ReplicaDemand atMost(int most, String why) {
     return new ReplicaDemand(kind, Math.min(tasks, most), reason + "; " + why, inputs);

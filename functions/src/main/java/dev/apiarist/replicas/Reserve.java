@@ -8,17 +8,20 @@ import java.time.Instant;
  * new ones serve. A calm service has none, because its target leaves enough room.
  *
  * @param asked the replicas, needed ones included, that the last decision asked for
- * @param held how many of its replicas the service has only as a reserve
- * @param droppedAt when tasks last lacked room that the reserve could take
+ * @param without the window that the service would have without it; empty if that is its own
+ * @param limit the most replicas that it may have for a while after {@code limitedAt}
+ * @param limitedAt when tasks last lacked room that the reserve could take
  */
-public record Reserve(UsualRise rise, int asked, int held, Instant droppedAt) {
-  public static final Reserve NONE = new Reserve(UsualRise.NONE, 0, 0, Instant.EPOCH);
+public record Reserve(
+    UsualRise rise, int asked, ReplicaWindow without, int limit, Instant limitedAt) {
+  public static final Reserve NONE =
+      new Reserve(UsualRise.NONE, 0, ReplicaWindow.EMPTY, 0, Instant.EPOCH);
 
   /** A node that such a service has freed leaves after this time, which pays for the reserve. */
   public static final Duration NODE_WAIT = Duration.ofMinutes(2);
 
-  /** The room that a drop frees must not bring the reserve back at once. */
-  private static final Duration STAYS_DROPPED = Duration.ofMinutes(30);
+  /** The room that a limit frees must not bring the reserve back at once. */
+  private static final Duration STAYS_LIMITED = Duration.ofMinutes(30);
 
   /**
    * Returns the tasks that would be fully busy after the usual rise. A task's capacity is its
@@ -35,38 +38,24 @@ public record Reserve(UsualRise rise, int asked, int held, Instant droppedAt) {
   }
 
   public Reserve with(UsualRise other) {
-    return new Reserve(other, asked, held, droppedAt);
+    return new Reserve(other, asked, without, limit, limitedAt);
   }
 
-  /** Returns it for a service that has not got this many of the decided replicas. */
-  public Reserve lacking(int replicas) {
-    return new Reserve(rise, asked, Math.clamp(held - replicas, 0, held), droppedAt);
+  /** Returns how many of these replicas the service has only as a reserve. */
+  public int heldOf(int replicas) {
+    return without.equals(ReplicaWindow.EMPTY) ? 0 : Math.max(0, replicas - without.replicas());
   }
 
-  public Reserve dropped(Instant now) {
-    return new Reserve(rise, asked, held, now);
+  public Reserve limitedTo(int replicas, Instant now) {
+    return new Reserve(rise, asked, without, replicas, now);
   }
 
-  public boolean isDropped(Instant now) {
-    return now.isBefore(droppedAt.plus(STAYS_DROPPED));
+  public boolean isLimited(Instant now) {
+    return now.isBefore(limitedAt.plus(STAYS_LIMITED));
   }
 
-  /** Returns a window that no longer keeps the reserve's replicas. */
-  public ReplicaWindow takenFrom(ReplicaWindow window) {
-    return new ReplicaWindow(
-        window.decidedAt(), window.replicas(), window.loweredTo(window.replicas() - held).peaks());
-  }
-
-  /**
-   * Returns it after a decision. Replicas that the window keeps stay part of the reserve until they
-   * are needed, and are the first to go.
-   *
-   * @param asks the replicas that it asks for now
-   */
-  public Reserve after(int replicas, ReplicaRule.Result result, int asks) {
-    int kept = held - Math.max(0, replicas - result.replicas());
-    int most = result.replicas() - result.needed();
-    int holds = Math.min(most, Math.max(kept, asks - result.needed()));
-    return new Reserve(rise, asks, Math.max(0, holds), droppedAt);
+  /** Returns it after a decision that has asked for so many replicas. */
+  public Reserve after(int asks, ReplicaWindow other) {
+    return new Reserve(rise, asks, other, limit, limitedAt);
   }
 }

@@ -91,9 +91,8 @@ public record ScalingRecord(
    */
   public ScalingRecord stoppedAt(int reached, int kept, String why) {
     ReplicaWindow other = new ReplicaWindow(window.decidedAt(), kept, window.peaks());
-    Reserve held = reserve.lacking(replicas - reached);
     return new ScalingRecord(
-        version, reached, why, unread, needed, knownAt, other, wakeThreshold, excess, held);
+        version, reached, why, unread, needed, knownAt, other, wakeThreshold, excess, reserve);
   }
 
   /** No request takes the service below this number, because it would be scaled up again. */
@@ -125,15 +124,8 @@ public record ScalingRecord(
             "needed",
             needed,
             "knownAt",
-            knownAt.toString(),
-            "decidedAt",
-            window.decidedAt().toString(),
-            "kept",
-            window.replicas(),
-            "peaks",
-            window.peaks().stream()
-                .map(it -> Json.object("at", it.at().toString(), "replicas", it.replicas()))
-                .toList());
+            knownAt.toString());
+    tree.putAll(tree(window));
     if (!wakeThreshold.equals(WakeThreshold.LOWEST)) {
       tree.put(
           "wakeThreshold",
@@ -167,8 +159,21 @@ public record ScalingRecord(
         "rise", reserve.rise().nanoCpus(),
         "recent", reserve.rise().recent(),
         "asked", reserve.asked(),
-        "held", reserve.held(),
-        "droppedAt", reserve.droppedAt().toString());
+        "without", tree(reserve.without()),
+        "limit", reserve.limit(),
+        "limitedAt", reserve.limitedAt().toString());
+  }
+
+  private static Map<String, @Nullable Object> tree(ReplicaWindow window) {
+    return Json.object(
+        "decidedAt",
+        window.decidedAt().toString(),
+        "kept",
+        window.replicas(),
+        "peaks",
+        window.peaks().stream()
+            .map(it -> Json.object("at", it.at().toString(), "replicas", it.replicas()))
+            .toList());
   }
 
   private static ScalingRecord read(Map<String, @Nullable Object> tree) {
@@ -179,15 +184,19 @@ public record ScalingRecord(
         Json.textAt(tree, "", "unread"),
         number(tree, "needed"),
         time(tree, "knownAt"),
-        new ReplicaWindow(
-            time(tree, "decidedAt"),
-            number(tree, "kept"),
-            Json.listAt(tree, "peaks").stream()
-                .map(it -> new ReplicaWindow.Peak(time(it, "at"), number(it, "replicas")))
-                .toList()),
+        window(tree),
         wakeThreshold(tree.get("wakeThreshold")),
         Optional.ofNullable(tree.get("excess")).map(ScalingRecord::excess),
         reserve(tree.get("reserve")));
+  }
+
+  private static ReplicaWindow window(@Nullable Object tree) {
+    return new ReplicaWindow(
+        time(tree, "decidedAt"),
+        number(tree, "kept"),
+        Json.listAt(tree, "peaks").stream()
+            .map(it -> new ReplicaWindow.Peak(time(it, "at"), number(it, "replicas")))
+            .toList());
   }
 
   private static WakeThreshold wakeThreshold(@Nullable Object tree) {
@@ -201,8 +210,9 @@ public record ScalingRecord(
             Json.longAt(tree, 0, "rise"),
             Json.listAt(tree, "recent").stream().map(it -> Json.longAt(it, 0)).toList()),
         number(tree, "asked"),
-        number(tree, "held"),
-        time(tree, "droppedAt"));
+        window(Json.at(tree, "without")),
+        number(tree, "limit"),
+        time(tree, "limitedAt"));
   }
 
   private static BeyondMaximum excess(Object tree) {

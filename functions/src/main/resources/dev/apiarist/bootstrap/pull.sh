@@ -59,7 +59,7 @@ start_pulls() {
 }
 
 # wait_for_images: returns when the pending tasks have their images, or else when all images are pulled, but after a minute at the
-# latest. The other pulls continue in the background.
+# latest. The other pulls continue in the background. The controller has its own limit, PULLING, for a script that hangs.
 wait_for_images() {
   [[ -n $pulls ]] || return 0
   local problems limit=$((timeout < 240 ? timeout / 4 + 1 : 60))

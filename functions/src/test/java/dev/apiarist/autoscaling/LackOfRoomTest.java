@@ -12,12 +12,13 @@ import org.junit.jupiter.api.Test;
 /** The service shop fills half of the only node, on which a task of reports does not fit. */
 class LackOfRoomTest {
   private final TestCluster cluster =
-      new TestCluster().service("shop", 1, 1).service("reports", 1.5, 1).pending("reports", 1);
+      new TestCluster().service("shop", 1, 1).service("reports", 1.5, 1);
 
   private List<String> competitors() {
-    ClusterSnapshot snapshot = cluster.running("shop", "n1").snapshot();
+    ClusterSnapshot snapshot = cluster.pending("reports", 1).running("shop", "n1").snapshot();
+    LackOfRoom lack = LackOfRoom.in(snapshot);
     return snapshot.swarm().services().stream()
-        .filter(LackOfRoom.competitors(snapshot))
+        .filter(it -> lack.competesWith(it, _ -> true))
         .map(Service::name)
         .toList();
   }
@@ -41,6 +42,20 @@ class LackOfRoomTest {
     cluster.nodes("n1");
 
     assertThat(competitors()).containsExactlyInAnyOrder("shop", "reports");
+  }
+
+  @Test
+  void servicesCompeteForTheNodeToWhichATaskIsPinned() {
+    cluster.nodes("n1").group("web", 1, 2, "n1").service("reports", 1.5, 1, "node.id==n1");
+
+    assertThat(competitors()).containsExactlyInAnyOrder("shop", "reports");
+  }
+
+  @Test
+  void noOtherServiceCompetesWithATaskThatNoNodeAdmits() {
+    cluster.nodes("n1").service("reports", 1.5, 1, "node.labels.tier==wbe");
+
+    assertThat(competitors()).doesNotContain("shop");
   }
 
   @Test

@@ -61,6 +61,18 @@ class BurstsTest {
     assertThat((double) with.launches()).isLessThanOrEqualTo(1.4 * without.launches());
   }
 
+  /** The group has room for 20 tasks, of which nine are needed between the bursts. */
+  @Test
+  void aReserveThatDoesNotFitStartsNoLoopOfPurchases() {
+    String end = "end at=" + 24 * HOUR;
+
+    Result with = play(bursts(24, 5, "") + end);
+    Result without = play(bursts(24, 5, "noReserve") + end);
+
+    System.out.printf("with the reserve: %s, without: %s%n", with, without);
+    assertThat(with.launches()).isLessThan(2 * without.launches());
+  }
+
   /** The batch fits beside the nine needed tasks, but not beside their reserve. */
   @Test
   void theReserveMakesWayInAGroupThatCannotGrow() {

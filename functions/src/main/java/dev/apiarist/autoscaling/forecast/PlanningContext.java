@@ -466,6 +466,11 @@ public final class PlanningContext {
     return Scenario.of(staying, now).nodesFor(pending);
   }
 
+  /** Whether the nodes have reported enough for a plan. */
+  public boolean knowsNodes() {
+    return !isStateUnknown() && !awaitsDescription();
+  }
+
   /** Whether the state of all nodes is unknown, for example after a change of leader. */
   public boolean isStateUnknown() {
     return !swarm.nodes().isEmpty()

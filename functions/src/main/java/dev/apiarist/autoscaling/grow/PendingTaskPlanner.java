@@ -141,12 +141,12 @@ public final class PendingTaskPlanner {
     return tasks;
   }
 
-  /** Returns the versions with pending tasks that get no room, even after the planned growth. */
-  public List<TaskSpecRevision> withoutRoom() {
+  /** Counts the pending tasks of each version that get no room, even after the planned growth. */
+  public Map<TaskSpecRevision, Integer> withoutRoom() {
     return baseline.groups().stream()
         .filter(it -> !it.taskIds().isEmpty() && scaledUp.shortfall(it.revision()) > 0)
         .map(TaskGroupResult::revision)
-        .toList();
+        .collect(Collectors.toMap(it -> it, scaledUp::shortfall, Math::max));
   }
 
   public boolean hasPendingTasksFor(GroupForecast group) {

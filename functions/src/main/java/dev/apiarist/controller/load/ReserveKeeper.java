@@ -15,10 +15,9 @@ import dev.apiarist.replicas.Reserve;
 import dev.apiarist.replicas.UsualRise;
 import dev.apiarist.request.ScalingRecord;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the {@link Reserve} to the decisions of one pass. */
@@ -27,7 +26,7 @@ final class ReserveKeeper {
   private final ClusterState state;
   private final UseDemand use;
   private final Instant now;
-  private @Nullable Predicate<Service> takesMissingRoom;
+  private @Nullable LackOfRoom lack;
 
   /** In the result, {@code needed} is without the reserve. */
   record Decision(ReplicaRule.Result result, Reserve reserve) {}
@@ -71,7 +70,10 @@ final class ReserveKeeper {
         && use.whyUnmeasured(service).isEmpty();
   }
 
-  /** Applies the rule to the demands and the reserve. */
+  /**
+   * Applies the rule twice: as if the service had never had a reserve, and with it. The difference
+   * is the reserve.
+   */
   Decision decide(
       Service service,
       ScalingLabels labels,
@@ -80,64 +82,109 @@ final class ReserveKeeper {
       List<ReplicaDemand> demands,
       ReplicaWindow earlier) {
     int replicas = service.replicas().orElse(0);
-    ReplicaRule.Result plain = rule.decide(replicas, demands, earlier, now);
-    ReplicaRule.Result full =
-        labels
-            .reserveTarget()
-            .map(it -> rule.decide(replicas, withReserve(demands, it, learnt), earlier, now))
-            .orElse(plain);
-    if (full.needed() <= plain.needed() && learnt.held() == 0) {
-      return new Decision(plain, learnt.after(replicas, plain, 0));
+    Optional<ReplicaDemand> demand = demand(labels, demands, learnt);
+    ReplicaRule.Result plain = withoutReserve(service, rule, demands, earlier);
+    ReplicaRule.Result result = rule.decide(replicas, plus(demands, demand), earlier, now);
+    if (result.window().equals(plain.window())) {
+      return new Decision(plain, learnt.after(0, ReplicaWindow.EMPTY));
     }
-    Reserve reserve = takesMissingRoom(service) ? learnt.dropped(now) : learnt;
-    if (reserve.isDropped(now)) {
-      ReplicaRule.Result result = rule.decide(replicas, demands, reserve.takenFrom(earlier), now);
-      return new Decision(
-          result.withRemark("it keeps no reserve for now, because tasks have lacked room"),
-          reserve.after(replicas, result, 0));
+    Reserve reserve = withLimit(service, learnt);
+    int most = plain.replicas() + reserve.limit();
+    if (reserve.isLimited(now) && result.replicas() > most) {
+      Optional<ReplicaDemand> less = demand.map(it -> it.atMost(plain.needed() + reserve.limit()));
+      result =
+          rule.decide(Math.min(replicas, most), plus(demands, less), earlier.loweredTo(most), now)
+              .withRemark("its reserve is limited for now, because tasks have lacked room");
     }
-    ReplicaRule.Result result = full.withNeeded(plain.needed());
-    Reserve next = reserve.after(replicas, result, full.needed());
-    return new Decision(next.held() == 0 ? result : result.withRemark(describe(next)), next);
+    Reserve next = reserve.after(result.needed(), plain.window().loweredTo(result.replicas()));
+    int held = next.heldOf(result.replicas());
+    result = result.withNeeded(Math.min(plain.needed(), result.needed()));
+    return new Decision(held == 0 ? result : result.withRemark(describe(held, next.rise())), next);
   }
 
-  /** Adds the reserve's demand, unless the service is idle and may stop. */
-  private static List<ReplicaDemand> withReserve(
-      List<ReplicaDemand> demands, UseTarget target, Reserve reserve) {
-    List<ReplicaDemand> all = new ArrayList<>(demands);
-    for (ReplicaDemand demand : demands) {
-      if (demand.tasks() > 0 && demand.isOf(UseTarget.Resource.CPU.label())) {
-        all.add(reserve.demand(demand, target.perTask().doubleValue(), target.percent()));
-      }
-    }
-    return all;
+  /** Replicas that somebody else has set or asked for are no reserve. */
+  private ReplicaRule.Result withoutReserve(
+      Service service, ReplicaRule rule, List<ReplicaDemand> demands, ReplicaWindow earlier) {
+    int replicas = service.replicas().orElse(0);
+    ScalingRecord last = ScalingRecord.of(service, state.memory());
+    ReplicaWindow without = last.reserve().without();
+    boolean isByOthers = replicas > last.replicas() || !earlier.equals(last.window());
+    return isByOthers || without.equals(ReplicaWindow.EMPTY)
+        ? rule.decide(replicas, demands, earlier, now)
+        : rule.decide(Math.min(replicas, without.replicas()), demands, without, now);
   }
 
-  private static String describe(Reserve reserve) {
+  /** Empty for a service that may stop: the idle use of a reserve would keep it running. */
+  private static Optional<ReplicaDemand> demand(
+      ScalingLabels labels, List<ReplicaDemand> demands, Reserve reserve) {
+    String cpu = UseTarget.Resource.CPU.label();
+    String memory = UseTarget.Resource.MEMORY.label();
+    if (labels.scalesToZero()
+        && demands.stream().allMatch(it -> it.tasks() == 0 || it.isOf(cpu) || it.isOf(memory))) {
+      return Optional.empty();
+    }
+    return labels
+        .reserveTarget()
+        .flatMap(
+            target ->
+                demands.stream()
+                    .filter(it -> it.tasks() > 0 && it.isOf(cpu))
+                    .findFirst()
+                    .map(
+                        it ->
+                            reserve.demand(it, target.perTask().doubleValue(), target.percent())));
+  }
+
+  private static List<ReplicaDemand> plus(List<ReplicaDemand> all, Optional<ReplicaDemand> more) {
+    return Stream.concat(all.stream(), more.stream()).toList();
+  }
+
+  private static String describe(int held, UsualRise rise) {
     return "%d of them %s a reserve, because its use often rises by %s within %d minutes"
         .formatted(
-            reserve.held(),
-            reserve.held() == 1 ? "is" : "are",
-            UseDemand.cpus(reserve.rise().nanoCpus() / 1e9),
+            held,
+            held == 1 ? "is" : "are",
+            UseDemand.cpus(rise.nanoCpus() / 1e9),
             UsualRise.MINUTES);
   }
 
-  /** Plans at most once in a pass, and only while Swarm finds no node for a task. */
-  private boolean takesMissingRoom(Service service) {
-    if (takesMissingRoom == null) {
-      takesMissingRoom =
-          state.swarmState().tasks().stream().anyMatch(LackOfRoom::hasNoNode)
-              ? LackOfRoom.competitors(observer.observe(state).snapshot())
-              : _ -> false;
+  /**
+   * A reserve makes way for needed tasks. If only its own tasks lack room, it keeps what fits, less
+   * the room for one task of a release.
+   */
+  private Reserve withLimit(Service service, Reserve reserve) {
+    if (lack().competesWith(service, it -> lack().tasksOf(it) > held(it))) {
+      return reserve.limitedTo(0, now);
     }
-    return takesMissingRoom.test(service);
+    int lacking = lack().tasksOf(service);
+    return lacking == 0
+        ? reserve
+        : reserve.limitedTo(Math.max(0, held(service) - lacking - 1), now);
+  }
+
+  /** The pending tasks of an update or a move are needed, whatever reserve their service has. */
+  private int held(Service service) {
+    return service.isUpdating() || service.surge().isPresent()
+        ? 0
+        : ScalingRecord.of(service, state.memory()).reserve().heldOf(service.replicas().orElse(0));
+  }
+
+  /** Plans at most once in a pass, and only while Swarm finds no node for a task. */
+  private LackOfRoom lack() {
+    if (lack == null) {
+      lack =
+          state.swarmState().tasks().stream().anyMatch(Task::hasNoSuitableNode)
+              ? LackOfRoom.in(observer.observe(state).snapshot())
+              : LackOfRoom.NONE;
+    }
+    return lack;
   }
 
   /** Notes that a service has removed replicas, so that the nodes which it has freed leave soon. */
-  void noteScaleDown(ScalingLabels labels, List<Task> before) {
+  void noteScaleDown(ScalingLabels labels, Reserve reserve, List<Task> before) {
     boolean hasWaited =
         labels.downAfter().filter(it -> it.compareTo(ReplicaRule.DOWN_AFTER) < 0).isEmpty();
-    if (labels.reserveTarget().isEmpty() || !hasWaited) {
+    if (labels.reserveTarget().isEmpty() || !hasWaited || reserve.isLimited(now)) {
       return;
     }
     List<Node> nodes =

@@ -6,8 +6,10 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.controller.capacity.ClusterObserver;
+import dev.apiarist.replicas.ReplicaRule;
 import dev.apiarist.request.ScalingRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -53,13 +55,46 @@ class ReserveTest extends AutoscalerScenario {
     assertThat(minutes(1)).isEqualTo(6);
   }
 
-  @ParameterizedTest
-  @CsvSource({"1, 0", "3, 1", "6, 4", "9, 4"})
-  void replicasThatWereNotWrittenAreNoReserve(int reached, int held) {
+  @Test
+  void replicasThatItNeededRecentlyAreNoReserve() {
+    service(2, "cpu=70%");
+    afterBursts(30);
+    load(0.27);
+    minutes(3);
+    load(CALM);
+
+    int replicas = minutes(5);
+
+    assertThat(replicas - record().reserve().heldOf(replicas)).isEqualTo(4);
+  }
+
+  @Test
+  void replicasThatAUserHasSetAreNoReserve() {
     service(2, "cpu=70%");
     afterBursts(30);
 
-    assertThat(record().stoppedAt(reached, reached, "a lock").reserve().held()).isEqualTo(held);
+    scale(7);
+
+    assertThat(minutes(5)).isEqualTo(7);
+    assertThat(record().reserve().heldOf(7)).isZero();
+  }
+
+  @Test
+  void itMakesWayAlsoWhileAReportIsMissing() {
+    service(2, "cpu=70%");
+    afterBursts(30);
+    silent.put(
+        running().getFirst().node().orElseThrow(),
+        new Usage.Missing(cluster.clock.instant(), true));
+    cluster.clients().memory().put(ScalingRecord.SCALING, id.value(), limitedToNothing(record()));
+
+    assertThat(minutes(1)).isEqualTo(2);
+  }
+
+  private ScalingRecord limitedToNothing(ScalingRecord last) {
+    var same = new ReplicaRule.Result(last.replicas(), last.needed(), "", Map.of(), last.window());
+    return last.afterEarlyStep(
+        last.version(), same, last.reserve().limitedTo(0, cluster.clock.instant()));
   }
 
   @Test
@@ -145,9 +180,9 @@ class ReserveTest extends AutoscalerScenario {
   @Test
   void anIdleWorkerStillGoesToZero() {
     service(2, "cpu=70%", "scaleMin=0", scheduleOfAnotherDay(1));
-    assertThat(afterBursts(30)).isEqualTo(6);
+    afterBursts(30);
 
-    load(0.01);
+    cpus = _ -> 0.015;
 
     assertThat(minutes(20)).isZero();
   }
