@@ -55,6 +55,26 @@ class ApiaristAppTest {
 
   @Nested
   class WithOptions {
+    /** The launcher switches off the CDK's own validation, and sets this variable. */
+    @Test
+    @Tag("slow")
+    void validatesTheTemplateAndNotesThat() throws IOException {
+      Path notes = directory.resolve("validated");
+
+      int status =
+          run(
+              Map.of("APIARIST_VALIDATED", notes.toString()),
+              "--config",
+              config(Stacks.GIVEN).toString(),
+              "--out",
+              directory.resolve("cdk.out").toString(),
+              "--artifact",
+              Stacks.artifact().toString());
+
+      assertThat(status).as(err.toString(StandardCharsets.UTF_8)).isZero();
+      assertThat(notes).isNotEmptyDirectory();
+    }
+
     @Test
     void writesTheAssemblyAndPrintsTheTemplatesPath() throws IOException {
       Path assembly = directory.resolve("cdk.out");
