@@ -102,6 +102,7 @@ run_bench() {
   local class_path
   class_path="$ROOT/benchmarks/target/classes:$(cat "$ROOT/benchmarks/target/classpath")"
   [[ "${1:-}" != use ]] || start_java "$class_path" "${SIMULATION_JVM[@]}" dev.apiarist.benchmarks.use.UseBenchmark "${@:2}"
+  [[ "${1:-}" != commands ]] || start_java "$class_path" dev.apiarist.benchmarks.Commands "${@:2}"
   cd "$ROOT" || exit
   case "${1:-}" in
     warm) start_java "$class_path" dev.apiarist.benchmarks.Warm "${@:2}" ;;

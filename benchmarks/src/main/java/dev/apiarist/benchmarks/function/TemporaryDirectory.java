@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A temporary directory that is deleted on close. */
-record TemporaryDirectory(Path directory) implements AutoCloseable {
-  static TemporaryDirectory create() {
+public record TemporaryDirectory(Path directory) implements AutoCloseable {
+  public static TemporaryDirectory create() {
     try {
       return new TemporaryDirectory(Files.createTempDirectory("apiarist-bench"));
     } catch (IOException failed) {
