@@ -56,7 +56,7 @@ class InitIT {
     assertThat(cloud.succeed("docker service logs shop_worker")).contains("A job is done: Hello");
     assertThat(cloud.succeed(DATABASE_TASKS)).isEqualTo(database);
 
-    assertThat(shell.succeed("apiarist run local web -- env"))
+    assertThat(shell.succeed("apiarist run local web -- cat /proc/self/environ"))
         .contains("DATABASE_URL=postgresql://");
     assertThat(shell.succeed("apiarist exec local db -- psql shop -Atc 'select 6 * 7'"))
         .contains("42");
