@@ -1,6 +1,7 @@
 package dev.apiarist.benchmarks;
 
 import dev.apiarist.benchmarks.Archive.Cost;
+import dev.apiarist.benchmarks.function.Median;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,12 +71,8 @@ final class CommandTable {
   }
 
   private double median(Row row, Version version, ToDoubleFunction<Cost> time) {
-    double[] times =
-        runs.getOrDefault(row, List.of()).stream()
-            .filter(it -> it.version() == version)
-            .mapToDouble(it -> time.applyAsDouble(it.cost()))
-            .sorted()
-            .toArray();
-    return times[times.length / 2];
+    return Median.of(
+        runs.getOrDefault(row, List.of()).stream().filter(it -> it.version() == version).toList(),
+        it -> time.applyAsDouble(it.cost()));
   }
 }

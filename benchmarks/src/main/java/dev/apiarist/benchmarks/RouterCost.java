@@ -2,6 +2,7 @@ package dev.apiarist.benchmarks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.apiarist.benchmarks.function.Median;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.ServiceDraft;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -67,11 +67,11 @@ public final class RouterCost {
     System.out.printf(
         Locale.ROOT,
         "CPU per request, against plain HAProxy: %.2f with one route (limit %.1f), %.2f behind a guarded path, %.2f behind 200 others%n",
-        median(one),
+        Median.of(one),
         LIMIT,
-        median(guarded),
-        median(many));
-    System.exit(median(one) <= LIMIT ? 0 : 1);
+        Median.of(guarded),
+        Median.of(many));
+    System.exit(Median.of(one) <= LIMIT ? 0 : 1);
   }
 
   /** The measured route comes last, because it has the shortest host. */
@@ -121,10 +121,6 @@ public final class RouterCost {
         .filter(line -> line.startsWith("export "))
         .flatMap(line -> Pattern.compile("(\\w+)=(\\d+)").matcher(line).results())
         .collect(Collectors.toMap(it -> it.group(1), it -> it.group(2)));
-  }
-
-  private static double median(double[] values) {
-    return Arrays.stream(values).sorted().toArray()[values.length / 2];
   }
 
   private record Haproxy(Process process, Path folder) implements AutoCloseable {

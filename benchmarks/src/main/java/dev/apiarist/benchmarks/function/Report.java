@@ -3,10 +3,8 @@ package dev.apiarist.benchmarks.function;
 import static java.util.Locale.ROOT;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Compares the medians of cold starts with their limits. Ratios are comparable only within one
@@ -40,14 +38,14 @@ record Report(
 
   /** The median cold start of a function, divided by the baseline's. */
   double ratio(BenchmarkTarget function) {
-    return median(of(function), Measurement::totalMillis)
-        / median(baseline, Measurement::totalMillis);
+    return Median.of(of(function), Measurement::totalMillis)
+        / Median.of(baseline, Measurement::totalMillis);
   }
 
   /** The same ratio for processor time, which depends less on other load. */
   private double processorRatio(BenchmarkTarget function) {
-    return median(of(function), Measurement::processorMillis)
-        / median(baseline, Measurement::processorMillis);
+    return Median.of(of(function), Measurement::processorMillis)
+        / Median.of(baseline, Measurement::processorMillis);
   }
 
   /**
@@ -57,7 +55,7 @@ record Report(
   List<String> worse() {
     List<String> worse = new ArrayList<>();
     for (BenchmarkTarget function : measured()) {
-      double calls = median(of(function), each -> each.calls().size());
+      double calls = Median.of(of(function), each -> each.calls().size());
       if (calls > function.maxCalls()) {
         worse.add(
             String.format(ROOT, "%s: %.0f calls, limit %d", function, calls, function.maxCalls()));
@@ -89,7 +87,7 @@ record Report(
                 ratio(function),
                 function.limit()));
       }
-      double resident = median(of(function), Measurement::residentMebibytes);
+      double resident = Median.of(of(function), Measurement::residentMebibytes);
       if (resident > RESIDENT_MEBIBYTES) {
         missed.add(
             String.format(
@@ -136,13 +134,13 @@ record Report(
         ROOT,
         "%-10s %7.0f %7s %6s %9.0f %7s %7.0f %6.0f",
         name,
-        median(all, Measurement::totalMillis),
+        Median.of(all, Measurement::totalMillis),
         ratio,
         limit,
-        median(all, Measurement::processorMillis),
+        Median.of(all, Measurement::processorMillis),
         processorRatio,
-        median(all, Measurement::residentMebibytes),
-        median(all, each -> each.calls().size()));
+        Median.of(all, Measurement::residentMebibytes),
+        Median.of(all, each -> each.calls().size()));
   }
 
   private List<BenchmarkTarget> measured() {
@@ -151,14 +149,5 @@ record Report(
 
   private List<Measurement> of(BenchmarkTarget function) {
     return functions.getOrDefault(function, List.of());
-  }
-
-  private static double median(List<Measurement> all, ToDoubleFunction<Measurement> value) {
-    List<Double> sorted =
-        all.stream().map(value::applyAsDouble).sorted(Comparator.naturalOrder()).toList();
-    int middle = sorted.size() / 2;
-    return sorted.size() % 2 == 1
-        ? sorted.get(middle)
-        : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
   }
 }
