@@ -352,8 +352,8 @@ public record VolumeReconciler(
     /**
      * While nodes reject a task, as for a missing image or folder, Swarm tries another one every
      * few seconds. A volume that followed would keep the controller running. A node asks for the
-     * volume only when it has accepted the task: see {@code Prepare} in moby's
-     * daemon/cluster/executor/container/controller.go.
+     * volume only after it has checked the folders and pulled the image: see {@code Prepare} in
+     * moby's daemon/cluster/executor/container/controller.go.
      */
     private boolean mayBeRejected() {
       return !memory.has(VolumeRequests.VOLUME_ASKED, id)
