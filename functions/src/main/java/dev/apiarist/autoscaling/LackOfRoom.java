@@ -28,7 +28,7 @@ public final class LackOfRoom {
   public static final LackOfRoom NONE = new LackOfRoom(List.of());
 
   /**
-   * @param rivals the services with a task on a node that its constraints admit, and itself
+   * @param rivals the services with a task on a node that could run its tasks, and itself
    */
   private record Lack(Service service, int tasks, Set<ServiceId> rivals) {}
 
@@ -84,6 +84,7 @@ public final class LackOfRoom {
     Set<NodeId> nodes =
         snapshot.swarm().nodes().stream()
             .filter(it -> it.isSchedulable() && Constraint.areMet(it, constraints))
+            .filter(it -> it.resources().isEnoughFor(revision.template().reservation()))
             .map(Node::id)
             .collect(toSet());
     Stream<ServiceId> present =

@@ -53,7 +53,7 @@ public record ReplicaDemand(Kind kind, double tasks, String reason, Map<String, 
 
   /** Returns this demand within a bound, and with the reason for the bound. */
   public ReplicaDemand atMost(int most, String why) {
-    return new ReplicaDemand(kind, Math.min(tasks, most), reason + "; " + why, inputs);
+    return new ReplicaDemand(kind, tasks, reason + "; " + why, inputs).atMost(most);
   }
 
   /** Returns the demand for the tasks of both. It is incomplete if one of them is. */

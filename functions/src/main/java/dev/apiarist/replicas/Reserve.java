@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param asked the replicas, needed ones included, that the last decision asked for
  * @param without the window that the service would have without it; empty if that is its own
  * @param limit the most replicas that it may have for a while after {@code limitedAt}
- * @param limitedAt when tasks last lacked room that the reserve could take
+ * @param limitedAt when the nodes last lacked room for it
  */
 public record Reserve(
     UsualRise rise, int asked, ReplicaWindow without, int limit, Instant limitedAt) {

@@ -19,6 +19,9 @@ public record SimulationRuns(int count, long seed) {
    */
   public static final SimulationRuns DEFAULT = new SimulationRuns(10, 1);
 
+  /** Enough where the tasks of only one service count. */
+  public static final SimulationRuns ONE_ORDER = new SimulationRuns(1, 0);
+
   public SimulationRuns {
     if (count < 1) {
       throw new IllegalArgumentException("a simulation needs at least one run");

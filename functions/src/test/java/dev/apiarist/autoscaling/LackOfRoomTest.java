@@ -59,6 +59,13 @@ class LackOfRoomTest {
   }
 
   @Test
+  void noOtherServiceCompetesWithATaskThatIsTooLargeForEveryNode() {
+    cluster.nodes("n1").service("reports", 64, 1);
+
+    assertThat(competitors()).doesNotContain("shop");
+  }
+
+  @Test
   void nobodyCompetesAfterAChangeOfLeader() {
     cluster.unavailable("n1", Node.State.UNKNOWN, Node.Availability.ACTIVE);
 

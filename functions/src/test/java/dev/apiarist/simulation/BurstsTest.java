@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +48,7 @@ class BurstsTest {
           }
         };
     assertThat(world.play()).noneMatch(it -> it.invariant().isPromise());
+    assertThat(world.workloads.list()).noneMatch(it -> it.service().isUpdating());
     return new Result(overloaded.get(), world.machines.launched.size());
   }
 
@@ -89,5 +92,52 @@ class BurstsTest {
             expect at=52000 alarms=0
             end at=52000
             """);
+  }
+
+  /** The group has room for eight tasks, and the reserve would take all of it. */
+  @Test
+  void theReserveLeavesRoomForItsOwnRelease() {
+    play(
+        """
+        cluster seed=1 managers=1 measured
+        group name=web min=2 max=2
+        service name=shop scaleBy=cpu cpuTarget=90 cpu=450 memory=128 startFirst replicas=3 load=3 min=2 max=8
+        """
+            + frequentBursts()
+            + """
+            expect at=24000 service=shop running=7
+            release at=24000 service=shop
+            end at=24600
+            """);
+  }
+
+  /** No new node helps the database. It fits beside the needed tasks, but not beside a reserve. */
+  @Test
+  void theReserveMakesWayForAPinnedTask() {
+    play(
+        """
+        cluster seed=1 managers=1 measured
+        group name=web min=2 max=2
+        service name=shop scaleBy=cpu cpuTarget=90 cpu=450 memory=128 replicas=3 load=3 min=2 max=8
+        service name=db replicas=0 cpu=1000 memory=128 pin
+        """
+            + frequentBursts()
+            + """
+            expect at=24000 service=shop running=7
+            bounds at=24000 group=web min=2 max=5
+            scale at=24000 service=db to=1
+            expect at=24300 service=db running=1
+            end at=24300
+            """);
+  }
+
+  /** The shop needs nine tasks for five minutes in every ten, for six hours. */
+  private static String frequentBursts() {
+    return IntStream.range(0, 36)
+        .mapToObj(
+            it ->
+                "load at=%d service=shop to=9\nload at=%d service=shop to=3\n"
+                    .formatted(600 * it, 600 * it + 300))
+        .collect(Collectors.joining());
   }
 }

@@ -56,8 +56,6 @@ public final class GroupCompatibility {
   private static final String ONLY_MANAGERS =
       "its constraints allow managers only: they run tasks with managers.availability: active";
 
-  private static final SimulationRuns ONE_ORDER = new SimulationRuns(1, 0);
-
   private final PlanningContext context;
   private final List<GroupForecast> groups;
   private final Scenario empty;
@@ -315,7 +313,7 @@ public final class GroupCompatibility {
         group
             .withNodes(empty, 1)
             .withPendingTasks(revision, MORE_THAN_FIT)
-            .run(ONE_ORDER)
+            .run(SimulationRuns.ONE_ORDER)
             .groups()
             .getFirst();
     return new Fit(taskResult.minPlaced(), taskResult.reasons().stream().findFirst());

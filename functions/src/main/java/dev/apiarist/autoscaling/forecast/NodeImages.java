@@ -22,8 +22,6 @@ import java.util.stream.Stream;
  * login of the node, and pulling them in advance would use up the limits of public registries.
  */
 public final class NodeImages {
-  private static final SimulationRuns ONE_ORDER = new SimulationRuns(1, 0);
-
   private NodeImages() {}
 
   /**
@@ -49,7 +47,9 @@ public final class NodeImages {
             .filter(service -> service.isImageInEcr() || pending.contains(service.id()))
             .filter(
                 service ->
-                    node.withPendingTasks(service.currentRevision(), 1).run(ONE_ORDER).alwaysFits())
+                    node.withPendingTasks(service.currentRevision(), 1)
+                        .run(SimulationRuns.ONE_ORDER)
+                        .alwaysFits())
             .toList();
     List<Service> waiting = fitting.stream().filter(it -> pending.contains(it.id())).toList();
     return new ImagesToPull(

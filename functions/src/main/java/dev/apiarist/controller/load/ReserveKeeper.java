@@ -1,13 +1,16 @@
 package dev.apiarist.controller.load;
 
 import dev.apiarist.autoscaling.LackOfRoom;
+import dev.apiarist.autoscaling.grow.RoomForTasks;
 import dev.apiarist.cluster.Node;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
+import dev.apiarist.cluster.group.Pool;
 import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.UseTarget;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.pass.ClusterState;
+import dev.apiarist.pass.Purchases;
 import dev.apiarist.replicas.ReplicaDemand;
 import dev.apiarist.replicas.ReplicaRule;
 import dev.apiarist.replicas.ReplicaWindow;
@@ -27,6 +30,7 @@ final class ReserveKeeper {
   private final UseDemand use;
   private final Instant now;
   private @Nullable LackOfRoom lack;
+  private @Nullable RoomForTasks room;
 
   /** In the result, {@code needed} is without the reserve. */
   record Decision(ReplicaRule.Result result, Reserve reserve) {}
@@ -59,13 +63,12 @@ final class ReserveKeeper {
         .with(
             rise.after(
                 uses.stream().mapToLong(it -> it).sum(),
-                uses.size() >= use.placedTasks(service) && !use.isThrottled(service),
+                uses.size() >= service.replicas().orElse(0) && !use.isThrottled(service),
                 target.get().perTask().movePointRight(9).longValue()));
   }
 
   private boolean isComparable(Service service) {
-    return !service.isUpdating()
-        && service.surge().isEmpty()
+    return !isReplacingTasks(service)
         && !use.needsPrometheus(service)
         && use.whyUnmeasured(service).isEmpty();
   }
@@ -88,13 +91,13 @@ final class ReserveKeeper {
     if (result.window().equals(plain.window())) {
       return new Decision(plain, learnt.after(0, ReplicaWindow.EMPTY));
     }
-    Reserve reserve = withLimit(service, learnt);
+    Reserve reserve = withLimit(service, learnt, plain.replicas(), result.replicas());
     int most = plain.replicas() + reserve.limit();
     if (reserve.isLimited(now) && result.replicas() > most) {
       Optional<ReplicaDemand> less = demand.map(it -> it.atMost(plain.needed() + reserve.limit()));
       result =
           rule.decide(Math.min(replicas, most), plus(demands, less), earlier.loweredTo(most), now)
-              .withRemark("its reserve is limited for now, because tasks have lacked room");
+              .withRemark("its reserve is limited for now, because the nodes lack room");
     }
     Reserve next = reserve.after(result.needed(), plain.window().loweredTo(result.replicas()));
     int held = next.heldOf(result.replicas());
@@ -149,24 +152,44 @@ final class ReserveKeeper {
   }
 
   /**
-   * A reserve makes way for needed tasks. If only its own tasks lack room, it keeps what fits, less
-   * the room for one task of a release.
+   * A reserve makes way for needed tasks. It also leaves room for one task of its service's next
+   * release, because nothing scales a service during its update.
    */
-  private Reserve withLimit(Service service, Reserve reserve) {
+  private Reserve withLimit(Service service, Reserve reserve, int needed, int wanted) {
     if (lack().competesWith(service, it -> lack().tasksOf(it) > held(it))) {
       return reserve.limitedTo(0, now);
     }
-    int lacking = lack().tasksOf(service);
-    return lacking == 0
-        ? reserve
-        : reserve.limitedTo(Math.max(0, held(service) - lacking - 1), now);
+    int most = reserve.isLimited(now) ? Math.min(wanted, needed + reserve.limit()) : wanted;
+    if (most <= needed || isReplacingTasks(service) || !mayLackRoom(service)) {
+      return reserve;
+    }
+    int fitting = room().of(service, most + 1) - 1;
+    return fitting == most ? reserve : reserve.limitedTo(Math.max(0, fitting - needed), now);
   }
 
   /** The pending tasks of an update or a move are needed, whatever reserve their service has. */
   private int held(Service service) {
-    return service.isUpdating() || service.surge().isPresent()
+    return isReplacingTasks(service)
         ? 0
         : ScalingRecord.of(service, state.memory()).reserve().heldOf(service.replicas().orElse(0));
+  }
+
+  private static boolean isReplacingTasks(Service service) {
+    return service.isUpdating() || service.surge().isPresent();
+  }
+
+  /** Saves a simulation while the service's groups can grow. */
+  private boolean mayLackRoom(Service service) {
+    return lack().tasksOf(service) > 0
+        || poolsOf(state.tasksOf(service))
+            .anyMatch(it -> state.purchases().room(it, it.own(), Purchases.Purpose.WORK) == 0);
+  }
+
+  private RoomForTasks room() {
+    if (room == null) {
+      room = new RoomForTasks(observer.observe(state).snapshot());
+    }
+    return room;
   }
 
   /** Plans at most once in a pass, and only while Swarm finds no node for a task. */
@@ -187,10 +210,14 @@ final class ReserveKeeper {
     if (labels.reserveTarget().isEmpty() || !hasWaited || reserve.isLimited(now)) {
       return;
     }
+    poolsOf(before).forEach(it -> state.memory().renew(ClusterObserver.FREED, it.name(), true));
+  }
+
+  private Stream<Pool> poolsOf(List<Task> tasks) {
     List<Node> nodes =
-        before.stream().flatMap(it -> it.node().flatMap(state::node).stream()).toList();
-    state.groups().stream()
+        tasks.stream().flatMap(it -> it.node().flatMap(state::node).stream()).toList();
+    return state.groups().stream()
         .filter(group -> nodes.stream().anyMatch(group::hasInService))
-        .forEach(it -> state.memory().renew(ClusterObserver.FREED, it.pool(), true));
+        .map(state::pool);
   }
 }

@@ -275,7 +275,7 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
   }
 
   /** Counts the tasks whose use should be known. One that waits for a node uses nothing. */
-  long placedTasks(Service service) {
+  private long placedTasks(Service service) {
     return state.tasksOf(service).stream().filter(it -> it.isDesired() && !it.isPending()).count();
   }
 

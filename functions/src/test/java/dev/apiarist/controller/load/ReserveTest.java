@@ -2,6 +2,8 @@ package dev.apiarist.controller.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.apiarist.cluster.NodeId;
+import dev.apiarist.cluster.Resources;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.use.Usage;
@@ -175,6 +177,39 @@ class ReserveTest extends AutoscalerScenario {
     minutes(10);
 
     assertThat(learnt()).isZero();
+  }
+
+  @Test
+  void itLearnsNothingFromTasksThatGetANodeAgain() {
+    service(2, "cpu=70%", "scaleMin=2");
+    resources(1500, Resources.NONE);
+    cpus = _ -> 0.5;
+    minutes(5);
+    NodeId lost = running().getFirst().node().orElseThrow();
+
+    cluster.swarm.kill(lost);
+    minutes(5);
+    assertThat(running()).hasSize(1);
+    cluster.swarm.revive(lost);
+    minutes(10);
+
+    assertThat(running()).hasSize(2);
+    assertThat(learnt()).isZero();
+  }
+
+  @Test
+  void itComesBackAsAReserveAfterAnUpdateHasRefusedIt() {
+    service(2, "cpu=70%");
+    afterBursts(30);
+
+    scale(2);
+    cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.IN_PROGRESS);
+    assertThat(minutes(1)).isEqualTo(2);
+    assertThat(reason()).startsWith("it needs 2 and 4 as a reserve, but ");
+    cluster.swarm.setUpdateStatus(id, Service.UpdateStatus.COMPLETED);
+
+    assertThat(minutes(1)).isEqualTo(6);
+    assertThat(record().reserve().heldOf(6)).isEqualTo(4);
   }
 
   @Test
