@@ -12,16 +12,22 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /** Tells the process of a checkout's local cloud which account to imitate. */
-public record AccountFile(Checkout checkout) {
-  /** Writes the file. It is removed with the local cloud. */
-  public void write(Set<Trait> traits) {
+record AccountFile(Checkout checkout) {
+  /** Every start writes it, or a killed trial would leave its limits to the next local cloud. */
+  void write(Set<Trait> traits) {
     Checkout.writePrivately(path(), traits.stream().map(Trait::name).collect(joining("\n")));
   }
 
-  /** Gives a local cloud the limits of the account in the file, if that exists. */
+  private Set<Trait> read() {
+    return Files.exists(path())
+        ? Checkout.read(path()).lines().map(Trait::valueOf).collect(toSet())
+        : Set.of();
+  }
+
+  /** Gives a local cloud the limits of the account in the file. Without traits it has none. */
   void limit(LocalCloud cloud) {
-    if (Files.exists(path())) {
-      Set<Trait> traits = Checkout.read(path()).lines().map(Trait::valueOf).collect(toSet());
+    Set<Trait> traits = read();
+    if (!traits.isEmpty()) {
       try (ImitatedAccount account = new ImitatedAccount(traits)) {
         account.limit(cloud);
       }

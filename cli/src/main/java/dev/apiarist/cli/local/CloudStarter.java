@@ -11,6 +11,7 @@ import dev.apiarist.cli.demo.ClusterWatcher.Observation;
 import dev.apiarist.cli.deploy.Synth;
 import dev.apiarist.cluster.group.Group;
 import dev.apiarist.docker.DockerSwarmClientFactory;
+import dev.apiarist.local.account.ImitatedAccount.Trait;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.checkout.EndpointsFile;
 import dev.apiarist.local.engine.DemoImages;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Starts a local cloud and waits until its managers are in service. */
 public final class CloudStarter {
@@ -59,17 +61,23 @@ public final class CloudStarter {
    *     inspection until {@code down} removes them
    */
   public EndpointsFile run(ConfigurationFile configuration) {
-    return run(Optional.of(configuration));
+    return runInAccount(configuration, Set.of());
+  }
+
+  /** Like {@link #run(ConfigurationFile)}, with the limits of such an account. */
+  public EndpointsFile runInAccount(ConfigurationFile configuration, Set<Trait> account) {
+    return run(Optional.of(configuration), account);
   }
 
   /** Like {@link #run(ConfigurationFile)}, with a cluster that joins a swarm that starts first. */
   public EndpointsFile runBesideExistingSwarm() {
-    return run(Optional.empty());
+    return run(Optional.empty(), Set.of());
   }
 
-  private EndpointsFile run(Optional<ConfigurationFile> chosen) {
+  private EndpointsFile run(Optional<ConfigurationFile> chosen, Set<Trait> account) {
     checkPrerequisites();
     checkout.createState();
+    new AccountFile(checkout).write(account);
     NodeImage.TRIXIE.ensure(docker, terminal::line);
     terminal.line("starting the machines' network and an image registry");
     MachineNetwork network = MachineNetwork.open(docker, checkout.installation());

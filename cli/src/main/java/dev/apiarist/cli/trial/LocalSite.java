@@ -7,7 +7,6 @@ import dev.apiarist.cli.access.ConfigurationFile;
 import dev.apiarist.cli.access.Server;
 import dev.apiarist.cli.access.ServiceControlPolicy;
 import dev.apiarist.cli.access.Terminal;
-import dev.apiarist.cli.local.AccountFile;
 import dev.apiarist.cli.local.CloudStarter;
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.local.account.ImitatedAccount;
@@ -70,10 +69,8 @@ record LocalSite(String name, TrialSize size, Checkout checkout, Programs progra
   public void create(ConfigurationFile configuration, Instant expiry, Terminal screen) {
     requireNoCloud();
     Checkout.writePrivately(mark(), "");
-    if (size == TrialSize.SMALL) {
-      new AccountFile(checkout).write(NEW_ACCOUNT);
-    }
-    new CloudStarter(checkout, screen, List.of()).run(configuration);
+    new CloudStarter(checkout, screen, List.of())
+        .runInAccount(configuration, size == TrialSize.SMALL ? NEW_ACCOUNT : Set.of());
     if (size == TrialSize.SMALL) {
       requireImitation();
     }
