@@ -1,5 +1,6 @@
 package dev.apiarist.benchmarks;
 
+import dev.apiarist.benchmarks.function.Median;
 import dev.apiarist.cli.Main;
 import dev.apiarist.program.Command;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -32,14 +32,13 @@ final class ColdPlan {
     try {
       Files.write(snapshot, LargeSwarm.snapshot(nodes));
       run(snapshot);
-      List<Double> millis = new ArrayList<>();
+      double[] millis = new double[runs];
       for (int run = 0; run < runs; run++) {
         long start = System.nanoTime();
         run(snapshot);
-        millis.add((System.nanoTime() - start) / 1e6);
+        millis[run] = (System.nanoTime() - start) / 1e6;
       }
-      Collections.sort(millis);
-      return millis.get(runs / 2);
+      return Median.of(millis);
     } finally {
       Files.delete(snapshot);
     }
