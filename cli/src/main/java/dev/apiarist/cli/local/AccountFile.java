@@ -7,26 +7,19 @@ import dev.apiarist.local.account.ImitatedAccount;
 import dev.apiarist.local.account.ImitatedAccount.Trait;
 import dev.apiarist.local.checkout.Checkout;
 import dev.apiarist.local.cloud.LocalCloud;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 
 /** Tells the process of a checkout's local cloud which account to imitate. */
 record AccountFile(Checkout checkout) {
-  /** Every start writes it, or a killed trial would leave its limits to the next local cloud. */
+  /** Replaces the file. Every start must, because a killed trial leaves its own behind. */
   void write(Set<Trait> traits) {
     Checkout.writePrivately(path(), traits.stream().map(Trait::name).collect(joining("\n")));
   }
 
-  private Set<Trait> read() {
-    return Files.exists(path())
-        ? Checkout.read(path()).lines().map(Trait::valueOf).collect(toSet())
-        : Set.of();
-  }
-
   /** Gives a local cloud the limits of the account in the file. Without traits it has none. */
   void limit(LocalCloud cloud) {
-    Set<Trait> traits = read();
+    Set<Trait> traits = Checkout.read(path()).lines().map(Trait::valueOf).collect(toSet());
     if (!traits.isEmpty()) {
       try (ImitatedAccount account = new ImitatedAccount(traits)) {
         account.limit(cloud);
