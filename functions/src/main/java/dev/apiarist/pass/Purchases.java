@@ -110,6 +110,11 @@ public record Purchases(ClusterClients clients, ControllerMemory memory) {
     return Math.min(roomBelowMaximum(pool, purpose), roomBelowCeiling(pool, size, purpose));
   }
 
+  /** Whether the maximum or the ceiling allows a pool no further node for work. */
+  public boolean isFull(Pool pool) {
+    return room(pool, pool.own(), Purpose.WORK) == 0;
+  }
+
   /** Returns why a pool may not get {@code count} more nodes of a size now; empty if it may. */
   public Optional<Refusal> whyNot(Pool pool, Group size, int count, Purpose purpose) {
     return whyNoRoom(pool, size, count, purpose)

@@ -72,7 +72,7 @@ public record UnmetNeeds(
 
   private Optional<String> refusedNodes(Pool pool) {
     Optional<LastingRequest> request = request(LastingRequest.ofPool(pool.name()));
-    if (request.isEmpty() || isAtBound(pool)) {
+    if (request.isEmpty() || state.purchases().isFull(pool)) {
       return Optional.empty();
     }
     return state
@@ -83,14 +83,10 @@ public record UnmetNeeds(
 
   private Optional<String> missingHeadroom(Pool pool) {
     String obstacle = state.obstacles().get(Subject.of(pool));
-    if (obstacle == null || isAtBound(pool)) {
+    if (obstacle == null || state.purchases().isFull(pool)) {
       return Optional.empty();
     }
     return Optional.of("it cannot grow for its headroom: " + obstacle);
-  }
-
-  private boolean isAtBound(Pool pool) {
-    return state.purchases().room(pool, pool.own(), Purchases.Purpose.WORK) == 0;
   }
 
   private Optional<LastingRequest> request(String target) {

@@ -10,7 +10,6 @@ import dev.apiarist.cluster.load.ScalingLabels;
 import dev.apiarist.cluster.load.UseTarget;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.pass.ClusterState;
-import dev.apiarist.pass.Purchases;
 import dev.apiarist.replicas.ReplicaDemand;
 import dev.apiarist.replicas.ReplicaRule;
 import dev.apiarist.replicas.ReplicaWindow;
@@ -152,8 +151,8 @@ final class ReserveKeeper {
   }
 
   /**
-   * A reserve makes way for needed tasks. It also leaves room for one task of its service's next
-   * release, because nothing scales a service during its update.
+   * Returns the reserve, limited so that it makes way for needed tasks. It also leaves room for one
+   * task of its service's next release, because nothing scales a service during its update.
    */
   private Reserve withLimit(Service service, Reserve reserve, int needed, int wanted) {
     if (lack().competesWith(service, it -> lack().tasksOf(it) > held(it))) {
@@ -178,11 +177,10 @@ final class ReserveKeeper {
     return service.isUpdating() || service.surge().isPresent();
   }
 
-  /** Saves a simulation while the service's groups can grow. */
+  /** Whether its tasks lack room, or one of its groups is full. Only then is its room simulated. */
   private boolean mayLackRoom(Service service) {
     return lack().tasksOf(service) > 0
-        || poolsOf(state.tasksOf(service))
-            .anyMatch(it -> state.purchases().room(it, it.own(), Purchases.Purpose.WORK) == 0);
+        || poolsOf(state.tasksOf(service)).anyMatch(state.purchases()::isFull);
   }
 
   private RoomForTasks room() {
