@@ -146,7 +146,7 @@ public final class Commands {
         Stream.of(
             new Row(
                 "stack deploy" + services,
-                "apiarist stack deploy --watch 0 -c ../stack%d shop".formatted(scale)),
+                "apiarist stack deploy --watch 1s -c ../stack%d shop".formatted(scale)),
             new Row("stack releases" + services, "apiarist stack releases shop"),
             new Row("status" + services, "apiarist status --local bench", 0.7),
             new Row(
