@@ -153,6 +153,9 @@ public final class GroupCompatibility {
     if (nodes.isForeignSwarm()) {
       return obstaclesInForeignSwarm(revision, nodes);
     }
+    if (nodes.isPinnedToOpenNode()) {
+      return List.of(nodes.noRoom());
+    }
     List<Obstacle> unmet = new ArrayList<>(missingZones(revision));
     for (String constraint : revision.template().requirements().constraints()) {
       if (groups.stream().noneMatch(group -> meets(group, constraint))) {

@@ -148,6 +148,16 @@ public record NodeObstacles(PlanningContext context, TaskSpecRevision revision) 
         : "remove the constraint";
   }
 
+  /** Whether the service is pinned to the node of its data, and that node takes tasks. */
+  boolean isPinnedToOpenNode() {
+    return context
+            .service(revision.service())
+            .flatMap(DataPin::of)
+            .flatMap(DataPin::node)
+            .isPresent()
+        && allowed().stream().anyMatch(Node::isSchedulable);
+  }
+
   private boolean hasLostNode() {
     return context
         .service(revision.service())

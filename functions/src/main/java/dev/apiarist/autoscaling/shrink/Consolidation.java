@@ -84,6 +84,7 @@ public final class Consolidation {
   private final List<Candidate> chosen = new ArrayList<>();
   private final boolean isOwnChoice;
   private final List<Node> fullNodes;
+  private final PinnedJobs pinnedJobs;
 
   /** How many nodes may still leave, by pool. */
   private final Map<String, Integer> allowed = new HashMap<>();
@@ -143,6 +144,7 @@ public final class Consolidation {
     this.evictionBlockers = rules.check().evictionBlockers();
     this.waits = new RemovalWaits(context, rules, isOwnChoice);
     this.refused = refused;
+    this.pinnedJobs = new PinnedJobs(context);
     Predicate<Node> isOwn =
         node -> context.groups.stream().anyMatch(it -> it.facts().hasInService(node));
     this.fullNodes =
@@ -505,16 +507,21 @@ public final class Consolidation {
     return result.groups().stream().filter(this::lacksMore).findFirst();
   }
 
-  /** Returns why the node's tasks must not move: they would go where pending tasks need room. */
+  /** Returns why the node's tasks must not move: they would go where others need the room. */
   private Optional<String> crowded(Set<ServiceId> moved, SimulationResult result) {
+    return displaced(moved, result)
+        .or(() -> pinnedJobs.whyCrowded(moved, result))
+        .map("its tasks would move to a node whose room is needed: "::concat);
+  }
+
+  private Optional<String> displaced(Set<ServiceId> moved, SimulationResult result) {
     return nodesForPendingTasks.isEmpty()
         ? Optional.empty()
         : result.placements().stream()
             .flatMap(it -> moved.stream().map(it::nodes))
             .flatMap(Set::stream)
             .flatMap(node -> pendingTasksFor(node).stream())
-            .findFirst()
-            .map("its tasks would move to a node whose room is needed: "::concat);
+            .findFirst();
   }
 
   /** If the choice changed with every plan, no node would be unneeded for long enough. */
