@@ -87,6 +87,10 @@ final class ReserveKeeper {
     Optional<ReplicaDemand> demand = demand(labels, demands, learnt);
     ReplicaRule.Result plain = withoutReserve(service, rule, demands, earlier);
     ReplicaRule.Result result = rule.decide(replicas, plus(demands, demand), earlier, now);
+    if (labels.reserveTarget().isEmpty()) {
+      // What is left of a reserve that its user has switched off leaves like other replicas.
+      return new Decision(result, Reserve.NONE);
+    }
     if (result.window().equals(plain.window())) {
       return new Decision(plain, learnt.after(0, ReplicaWindow.EMPTY));
     }

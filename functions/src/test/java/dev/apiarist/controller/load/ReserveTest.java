@@ -10,6 +10,7 @@ import dev.apiarist.cluster.use.Usage;
 import dev.apiarist.controller.capacity.ClusterObserver;
 import dev.apiarist.replicas.ReplicaRule;
 import dev.apiarist.request.ScalingRecord;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,6 +56,20 @@ class ReserveTest extends AutoscalerScenario {
     assertThat(record().needed()).isEqualTo(2);
     assertThat(request(-2)).contains("a reserve");
     assertThat(minutes(1)).isEqualTo(6);
+  }
+
+  @Test
+  void aReserveThatIsSwitchedOffLeavesLikeOtherReplicas() {
+    service(2, "cpu=70%");
+    afterBursts(30);
+    Map<String, String> labels = new HashMap<>(cluster.swarm.service(id).labels());
+    labels.put("apiarist.reserve", "off");
+
+    cluster.swarm.edit(id, it -> it.labels(labels));
+
+    assertThat(minutes(1)).isEqualTo(6);
+    assertThat(reason()).doesNotContain("reserve");
+    assertThat(minutes(20)).isEqualTo(2);
   }
 
   @Test
