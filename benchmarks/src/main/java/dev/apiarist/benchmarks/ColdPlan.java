@@ -16,6 +16,7 @@ final class ColdPlan {
   private static final List<String> FLAGS =
       List.of(
           "-Xmx512m",
+          "-XX:TieredStopAtLevel=1",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 

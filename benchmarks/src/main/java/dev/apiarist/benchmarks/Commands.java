@@ -45,6 +45,7 @@ public final class Commands {
       """
       cluster: bench
       managers: {count: 1}
+      webhook: {requestsPerMinute: 1000}
       groups:
         web: {min: 1, max: 1}
       """;
@@ -160,7 +161,8 @@ public final class Commands {
                 "GET ping",
                 "GET status",
                 "GET metrics",
-                "GET routes",
+                "POST app-token?request=routes",
+                "GET routes?format=haproxy",
                 "GET decisions",
                 "POST plan",
                 "POST scale-service?service=shop_talker&scale=up&to=1")
@@ -168,10 +170,10 @@ public final class Commands {
     return Stream.concat(commands, routes);
   }
 
-  /** Only the wall time says something about the webhook. The CPU time is that of curl. */
+  /** Only the wall time says something about the webhook. The first run waits for the routes. */
   private static String tenRequests(String route) {
     String[] words = route.split(" ", 2);
-    return "for _ in {1..10}; do curl -fsS -X %s -H \"Authorization: Bearer $WEBHOOK_TOKEN\" \"${WEBHOOK_URL%%/}/v1/%s\"; done"
+    return "for _ in {1..10}; do curl -fsS --retry 9 --retry-all-errors -X %s -H \"Authorization: Bearer $WEBHOOK_TOKEN\" \"${WEBHOOK_URL%%/}/v1/%s\"; done"
         .formatted(words[0], words[1]);
   }
 
