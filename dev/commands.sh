@@ -9,7 +9,7 @@ readonly SIMULATION_JVM=(-XX:+UseSerialGC -XX:FreqInlineSize=100 -XX:InlineSmall
 find_test_programs() {
   command -v docker >/dev/null || find_docker # for its client
   if on_debian; then
-    need_packages shellcheck jq python3 curl wget openssl openssh-client procps haproxy zip unzip
+    need_packages shellcheck jq python3 curl wget openssl openssh-client procps haproxy busybox zip unzip
     # In a container, the package starts no server.
     if [[ "$(id -u)" -eq 0 && ! -d /run/systemd/system ]]; then need_packages openssh-server; fi
     # As root, `sshd -i` needs this folder. Ubuntu creates it only at its server's first connection.
@@ -19,7 +19,7 @@ find_test_programs() {
     # For the tests of the console's page. Ubuntu has no such package.
     if has_package chromium; then need_packages chromium; fi
   else
-    type shellcheck jq python3 curl wget openssl ssh-keygen ps haproxy zip unzip >/dev/null || fail "The tests need the programs above."
+    type shellcheck jq python3 curl wget openssl ssh-keygen ps haproxy busybox zip unzip >/dev/null || fail "The tests need the programs above."
   fi
 }
 

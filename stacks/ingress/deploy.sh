@@ -46,7 +46,7 @@ token=$(webhook '/v1/app-token?request=routes' -X POST | sed 's/.*"token": *"\([
 
 # Swarm cannot change configs and secrets, so their names end with a checksum of both.
 CONFIG_VERSION=$({
-  cat entrypoint.sh
+  cat entrypoint.sh leave.sh reports.sh users.sh
   printf %s "$token"
 } | cksum | cut -d ' ' -f 1)
 export CONFIG_VERSION

@@ -4,7 +4,7 @@ version: "3.8"
 services:
   router:
     image: ${HAPROXY_IMAGE:-haproxy:3.2-alpine}
-    entrypoint: [sh, /entrypoint.sh]
+    entrypoint: [sh, /router/entrypoint.sh]
     working_dir: /var/lib/haproxy
     environment:
       WEBHOOK_URL: "${WEBHOOK_URL:?must be the URL of the webhook}"
@@ -34,8 +34,10 @@ services:
     volumes:
       - routes:/var/lib/haproxy
     configs:
-      - source: entrypoint
-        target: /entrypoint.sh
+      - {source: entrypoint, target: /router/entrypoint.sh}
+      - {source: leave, target: /router/leave.sh}
+      - {source: reports, target: /router/reports.sh}
+      - {source: users, target: /router/users.sh}
     secrets: [routes-token]
     healthcheck:
       test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1/.apiarist/health"]
@@ -66,6 +68,15 @@ configs:
   entrypoint:
     name: ingress-entrypoint-${CONFIG_VERSION}
     file: ./entrypoint.sh
+  leave:
+    name: ingress-leave-${CONFIG_VERSION}
+    file: ./leave.sh
+  reports:
+    name: ingress-reports-${CONFIG_VERSION}
+    file: ./reports.sh
+  users:
+    name: ingress-users-${CONFIG_VERSION}
+    file: ./users.sh
 
 secrets:
   routes-token:

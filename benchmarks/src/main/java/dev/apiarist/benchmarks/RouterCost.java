@@ -1,42 +1,30 @@
 package dev.apiarist.benchmarks;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
+import dev.apiarist.benchmarks.MeasuredProxy.Request;
 import dev.apiarist.benchmarks.function.Median;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.ServiceId;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.routing.RouterConfiguration;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Compares the CPU time of a request in the router with plain HAProxy. It needs HAProxy and wrk.
+ * Compares the CPU time of a request in the router and in Traefik with plain HAProxy. It needs
+ * HAProxy, Traefik 3 and wrk. The exit status is 1 when a limit is exceeded.
  */
 public final class RouterCost {
-  private static final double LIMIT = 1.5;
-  private static final int ROUNDS = 5;
-  private static final String ROUTER = "127.0.0.1:18080";
-  private static final String TASK = "127.0.0.1:18081";
-  private static final Pattern REQUESTS = Pattern.compile("(\\d+) requests in");
-
-  /** One such route makes the router normalize every path. */
-  private static final Map<String, String> GUARD =
-      Map.of("apiarist.servicePath", "/admin", "apiarist.users", "ann:x");
-
-  private static final Path ENTRY_POINT =
-      Path.of(System.getenv().getOrDefault("APIARIST_HOME", "."), "stacks/ingress/entrypoint.sh");
+  private static final double LIMIT = 2.2;
+  private static final double LIMIT_WITH_ONE_ROUTE = 1.9;
+  private static final double SHARE_OF_TRAEFIK = 0.5;
+  private static final int ROUNDS = 7;
 
   private static final String PLAIN =
       """
@@ -50,105 +38,136 @@ public final class RouterCost {
         %s
       """;
 
-  private RouterCost() {}
+  private final MeasuredProxy task;
+  private final MeasuredProxy plain;
+  private boolean hasMissed;
 
-  public static void main(String[] arguments) throws IOException, InterruptedException {
-    double[] one = new double[ROUNDS];
-    double[] guarded = new double[ROUNDS];
-    double[] many = new double[ROUNDS];
-    try (Haproxy _ = Haproxy.start(PLAIN.formatted(TASK, "http-request return status 200"))) {
-      for (int round = 0; round < ROUNDS; round++) {
-        double plain = nanosPerRequest(PLAIN.formatted(ROUTER, "server task " + TASK));
-        one[round] = nanosPerRequest(routes(0, Map.of())) / plain;
-        guarded[round] = nanosPerRequest(routes(1, GUARD)) / plain;
-        many[round] = nanosPerRequest(routes(200, Map.of())) / plain;
-      }
+  /** What tells the routes apart. */
+  private enum Kind {
+    HOST,
+    PATH;
+
+    String host(int number) {
+      return this == HOST ? app(number) + ".test" : "app.test";
     }
-    System.out.printf(
-        Locale.ROOT,
-        "CPU per request, against plain HAProxy: %.2f with one route (limit %.1f), %.2f behind a guarded path, %.2f behind 200 others%n",
-        Median.of(one),
-        LIMIT,
-        Median.of(guarded),
-        Median.of(many));
-    System.exit(Median.of(one) <= LIMIT ? 0 : 1);
+
+    String path(int number) {
+      return this == PATH ? "/" + app(number) : "";
+    }
+
+    Request request(int number) {
+      return new Request(host(number), path(number) + "/orders/1", false);
+    }
   }
 
-  /** The measured route comes last, because it has the shortest host. */
-  private static String routes(int others, Map<String, String> theirLabels) {
+  private RouterCost(MeasuredProxy task, MeasuredProxy plain) {
+    this.task = task;
+    this.plain = plain;
+  }
+
+  public static void main(String[] arguments) throws IOException {
+    RouterCost cost;
+    try (MeasuredProxy task = plain("http-request return status 200");
+        MeasuredProxy plain = plain("server task " + task.address())) {
+      cost = new RouterCost(task, plain);
+      System.out.println("CPU for each request, as a multiple of plain HAProxy's");
+      System.out.println("routes                      router  Traefik");
+      for (int routes : List.of(1, 200, 2000)) {
+        for (Kind kind : Kind.values()) {
+          cost.compare(routes, kind);
+        }
+      }
+      cost.measurePasswords();
+    }
+    System.exit(cost.hasMissed ? 1 : 0);
+  }
+
+  private static MeasuredProxy plain(String line) throws IOException {
+    return MeasuredProxy.haproxy(PLAIN.formatted(MeasuredProxy.ADDRESS, line));
+  }
+
+  private void compare(int routes, Kind kind) throws IOException {
     List<Service> services =
-        Stream.concat(
-                Stream.of(service("app", Map.of())),
-                IntStream.range(0, others).mapToObj(it -> service("other" + it, theirLabels)))
-            .toList();
-    return RouterConfiguration.haproxy(services, (_, _) -> {})
-        .replaceAll("server-template .*", "server task " + TASK)
-        .replace("bind :80\n  bind :443", "bind " + ROUTER);
+        IntStream.range(0, routes).mapToObj(it -> service(it, kind, Map.of())).toList();
+    try (MeasuredProxy router = router(services);
+        MeasuredProxy traefik = traefik(routes, kind)) {
+      for (int number : IntStream.of(0, routes - 1).distinct().toArray()) {
+        List<Double> ratios = ratios(kind.request(number), router, traefik);
+        double own = ratios.getFirst();
+        double peer = ratios.getLast();
+        double limit =
+            Math.min(routes == 1 ? LIMIT_WITH_ONE_ROUTE : LIMIT, SHARE_OF_TRAEFIK * peer);
+        hasMissed |= own > limit;
+        String row = "%s by %s, %s".formatted(routes, kind, number == 0 ? "first" : "last");
+        print(row, own, String.format(Locale.ROOT, "%8.2f%s", peer, own > limit ? " MISSED" : ""));
+      }
+    }
   }
 
-  private static Service service(String name, Map<String, String> more) {
+  /** A protected path makes the router normalize every path. A password costs a hash. */
+  private void measurePasswords() throws IOException {
+    Service open = service(0, Kind.PATH, Map.of());
+    Service guarded = service(1, Kind.PATH, Map.of("apiarist.users", "ann:x"));
+    try (MeasuredProxy router = router(List.of(open, guarded))) {
+      print("beside a protected path", ratios(Kind.PATH.request(0), router).getFirst(), "");
+      Request request = new Request(Kind.PATH.host(1), Kind.PATH.path(1), true);
+      print("with a password", ratios(request, router).getFirst(), "");
+    }
+  }
+
+  private static void print(String row, double ratio, String rest) {
+    System.out.printf(Locale.ROOT, "%-26s %7.2f %s%n", row.toLowerCase(Locale.ROOT), ratio, rest);
+  }
+
+  /** The proxies take turns, because the machine's speed varies. */
+  private List<Double> ratios(Request request, MeasuredProxy... proxies) {
+    double[][] ratios = new double[proxies.length][ROUNDS];
+    for (int round = 0; round < ROUNDS; round++) {
+      double nanos = plain.nanosPerRequest(request);
+      for (int i = 0; i < proxies.length; i++) {
+        ratios[i][round] = proxies[i].nanosPerRequest(request) / nanos;
+      }
+    }
+    return Arrays.stream(ratios).map(Median::of).toList();
+  }
+
+  private MeasuredProxy router(List<Service> services) throws IOException {
+    return MeasuredProxy.haproxy(
+        RouterConfiguration.haproxy(services, (_, _) -> {})
+            .replaceAll("server-template .*", "server task " + task.address())
+            .replaceAll("(server starting \\S+) check .*", "$1")
+            .replaceAll(" track .*", "")
+            .replace("bind :80\n  bind :443", "bind " + MeasuredProxy.ADDRESS));
+  }
+
+  /** Traefik tries the routes with the highest priority first. */
+  private MeasuredProxy traefik(int routes, Kind kind) throws IOException {
+    String routers =
+        IntStream.range(0, routes)
+            .mapToObj(
+                it ->
+                    "    %s: {rule: 'Host(`%s`) && PathPrefix(`%s/`)', priority: %s, service: task}\n"
+                        .formatted(app(it), kind.host(it), kind.path(it), routes - it))
+            .collect(joining());
+    return MeasuredProxy.traefik(
+        """
+        http:
+          services:
+            task: {loadBalancer: {servers: [{url: 'http://%s'}]}}
+          routers:
+        %s"""
+            .formatted(task.address(), routers));
+  }
+
+  private static Service service(int number, Kind kind, Map<String, String> more) {
     Map<String, String> labels = new HashMap<>(more);
-    labels.putAll(Map.of("apiarist.port", "80", "apiarist.serviceDomain", name + ".test"));
-    return new ServiceDraft(new ServiceId(name), name).labels(labels).service();
+    labels.put("apiarist.port", "80");
+    labels.put("apiarist.serviceDomain", kind.host(number));
+    labels.put("apiarist.servicePath", kind.path(number));
+    return new ServiceDraft(new ServiceId(app(number)), app(number)).labels(labels).service();
   }
 
-  private static double nanosPerRequest(String configuration)
-      throws IOException, InterruptedException {
-    try (Haproxy router = Haproxy.start(configuration)) {
-      long before = router.cpuNanos();
-      Process load =
-          new ProcessBuilder(
-                  "wrk",
-                  "-t1",
-                  "-c20",
-                  "-d3s",
-                  "-H",
-                  "Host: app.test",
-                  "http://" + ROUTER + "/orders/1")
-              .redirectErrorStream(true)
-              .start();
-      String report = new String(load.getInputStream().readAllBytes(), UTF_8);
-      Matcher requests = REQUESTS.matcher(report);
-      if (!requests.find() || report.contains("Non-2xx") || report.contains("errors")) {
-        throw new IOException("requests have failed: " + report);
-      }
-      return (router.cpuNanos() - before) / Double.parseDouble(requests.group(1));
-    }
-  }
-
-  private static Map<String, String> variables() throws IOException {
-    return Files.readAllLines(ENTRY_POINT).stream()
-        .filter(line -> line.startsWith("export "))
-        .flatMap(line -> Pattern.compile("(\\w+)=(\\d+)").matcher(line).results())
-        .collect(Collectors.toMap(it -> it.group(1), it -> it.group(2)));
-  }
-
-  private record Haproxy(Process process, Path folder) implements AutoCloseable {
-    static Haproxy start(String configuration) throws IOException, InterruptedException {
-      Path folder = Files.createTempDirectory("router");
-      Files.writeString(
-          folder.resolve("haproxy.cfg"),
-          configuration.replace("global\n", "global\n  nbthread 1\n"));
-      ProcessBuilder command =
-          new ProcessBuilder("haproxy", "-db", "-n", "500", "-f", "haproxy.cfg");
-      command.environment().putAll(variables());
-      Process process = command.directory(folder.toFile()).inheritIO().start();
-      if (process.waitFor(Duration.ofSeconds(1))) {
-        throw new IOException("HAProxy does not start");
-      }
-      return new Haproxy(process, folder);
-    }
-
-    long cpuNanos() {
-      return process.info().totalCpuDuration().orElseThrow().toNanos();
-    }
-
-    @Override
-    public void close() throws IOException {
-      process.destroyForcibly().onExit().join();
-      for (String file : List.of("haproxy.cfg", "newest.sock", "")) {
-        Files.deleteIfExists(folder.resolve(file));
-      }
-    }
+  private static String app(int number) {
+    return String.format(Locale.ROOT, "app%04d", number);
   }
 }

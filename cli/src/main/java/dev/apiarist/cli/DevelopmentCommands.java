@@ -61,7 +61,7 @@ final class DevelopmentCommands {
                     + " minutes. See docs/benchmarks.md#the-speed-of-plans.",
                 "`bench busy` checks that the CPU time of removals, reliefs, repairs and `status` grows linearly up to 5,000 nodes.",
                 "`bench commands [--offline] ARCHIVE LAST` compares the commands and the webhook's routes in two release archives. With `--offline`, it needs no Docker.",
-                "`bench router` compares the router's CPU time with plain HAProxy. It needs `wrk`.",
+                "`bench router` compares the router's CPU time with plain HAProxy and Traefik. It needs `wrk` and `traefik`.",
                 "`bench load` doubles the load of services in a local cloud, and measures the seconds to their new tasks. It needs Docker, and takes about ten minutes.",
                 "`bench fleet` compares the daily cost of nodes in five simulated clusters. See"
                     + " docs/costs.md#what-sizes-any-saves.",

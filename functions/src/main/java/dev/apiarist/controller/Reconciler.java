@@ -200,6 +200,7 @@ public final class Reconciler {
     private boolean has(Needs needs) {
       return switch (needs) {
         case NOTHING -> true;
+        case LEADER -> state.hasLeader() && state.readsTasks();
         case NODES -> state.areNodesTrusted();
         case TASKS -> has(Needs.NODES) && state.readsTasks();
         case MEMORY -> has(Needs.TASKS) && !state.skipsOptionalPhases();

@@ -28,6 +28,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,8 +63,10 @@ final class ConfigurationEndpoint {
    * Handles {@code GET /v1/routes?format=&exposedByDefault=&constraints=}. Returns status 304 if
    * the router has the configuration. The entity tag consists of the first 32 digits of the body's
    * SHA-256 hash.
+   *
+   * @param body the router's reports, if it has sent the request with POST
    */
-  synchronized HttpResponse routes(HttpRequest request) {
+  synchronized HttpResponse routes(HttpRequest request, String body) {
     QueryString query = request.query();
     String format = query.get("format");
     String type = TYPES.get(format);
@@ -99,7 +102,7 @@ final class ConfigurationEndpoint {
               + " most %d different pairs of exposedByDefault and constraints"
                   .formatted(ConfigurationPublisher.MAX_FILTERS));
     }
-    storeReports(request, routes.get(), memory);
+    storeReports(name -> report(name, body).or(() -> request.header(name)), routes.get(), memory);
     String tag = "\"" + RequestFingerprint.of(routes.get()) + "\"";
     return request.header("if-none-match").equals(Optional.of(tag))
         ? HttpResponse.empty(304).with("ETag", tag)
@@ -115,22 +118,32 @@ final class ConfigurationEndpoint {
     return cached;
   }
 
-  private void storeReports(HttpRequest request, String routes, ControllerMemory memory) {
+  /** Each line of the body has the form of a header. Routers of 0.7 send real headers. */
+  private static Optional<String> report(String name, String body) {
+    String start = name + ": ";
+    return body.lines()
+        .filter(line -> line.regionMatches(true, 0, start, 0, start.length()))
+        .map(line -> line.substring(start.length()))
+        .findFirst();
+  }
+
+  private void storeReports(
+      Function<String, Optional<String>> reports, String routes, ControllerMemory memory) {
     try {
-      request
-          .header(RequestCounters.HEADER)
+      reports
+          .apply(RequestCounters.HEADER)
           .flatMap(header -> RequestCounters.read(header, routes))
           .ifPresent(report -> RouterRates.store(report, memory, clock.instant()));
-      request
-          .header(ResponseCounters.HEADER)
+      reports
+          .apply(ResponseCounters.HEADER)
           .flatMap(header -> ResponseCounters.read(header, routes))
           .ifPresent(report -> RouterResponses.store(report, memory, clock.instant()));
-      request
-          .header(RecentRequests.HEADER)
+      reports
+          .apply(RecentRequests.HEADER)
           .flatMap(header -> RecentRequests.read(header, routes))
           .ifPresent(recent -> RouterThresholds.check(recent, memory, wakes, clock.instant()));
-      request
-          .header(ActivityReport.HEADER)
+      reports
+          .apply(ActivityReport.HEADER)
           .flatMap(header -> ActivityReport.read(header, routes, clock.instant()))
           .ifPresent(report -> RouterActivity.store(report, memory, wakes, clock.instant()));
     } catch (DependencyException failed) {

@@ -162,7 +162,7 @@ public final class HttpApi {
       return tooManyRequests(limiter, wait.get());
     }
     try {
-      return dispatch(route, request, request.body(), app);
+      return dispatch(route, request, request.body(route.maxBodyBytes()), app);
     } catch (InvalidRequestException refused) {
       return HttpResponse.of(refused);
     }
@@ -190,7 +190,7 @@ public final class HttpApi {
       case DECISIONS -> reportEndpoints.decisions(query);
       case RUN_LOG -> reportEndpoints.runLog(query);
       case METRICS -> metrics.handle();
-      case ROUTES -> configurations.routes(request);
+      case ROUTES -> configurations.routes(request, body);
       case RULES -> configurations.rules(query.get("match[]"));
       case PLAN -> reportEndpoints.plan(query);
     };

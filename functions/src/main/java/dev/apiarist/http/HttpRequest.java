@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A request to the HTTP API, read from the event of a Function URL. */
 public record HttpRequest(Map<String, @Nullable Object> event) {
-  private static final int MAX_BODY_BYTES = 64 * 1024;
-
   public boolean isValid() {
     return !method().isEmpty() && !path().isEmpty();
   }
@@ -37,7 +35,7 @@ public record HttpRequest(Map<String, @Nullable Object> event) {
   }
 
   /** Returns the body as text, whatever its content type; empty if there is none. */
-  public String body() {
+  public String body(int maxBytes) {
     String encoding = header("content-encoding").orElse("");
     if (!encoding.isBlank() && !encoding.equalsIgnoreCase("identity")) {
       throw new InvalidRequestException(
@@ -52,11 +50,11 @@ public record HttpRequest(Map<String, @Nullable Object> event) {
             "Unable to recognize POST body: isBase64Encoded is true, but it is not valid Base64");
       }
     }
-    if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BODY_BYTES) {
+    if (text.getBytes(StandardCharsets.UTF_8).length > maxBytes) {
       throw new InvalidRequestException(
           413,
           "The body is larger than "
-              + MAX_BODY_BYTES
+              + maxBytes
               + " bytes: for Alertmanager's webhook set max_alerts, which limits the alerts in it");
     }
     return text;

@@ -57,6 +57,13 @@ enum Route {
   }
 
   boolean accepts(String sent) {
-    return sent.equals(method) || (this == PING && sent.equals("HEAD"));
+    return sent.equals(method)
+        || (this == PING && sent.equals("HEAD"))
+        || (this == ROUTES && sent.equals("POST"));
+  }
+
+  /** A router's reports name all its services. */
+  int maxBodyBytes() {
+    return this == ROUTES ? 3 * 1024 * 1024 : 64 * 1024;
   }
 }

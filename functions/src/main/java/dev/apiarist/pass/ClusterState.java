@@ -183,6 +183,11 @@ public final class ClusterState {
     return clients.now().plus(step).isBefore(until);
   }
 
+  /** Whether the managers have answered in this pass, and have a leader. It makes no call. */
+  public boolean hasLeader() {
+    return outage == null && view != null && view.nodes().stream().anyMatch(Node::isLeader);
+  }
+
   public boolean areNodesTrusted() {
     return nodesTrusted;
   }

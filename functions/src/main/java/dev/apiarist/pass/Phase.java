@@ -14,10 +14,15 @@ public record Phase(String name, Rhythm rhythm, Needs needs, JournalWriter journ
     MINUTE
   }
 
-  /** What a phase needs. Each value includes those before it. */
+  /** What a phase needs. From {@code NODES} on, each value includes the one before it. */
   public enum Needs {
     /** Only AWS; the phase must expect that no manager answers. */
     NOTHING,
+    /**
+     * The services and tasks, from any leader. Only for a phase that can do no harm after an
+     * election.
+     */
+    LEADER,
     /** Managers whose node states can be trusted. */
     NODES,
     /** The services and tasks too. To read them takes seconds in a large swarm. */

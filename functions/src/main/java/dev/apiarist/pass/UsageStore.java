@@ -1,7 +1,5 @@
 package dev.apiarist.pass;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.apiarist.cluster.DependencyException;
 import dev.apiarist.cluster.InstanceId;
 import dev.apiarist.cluster.NodeId;
@@ -18,22 +16,16 @@ import dev.apiarist.settings.UsePolicy;
 import dev.apiarist.store.ControllerMemory;
 import dev.apiarist.store.ControllerMemory.Kind;
 import dev.apiarist.store.LeaseStore;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.apiarist.store.NoteText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.DeflaterInputStream;
-import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,7 +115,8 @@ public record UsageStore(Optional<UsageReports> usage, LeaseStore leases, Instan
       memory.renew(
           kind,
           "" + i,
-          Json.object("parts", parts.size(), "deflated", deflate(parts.get(i).toString())));
+          Json.object(
+              "parts", parts.size(), "deflated", NoteText.deflate(parts.get(i).toString())));
     }
   }
 
@@ -134,26 +127,8 @@ public record UsageStore(Optional<UsageReports> usage, LeaseStore leases, Instan
     for (int i = 0; i < parts; i++) {
       Map<String, @Nullable Object> part = memory.get(kind, "" + i).orElse(Map.of());
       parts = i == 0 ? Json.longAt(part, 0, "parts") : parts;
-      inflate(Json.textAt(part, "", "deflated")).lines().forEach(lines::add);
+      NoteText.inflate(Json.textAt(part, "", "deflated")).lines().forEach(lines::add);
     }
     return lines;
-  }
-
-  private static String deflate(String text) {
-    try (InputStream in = new DeflaterInputStream(new ByteArrayInputStream(text.getBytes(UTF_8)))) {
-      return Base64.getEncoder().encodeToString(in.readAllBytes());
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-  }
-
-  /** A part that is missing or damaged is empty. */
-  private static String inflate(String text) {
-    try (InputStream in =
-        new InflaterInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
-      return new String(in.readAllBytes(), UTF_8);
-    } catch (IOException | IllegalArgumentException _) {
-      return "";
-    }
   }
 }

@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A router's report about the services that may sleep (stacks/ingress/entrypoint.sh). After its
- * name and the seconds without a gap, it lists servers, each with its backend, its open requests
- * and the seconds since its last one: {@code 0123456789ab 600 web=0/12,web.waiting=0/-1,}. A
- * request that a rule refuses reaches no server.
+ * A router's report about the services that may sleep (stacks/ingress/reports.sh). After its name
+ * and the seconds without a gap, it lists servers, each with its backend, its open requests and the
+ * seconds since its last one: {@code 0123456789ab 600 web=0/12,web.waiting=0/-1,}. A request that a
+ * rule refuses reaches no server.
  *
  * @param router the short ID of its container
  * @param since the last time at which it had an old process, or began to count anew

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a router reports with its request for routes (stacks/ingress/entrypoint.sh): its name, and
- * two samples of the same HAProxy process. A sample has the router's own clock in seconds, and the
+ * What a router reports with its request for routes (stacks/ingress/reports.sh): its name, and two
+ * samples of the same HAProxy process. A sample has the router's own clock in seconds, and the
  * counters of each backend. For example: {@code 0123456789ab 100.5 web=0/7, 130.5 web=2/67,}.
  *
  * @param router the short ID of its container, which is its host name

@@ -6,6 +6,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.load.Sleep;
 import dev.apiarist.cluster.load.SleepLabel;
 import dev.apiarist.routing.RouteLabels.Format;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param port the port of the containers
  * @param speaksPlainHttp1 whether the containers get HTTP/1 without TLS
  * @param text its sections in HAProxy's configuration
+ * @param slots for how many tasks it has room
  * @param limitsAccess whether it refuses or redirects some requests
  * @param holdsRequests whether the text has a {@link WaitingBackend} too
  * @param clientTimeout how long a visitor may be silent; empty for the default
@@ -28,14 +30,13 @@ record HaproxyBackend(
     int port,
     boolean speaksPlainHttp1,
     String text,
+    int slots,
     boolean limitsAccess,
     boolean requiresHttps,
     boolean holdsRequests,
-    Optional<String> clientTimeout) {
+    Optional<Duration> clientTimeout) {
   /** {@link HaproxyConfiguration} sets the header, unless a trusted proxy has. */
   static final String IS_HTTPS = "{ req.hdr(x-forwarded-proto,1) -i https }";
-
-  private static final long MIN_SERVERS = 20;
 
   private static final String DOWN_UNTIL_CHECKED =
       """
@@ -71,16 +72,17 @@ record HaproxyBackend(
     replacePaths(labels, lines);
     boolean holdsRequests = SleepLabel.read(labels.service()).isPresent();
     String address = setup.tasksOf(labels.service()) + ":" + port;
-    String text =
-        users.map(UserList::text).orElse("")
-            + section(name, lines)
-            + servers(labels, address, slots(mostTasks(labels.service())), holdsRequests);
+    int slots = ProcessSize.slots(mostTasks(labels.service()), setup.leastSlots());
+    String text = users.map(UserList::text).orElse("") + section(name, lines);
     if (holdsRequests) {
-      text +=
-          WaitingBackend.text(name, lines, servers(labels, address, WaitingBackend.SERVERS, true));
+      text += sleepingServers(labels, address, slots);
+      String server = sleepingServers(labels, address, WaitingBackend.SERVERS);
+      text += WaitingBackend.text(name, lines, server, plainProtocol(labels));
+    } else {
+      text += servers(labels, address, slots, "docker") + FirstSeconds.BACKUP;
     }
     // The request of a two-way stream never ends.
-    Optional<String> clientTimeout =
+    Optional<Duration> clientTimeout =
         speaksHttp2(labels) ? labels.timeout("timeoutServer") : Optional.empty();
     return new HaproxyBackend(
         name,
@@ -88,6 +90,7 @@ record HaproxyBackend(
         Integer.parseInt(port),
         !speaksHttp2(labels) && !labels.isOn("sslVerifyNone"),
         text,
+        slots,
         !limits.isEmpty(),
         redirects || labels.isOn("denyHttp"),
         holdsRequests,
@@ -98,24 +101,16 @@ record HaproxyBackend(
     return "backend " + name + "\n" + lines.stream().map(it -> "  " + it + "\n").collect(joining());
   }
 
-  /**
-   * Returns the lines for the tasks. A sleeping service has no name in DNS, so HAProxy must not
-   * block on that name while it starts. After a wake, DNS has its tasks before they may listen.
-   */
-  private static String servers(
-      RouteLabels labels, String address, long slots, boolean holdsRequests) {
-    String resolvers = holdsRequests ? "sleepers init-addr none" : "docker init-addr libc,none";
-    return (holdsRequests ? DOWN_UNTIL_CHECKED : "")
-        + "  "
-        + serverTemplate(labels, address, slots, resolvers)
-        + "\n";
+  /** After a wake, DNS has the tasks before they may listen. */
+  private static String sleepingServers(RouteLabels labels, String address, int slots) {
+    return DOWN_UNTIL_CHECKED + servers(labels, address, slots, "sleepers");
   }
 
   private static List<String> options(RouteLabels labels, String name) {
     List<String> lines = new ArrayList<>();
     labels.option("balance", Format.BALANCE).ifPresent(it -> lines.add("balance " + it));
-    labels.timeout("timeoutServer").ifPresent(it -> lines.add("timeout server " + it));
-    labels.timeout("timeoutTunnel").ifPresent(it -> lines.add("timeout tunnel " + it));
+    labels.timeout("timeoutServer").ifPresent(it -> lines.add("timeout server " + seconds(it)));
+    labels.timeout("timeoutTunnel").ifPresent(it -> lines.add("timeout tunnel " + seconds(it)));
     if (labels.option("sessionType", Format.SESSION_TYPE).isPresent()) {
       // All routers make the same cookies from the addresses of the tasks.
       lines.add("cookie " + name + " insert indirect nocache httponly dynamic");
@@ -130,6 +125,10 @@ record HaproxyBackend(
       lines.add("retry-on conn-failure");
     }
     return lines;
+  }
+
+  private static String seconds(Duration time) {
+    return time.toSeconds() + "s";
   }
 
   private static List<String> limits(RouteLabels labels, boolean redirects) {
@@ -150,21 +149,27 @@ record HaproxyBackend(
     return limits;
   }
 
-  /** {@code resolvers} says how HAProxy finds the tasks, also while it starts. */
-  private static String serverTemplate(
-      RouteLabels labels, String address, long servers, String resolvers) {
+  /**
+   * Returns the line for the tasks. HAProxy starts without their addresses: see {@link
+   * FirstSeconds}.
+   */
+  private static String servers(RouteLabels labels, String address, int slots, String resolvers) {
     String line =
-        "server-template t %d %s resolvers %s check inter 1s fall 1 rise 1"
-                .formatted(servers, address, resolvers)
+        "  server-template t %s %s resolvers %s init-addr none check inter 1s fall 1 rise 1"
+                .formatted(slots, address, resolvers)
             + labels
                 .option("maxConnections", Format.CONNECTIONS)
                 .map(" maxconn "::concat)
                 .orElse("");
-    // Few servers accept WebSockets over HTTP/2: https://github.com/haproxy/haproxy/issues/1364
     if (labels.isOn("sslVerifyNone")) {
-      return line + " ssl verify none" + (speaksHttp2(labels) ? " alpn h2 ws h1" : "");
+      return line + " ssl verify none" + (speaksHttp2(labels) ? " alpn h2 ws h1" : "") + "\n";
     }
-    return line + (speaksHttp2(labels) ? " proto h2 ws h1" : "");
+    return line + plainProtocol(labels) + "\n";
+  }
+
+  /** Few servers accept WebSockets over HTTP/2: https://github.com/haproxy/haproxy/issues/1364 */
+  private static String plainProtocol(RouteLabels labels) {
+    return speaksHttp2(labels) ? " proto h2 ws h1" : "";
   }
 
   private static boolean speaksHttp2(RouteLabels labels) {
@@ -172,20 +177,10 @@ record HaproxyBackend(
   }
 
   /** A sleeping service counts with its former replicas, so that a sleep reloads no router. */
-  private static long mostTasks(Service service) {
-    return Sleep.of(service).map(Sleep::replicas).orElse(service.tasks().orElse(0));
-  }
-
-  /**
-   * Returns for how many tasks HAProxy keeps room. The number doubles, because each change reloads
-   * the routers, and connections outlast only some reloads.
-   */
-  private static long slots(long tasks) {
-    long servers = MIN_SERVERS;
-    while (servers < Math.min(tasks, Integer.MAX_VALUE)) {
-      servers *= 2;
-    }
-    return servers;
+  private static int mostTasks(Service service) {
+    return Sleep.of(service)
+        .map(Sleep::replicas)
+        .orElse(service.tasks().orElse(ProcessSize.USUAL_SLOTS));
   }
 
   private static void methods(RouteLabels labels, String key, String when, List<String> lines) {

@@ -1,9 +1,11 @@
 package dev.apiarist.routing;
 
 import static java.util.Comparator.comparingInt;
+import static java.util.stream.Collectors.joining;
 
 import dev.apiarist.cluster.Service;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,12 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Collects the routes of services as the configuration of HAProxy. */
 final class HaproxyConfiguration {
-  private static final String CLIENT_TIMEOUT = "\"${TIMEOUT_CLIENT-75}s\"";
-
   /** The longest path comes first, then the most specific host. */
   private static final Comparator<HttpRoute> ORDER =
       comparingInt((HttpRoute route) -> PathSpellings.normalize(route.path()).length())
@@ -39,8 +38,9 @@ final class HaproxyConfiguration {
           .formatted(ServiceRoutes.CHECK_HEADER, ServiceRoutes.BACKEND_HEADER);
 
   /**
-   * Docker's DNS server has the addresses of a service's tasks. Idle connections stay open for
-   * longer than an Application Load Balancer keeps them, because it may use them until then
+   * Docker's DNS server has the addresses of a service's tasks. It drops some of the queries with
+   * which a large router begins, so these are repeated soon. Idle connections stay open for longer
+   * than an Application Load Balancer keeps them, because it may use them until then
    * (https://docs.aws.amazon.com/elasticloadbalancing/latest/application/load-balancer-troubleshooting.html).
    * A Network Load Balancer ends a connection after 350 seconds without a packet, so HAProxy sends
    * some while a service works or a WebSocket is silent
@@ -61,20 +61,23 @@ final class HaproxyConfiguration {
    */
   private static final String BEGINNING =
       """
-      global
         maxconn "${MAXCONN-0}"
+        .if version_atleast(3.2)
+        dns-accept-family ipv4
+        .endif
       """
           + LongConnections.GLOBAL
           + """
       resolvers docker
         nameserver dns 127.0.0.11:53
         accepted_payload_size 8192
+        timeout retry 300ms
         hold valid 1s
       defaults common
         mode http
         balance "${BALANCE-roundrobin}"
         timeout connect 5s
-        timeout client %s
+        timeout client "${TIMEOUT_CLIENT-75}s"
         timeout server "${TIMEOUT_SERVER-75}s"
         timeout tunnel "${TIMEOUT_TUNNEL-3600}s"
         timeout queue 30s
@@ -87,7 +90,6 @@ final class HaproxyConfiguration {
         retries 3
         retry-on conn-failure empty-response
       """
-              .formatted(CLIENT_TIMEOUT)
           + LongConnections.DEFAULTS
           + WaitingBackend.BEFORE_FRONTEND
           + """
@@ -105,8 +107,10 @@ final class HaproxyConfiguration {
           + """
             http-request deny deny_status 400 if { req.fhdr(host) -m found } !{ req.fhdr(host) -m reg '^([[:alnum:]._-]*|\\[[[:xdigit:]:.]+])(:[0-9]*)?$' }
             http-request deny deny_status 400 if !{ req.fhdr(host) -m found } !{ url -m beg / } !{ url * }
-            http-request replace-header Host '^(.*[^.])[.]+(:[0-9]*)?$' '\\1\\2'
-            http-request del-header '^(x[-_]forwarded[-_].*|forwarded|x[-_]real[-_]ip)$' -m reg unless { env(TRUST_FORWARDED_HEADERS) -m str true }
+            http-request replace-header Host '^(.*[^.])[.]+(:[0-9]*)?$' '\\1\\2' if { req.fhdr(host),concat(:) -m sub .: }
+            .if strneq("$TRUST_FORWARDED_HEADERS",true)
+            http-request del-header '^(x[-_]forwarded[-_].*|forwarded|x[-_]real[-_]ip)$' -m reg
+            .endif
             http-request add-header X-Forwarded-For %[src]
             http-request disable-l7-retry unless METH_GET
             http-request set-header X-Forwarded-Proto https if { dst_port 443 } !{ req.hdr(x-forwarded-proto) -m found }
@@ -119,12 +123,8 @@ final class HaproxyConfiguration {
           .formatted(HaproxyBackend.IS_HTTPS);
 
   /** No service can have these names, because they have a dot. */
-  private static final String NOT_FOUND =
+  private static final String REFUSALS =
       """
-        default_backend not.found
-      """
-          + WaitingBackend.AFTER_FRONTEND
-          + """
       backend not.found
         http-request return status 404
       backend ambiguous.path
@@ -142,6 +142,7 @@ final class HaproxyConfiguration {
   private final Map<String, HttpRoute> routes = new LinkedHashMap<>();
   private final Set<String> counted = new TreeSet<>();
   private final RouterSetup setup;
+  private final ProcessSize size = new ProcessSize();
 
   HaproxyConfiguration(RouterSetup setup) {
     this.setup = setup;
@@ -152,11 +153,8 @@ final class HaproxyConfiguration {
     Set<String> ignored = new HashSet<>();
     try {
       List<HttpRoute> wanted = HttpRoute.of(service, setup, ignored);
-      Stream<String> backends = wanted.stream().map(it -> it.backend().text()).distinct();
-      RouterConfiguration.requireRoom(
-          Stream.concat(backends, wanted.stream().map(HaproxyConfiguration::rules))
-              .mapToLong(String::length)
-              .sum());
+      RouterConfiguration.requireRoom(sections(wanted, new RouteMap(wanted)).length());
+      size.add(backends(wanted));
       return new RouteProblems(addRoutes(service, wanted), ignored);
     } catch (IllegalArgumentException refused) {
       return RouteProblems.refused(refused.getMessage());
@@ -198,97 +196,48 @@ final class HaproxyConfiguration {
       if (route.matchesPath(path)) {
         return Optional.of(route.backend().service());
       }
-      if (guardsPath(route) && PathSpellings.mayBeginWith(path, route.prefix())) {
+      if (route.guardsPath() && PathSpellings.mayBeginWith(path, route.prefix())) {
         return Optional.empty();
       }
     }
     return Optional.empty();
   }
 
-  private List<HttpRoute> ordered() {
+  /** Returns the routes in the order in which they win. */
+  List<HttpRoute> ordered() {
     return routes.values().stream().sorted(ORDER).toList();
   }
 
   String text() {
-    StringBuilder text = new StringBuilder(BEGINNING).append(FailureLog.RULES);
-    text.append(setup.certificate() == Certificate.PRESENT ? STATISTICS_OVER_HTTPS : "");
     List<HttpRoute> ordered = ordered();
-    text.append(
-        ordered.stream().anyMatch(HaproxyConfiguration::guardsPath) ? PathSpellings.READ : "");
-    text.append(clientTimeouts(ordered));
-    text.append(LongConnections.PASS_ON);
-    ordered.forEach(route -> text.append(rules(route)));
-    text.append(NOT_FOUND).append(LongConnections.NEWEST_PROCESS);
-    routes.values().stream()
-        .map(HttpRoute::backend)
-        .distinct()
-        .forEach(backend -> text.append(backend.text()));
-    if (ordered.stream().anyMatch(it -> it.backend().holdsRequests())) {
-      text.append(WaitingBackend.RESOLVERS);
-    }
-    text.append(routes.isEmpty() ? "" : COUNTERS);
-    counted.forEach(backend -> text.append(RequestCounters.MARK + backend + "\n"));
-    return text.toString();
+    RouteMap map = new RouteMap(ordered);
+    boolean holdsRequests = ordered.stream().anyMatch(it -> it.backend().holdsRequests());
+    return String.join(
+        "",
+        "global\n  mworker-max-reloads " + size.oldProcesses() + "\n",
+        BEGINNING,
+        FailureLog.RULES,
+        setup.certificate() == Certificate.PRESENT ? STATISTICS_OVER_HTTPS : "",
+        map.lookupRules(),
+        LongConnections.PASS_ON,
+        map.backendRules(),
+        "  default_backend not.found\n",
+        holdsRequests ? WaitingBackend.HANDOVER : "",
+        WaitingBackend.AFTER_FRONTEND,
+        REFUSALS,
+        LongConnections.NEWEST_PROCESS,
+        routes.isEmpty() ? "" : FirstSeconds.BACKEND,
+        sections(routes.values(), map),
+        holdsRequests ? WaitingBackend.RESOLVERS : "",
+        routes.isEmpty() ? "" : COUNTERS,
+        counted.stream().map(it -> RequestCounters.MARK + it + "\n").collect(joining()));
   }
 
-  /** The last rule counts, so a more specific route must undo the timeout of a broader one. */
-  private static String clientTimeouts(List<HttpRoute> ordered) {
-    StringBuilder rules = new StringBuilder();
-    List<HttpRoute> broader = new ArrayList<>();
-    for (HttpRoute route : ordered.reversed()) {
-      Optional<String> own = route.backend().clientTimeout();
-      if (own.isPresent() || broader.stream().anyMatch(route::mayShareHost)) {
-        rules.append(LongConnections.clientTimeout(own.orElse(CLIENT_TIMEOUT), condition(route)));
-      }
-      own.ifPresent(_ -> broader.add(route));
-    }
-    return rules.toString();
+  private static String sections(Collection<HttpRoute> routes, RouteMap map) {
+    return backends(routes).stream().map(it -> it.text() + map.entriesOf(it)).collect(joining());
   }
 
-  private static String rules(HttpRoute route) {
-    String rule =
-        waitingRule(route)
-            + "  use_backend %s if %s\n".formatted(route.backend().name(), condition(route));
-    if (!guardsPath(route)) {
-      return rule;
-    }
-    return rule
-        + "  use_backend ambiguous.path if "
-        + PathSpellings.condition(target(route), route.prefix())
-        + "\n";
-  }
-
-  /** Another spelling of such a path must not get the access of a shorter route. */
-  private static boolean guardsPath(HttpRoute route) {
-    return !route.path().isEmpty() && route.backend().limitsAccess();
-  }
-
-  private static String waitingRule(HttpRoute route) {
-    if (!route.backend().holdsRequests()) {
-      return "";
-    }
-    String name = route.backend().name();
-    String withoutTasks = target(route) + "{ nbsrv(" + name + ") eq 0 } ";
-    return "  use_backend %s%s if %s\n"
-        .formatted(name, WaitingBackend.SUFFIX, condition(route, withoutTasks));
-  }
-
-  private static String condition(HttpRoute route) {
-    return condition(route, target(route));
-  }
-
-  private static String condition(HttpRoute route, String target) {
-    String path = route.path().isEmpty() ? "" : target + "{ path " + route.path() + " } || ";
-    return path + target + "{ path_beg " + route.prefix() + " }";
-  }
-
-  /** Returns the conditions for the port and the host. */
-  private static String target(HttpRoute route) {
-    String target = route.port().isEmpty() ? "" : "{ dst_port " + route.port() + " } ";
-    if (!route.host().isEmpty()) {
-      String match = route.host().startsWith("*") ? "-m end " : "";
-      target += "{ req.hdr(host),host_only -i " + match + route.host().replace("*", "") + " } ";
-    }
-    return target;
+  private static List<HaproxyBackend> backends(Collection<HttpRoute> routes) {
+    return routes.stream().map(HttpRoute::backend).distinct().toList();
   }
 }

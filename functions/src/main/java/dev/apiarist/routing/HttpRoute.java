@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param prefix how all longer paths of the route begin
  */
 record HttpRoute(String port, String host, String path, String prefix, HaproxyBackend backend) {
-  /** All routes share the room of {@link RouterConfiguration#MAX_BYTES}. */
+  /** All routes share the room of one {@link RouterConfiguration}. */
   private static final int MAX_PER_SERVICE = 250;
 
   private static final Pattern DESTINATION =
@@ -37,20 +37,8 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
    *     way that is not supported
    */
   static List<HttpRoute> of(Service service, RouterSetup setup, Set<String> ignored) {
-    Map<String, String> labels = new TreeMap<>();
-    for (String prefix : List.of("com.df.", "apiarist.")) {
-      service.labels().entrySet().stream()
-          .filter(label -> label.getKey().startsWith(prefix))
-          .forEach(
-              label -> labels.put(label.getKey().substring(prefix.length()), label.getValue()));
-    }
-    TreeSet<String> numbers = new TreeSet<>();
-    for (String key : labels.keySet()) {
-      Matcher destination = DESTINATION.matcher(key);
-      if (destination.matches()) {
-        numbers.add(destination.group(1));
-      }
-    }
+    Map<String, String> labels = labelsOf(service);
+    Set<String> numbers = numbers(labels);
     if (numbers.isEmpty() || !service.isOn("notify", true)) {
       return List.of();
     }
@@ -68,6 +56,35 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
         numbers.stream().map(number -> new RouteLabels(service, labels, number, ignored)).toList();
     requireFew(ports);
     return ports.stream().flatMap(it -> routes(it, setup).stream()).toList();
+  }
+
+  /** Counts the ports that the labels of a service name, without checking the labels. */
+  static int countPorts(Service service) {
+    return numbers(labelsOf(service)).size();
+  }
+
+  /** Returns the labels without their prefix. */
+  private static Map<String, String> labelsOf(Service service) {
+    Map<String, String> labels = new TreeMap<>();
+    for (String prefix : List.of("com.df.", "apiarist.")) {
+      service.labels().entrySet().stream()
+          .filter(label -> label.getKey().startsWith(prefix))
+          .forEach(
+              label -> labels.put(label.getKey().substring(prefix.length()), label.getValue()));
+    }
+    return labels;
+  }
+
+  /** Returns how the labels of each port end, such as {@code .1}. */
+  private static Set<String> numbers(Map<String, String> labels) {
+    Set<String> numbers = new TreeSet<>();
+    for (String key : labels.keySet()) {
+      Matcher destination = DESTINATION.matcher(key);
+      if (destination.matches()) {
+        numbers.add(destination.group(1));
+      }
+    }
+    return numbers;
   }
 
   /** Counts before any route is built, because a few labels can describe millions. */
@@ -132,7 +149,8 @@ record HttpRoute(String port, String host, String path, String prefix, HaproxyBa
     return requestedPath.equals(path) || requestedPath.startsWith(prefix);
   }
 
-  boolean mayShareHost(HttpRoute other) {
-    return host.endsWith(other.host.replace("*", "")) || other.host.endsWith(host.replace("*", ""));
+  /** Whether other spellings of its path are refused, lest they get a shorter route's access. */
+  boolean guardsPath() {
+    return !path.isEmpty() && backend.limitsAccess();
   }
 }

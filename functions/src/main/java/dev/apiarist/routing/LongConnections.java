@@ -3,22 +3,24 @@ package dev.apiarist.routing;
 /** HAProxy's settings for streams, WebSockets and HTTP/2. */
 final class LongConnections {
   /**
-   * At a reload, open connections stay with the old process, which takes about 20 MB. Only
-   * stacks/ingress/entrypoint.sh sets the variables. The defaults are for any other HAProxy that
-   * loads the routes.
+   * At a reload, open connections stay with the old process. Only stacks/ingress/entrypoint.sh sets
+   * the variables. The defaults are for any other HAProxy that loads the routes.
    *
    * <p>Browsers open WebSockets over HTTP/1: https://github.com/haproxy/haproxy/issues/3355. With
    * the default window of HTTP/2, an upload sends only 64 KB in a round trip. HAProxy 3.1 enlarges
-   * the window itself.
+   * the window itself. A thread's default cache holds only twelve of the large buffers, which costs
+   * CPU.
    */
   static final String GLOBAL =
       """
         hard-stop-after "${DRAIN_SECONDS-60}s"
-        mworker-max-reloads 20
         tune.bufsize "${BUFFER_BYTES-16384}"
         tune.http.maxhdr "${MAX_HEADERS-101}"
         .if version_atleast(2.6)
         h2-workaround-bogus-websocket-clients
+        .endif
+        .if version_atleast(2.8)
+        tune.memory.hot-size 4194304
         .endif
         .if version_before(3.1)
         tune.h2.initial-window-size 1048576

@@ -3,10 +3,10 @@ package dev.apiarist.routing;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Rules against paths that HAProxy and the server behind it read differently. Routes compare a path
@@ -36,39 +36,35 @@ final class PathSpellings {
   private static final String MERGE =
       "concat(/),regsub('" + BACKSLASH + "',/,g),regsub('/[./]*/',/,g)";
 
+  /** The variables that {@link #READ} sets. */
+  static final List<String> READINGS = List.of("txn.path", "txn.url_path", "txn.proxied_path");
+
   /**
    * Stores how servers may read the path: as a path, as a URL that begins with a host, and behind a
-   * proxy that decodes it before the server removes parameters.
+   * proxy that decodes it before the server removes parameters. A decoded path can have any byte,
+   * so the variables are hexadecimal.
    */
   static final String READ =
       """
-        http-request set-var(txn.path) "path,%1$s,url_dec,%2$s"
-        http-request set-var(txn.url_path) "path,regsub('^/[/%3$s]+[^/%3$s]*',),%1$s,url_dec,%2$s"
-        http-request set-var(txn.proxied_path) "path,url_dec,%1$s,%2$s"
+        http-request set-var(txn.path) "path,%1$s,url_dec,%2$s,lower,hex"
+        http-request set-var(txn.url_path) "path,regsub('^/[/%3$s]+[^/%3$s]*',),%1$s,url_dec,%2$s,lower,hex"
+        http-request set-var(txn.proxied_path) "path,url_dec,%1$s,%2$s,lower,hex"
       """
           .formatted(NO_PARAMETERS, MERGE, BACKSLASH);
 
   private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
-  private static final Pattern SPECIAL = Pattern.compile("[^\\w./~%+:@-]");
+  private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
 
   private PathSpellings() {}
 
-  /**
-   * Returns the condition for all spellings of the paths with a prefix.
-   *
-   * @param target the conditions for the host and the port
-   */
-  static String condition(String target, String prefix) {
-    String pattern =
-        SPECIAL
-            .matcher(normalize(prefix))
-            .replaceAll(it -> "\\\\x" + HexFormat.of().formatHex(it.group().getBytes(ISO_8859_1)));
-    return Stream.of("path", "url_path", "proxied_path")
-        .map(reading -> "%s{ var(txn.%s) -i -m beg %s }".formatted(target, reading, pattern))
-        .collect(Collectors.joining(" || "));
+  /** Returns how the {@link #READINGS} begin for all spellings of the paths with a prefix. */
+  static String asRead(String prefix) {
+    String lower =
+        CAPITAL.matcher(normalize(prefix)).replaceAll(it -> it.group().toLowerCase(Locale.ROOT));
+    return HexFormat.of().withUpperCase().formatHex(lower.getBytes(ISO_8859_1));
   }
 
-  /** Whether a path meets {@link #condition} in the first reading of {@link #READ}. */
+  /** Whether a path begins with a prefix in the first of the {@link #READINGS}. */
   static boolean mayBeginWith(String path, String prefix) {
     String beginning = normalize(prefix);
     return normalize(path.replaceAll(";[^/]*", "") + "/")

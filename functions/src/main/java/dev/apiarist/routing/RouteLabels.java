@@ -127,14 +127,13 @@ record RouteLabels(
   }
 
   /** Returns a timeout. Docker Flow Proxy's are numbers of seconds. */
-  Optional<String> timeout(String key) {
+  Optional<Duration> timeout(String key) {
     String text = text(key).strip();
-    Optional<String> seconds =
+    Optional<Duration> time =
         Quantities.DURATION
             .read(text.matches("\\d+") ? text + "s" : text)
-            .filter(it -> it.isPositive() && it.compareTo(MAX_TIMEOUT) <= 0)
-            .map(it -> it.toSeconds() + "s");
-    return orIgnored(key, seconds, "a time such as 90s or 5m, up to 10d");
+            .filter(it -> it.isPositive() && it.compareTo(MAX_TIMEOUT) <= 0);
+    return orIgnored(key, time, "a time such as 90s or 5m, up to 10d");
   }
 
   /** Reports a label of this very route. A default may have an effect on another one. */

@@ -1,11 +1,10 @@
 package dev.apiarist.routing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.load.SleepLabel;
 import dev.apiarist.json.Json;
+import dev.apiarist.store.NoteText;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,14 +19,14 @@ import java.util.function.Function;
  * same route, the older one gets it.
  */
 public final class RouterConfiguration {
-  /** A configuration is stored as JSON in one item of DynamoDB, which has at most 400 KiB. */
-  static final int MAX_BYTES = 400_000;
+  /** Lambda's responses have at most 6 MB. */
+  private static final int MAX_LENGTH = 4_000_000;
 
   /** So that no single service takes the room of the others. */
   private static final int MAX_BYTES_PER_SERVICE = 100_000;
 
   private static final String NO_ROOM =
-      "the routes of older services take all of the cluster's 400 KB: remove some domains or paths";
+      "the routes of older services take all of the cluster's room: remove some domains or paths";
 
   /**
    * A configuration.
@@ -53,7 +52,7 @@ public final class RouterConfiguration {
     }
 
     private boolean fits() {
-      return Json.write(text).getBytes(UTF_8).length <= MAX_BYTES;
+      return text.length() <= MAX_LENGTH && NoteText.fits(Json.write(text));
     }
   }
 
@@ -61,10 +60,11 @@ public final class RouterConfiguration {
 
   /** Returns the configuration file of HAProxy. */
   public static Result haproxy(List<Service> services, RouterSetup setup) {
+    RouterSetup sized = setup.sizedFor(services);
     return fitted(
         services,
         some -> {
-          HaproxyConfiguration haproxy = new HaproxyConfiguration(setup);
+          HaproxyConfiguration haproxy = new HaproxyConfiguration(sized);
           Map<String, RouteProblems> problems = new LinkedHashMap<>();
           some.forEach(it -> problems.put(it.name(), haproxy.add(it)));
           return new Result(haproxy.text(), problems);

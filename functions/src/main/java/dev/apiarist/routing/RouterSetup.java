@@ -4,14 +4,17 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.SwarmState;
 import dev.apiarist.cluster.dns.BundledClient;
 import dev.apiarist.cluster.dns.TasksDomains;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * What routes depend on beside the labels of their services.
  *
  * @param networks the names under which routers find tasks; empty if the networks are unknown
+ * @param leastSlots for how many tasks a backend has room at least
  */
-public record RouterSetup(Optional<TasksDomains> networks, Certificate certificate) {
+public record RouterSetup(
+    Optional<TasksDomains> networks, Certificate certificate, int leastSlots) {
   /** Refuses no route for the networks or the certificate. */
   public static final RouterSetup UNKNOWN = new RouterSetup(Optional.empty(), Certificate.UNKNOWN);
 
@@ -19,6 +22,16 @@ public record RouterSetup(Optional<TasksDomains> networks, Certificate certifica
 
   public RouterSetup(TasksDomains networks, Certificate certificate) {
     this(Optional.of(networks), certificate);
+  }
+
+  RouterSetup(Optional<TasksDomains> networks, Certificate certificate) {
+    this(networks, certificate, ProcessSize.USUAL_SLOTS);
+  }
+
+  /** Returns the setup for a router with the routes of all these services. */
+  RouterSetup sizedFor(List<Service> services) {
+    int ports = services.stream().mapToInt(HttpRoute::countPorts).sum();
+    return new RouterSetup(networks, certificate, ProcessSize.leastSlots(ports));
   }
 
   /**

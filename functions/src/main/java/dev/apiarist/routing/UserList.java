@@ -47,7 +47,7 @@ record UserList(String name, String text) {
       return Optional.empty();
     }
     if (!labels.has("users") && !secret.isEmpty()) {
-      // Nobody is on this list. HAProxy ignores it if stacks/ingress/entrypoint.sh has made
+      // Nobody is on this list. HAProxy ignores it if stacks/ingress/users.sh has made
       // another.
       String name = "dfp_users_" + secret;
       return Optional.of(new UserList(name, "userlist " + name + "\n"));

@@ -78,7 +78,7 @@ public final class ControllerMemory {
   /** Stores a fact. An unchanged fact is not written again. */
   public <T> void put(Kind<T> kind, String subject, T value) {
     String key = kind.prefix() + subject;
-    String text = Json.write(kind.writer.apply(value));
+    String text = kind.write(value);
     if (!text.equals(facts(kind).put(key, text))) {
       leases.orElseThrow().putNote(kind.list, key, text, now, kind.lifetime);
     }
@@ -86,7 +86,7 @@ public final class ControllerMemory {
 
   /** Stores a fact for its whole lifetime, even an unchanged one, without reading its list. */
   public <T> void renew(Kind<T> kind, String subject, T value) {
-    String text = Json.write(kind.writer.apply(value));
+    String text = kind.write(value);
     leases.orElseThrow().putNote(kind.list, kind.prefix() + subject, text, now, kind.lifetime);
     lists.remove(kind.list);
   }
@@ -189,7 +189,11 @@ public final class ControllerMemory {
     }
 
     private T parse(String text) {
-      return reader.apply(Json.parseObject(text));
+      return reader.apply(Json.parseObject(NoteText.unpack(text)));
+    }
+
+    private String write(T value) {
+      return NoteText.pack(Json.write(writer.apply(value)));
     }
 
     private String prefix() {

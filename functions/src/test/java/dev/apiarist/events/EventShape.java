@@ -45,7 +45,7 @@ enum EventShape {
           .forEach(
               (name, value) ->
                   assertThat(ours.header(name.toLowerCase(Locale.ROOT))).contains(value));
-      assertThat(ours.body()).isEqualTo(body(theirs));
+      assertThat(ours.body(Integer.MAX_VALUE)).isEqualTo(body(theirs));
       Map<String, String> query = theirs.getQueryStringParameters();
       if (query != null) {
         query.forEach((key, value) -> assertThat(ours.query().get(key)).isEqualTo(value));

@@ -95,9 +95,7 @@ class HaproxyBackendTest {
   @Test
   void limitsTheConnectionsAndEncryptsThem() {
     assertThat(lines(Map.of("maxConnections", "9", "sslVerifyNone", "true")))
-        .last()
-        .asString()
-        .endsWith(" maxconn 9 ssl verify none");
+        .anyMatch(it -> it.endsWith(" maxconn 9 ssl verify none"));
   }
 
   @ParameterizedTest

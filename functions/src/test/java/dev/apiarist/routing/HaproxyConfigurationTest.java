@@ -8,12 +8,14 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
+import dev.apiarist.store.NoteText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -44,12 +46,14 @@ class HaproxyConfigurationTest {
         services, (service, why) -> refused.add(service + ": " + why));
   }
 
-  /** Returns the lines that choose a backend. */
+  /** Returns the backend and the key of each entry of the map, in the order in which they win. */
   private List<String> rules() {
     return haproxy()
         .lines()
-        .filter(line -> line.startsWith("  use_backend ") && !line.contains("newest.process"))
-        .map(line -> line.substring("  use_backend ".length()))
+        .filter(line -> line.matches("[@!].*[^?] .*"))
+        .map(line -> line.replaceFirst("(\\S+) (\\d+)\\|([^|]+).*", "$2$3 $1"))
+        .sorted()
+        .map(line -> line.substring(6))
         .toList();
   }
 
@@ -82,18 +86,39 @@ class HaproxyConfigurationTest {
 
   @Test
   void refusesTheNewestServicesWhenAllRoutesTogetherAreTooLarge() {
-    for (int i = 0; i < 20; i++) {
-      service("s_" + i, "apiarist.port=80", "apiarist.serviceDomain=" + list(i + "-%d.test", 250));
+    for (int i = 0; i < 60; i++) {
+      String domains =
+          new SplittableRandom(i)
+              .longs(250)
+              .mapToObj(it -> "%x.%x.test".formatted(it, it * it))
+              .collect(Collectors.joining(","));
+      service("s_" + i, "apiarist.port=80", "apiarist.serviceDomain=" + domains);
     }
     service("worker");
 
     String text = haproxy();
 
-    assertThat(Json.write(text).length()).isBetween(370_000, RouterConfiguration.MAX_BYTES);
-    assertThat(text).contains("backend s_0\n").doesNotContain("backend s_19\n");
+    assertThat(NoteText.deflate(Json.write(text)).length()).isBetween(385_000, 400_000);
+    assertThat(text).contains("backend s_0\n").doesNotContain("backend s_59\n");
     assertThat(refused)
-        .allMatch(it -> it.matches("s_1\\d: the routes of older services take all .*"))
-        .hasSize(20 - (int) text.lines().filter(it -> it.startsWith("backend s_")).count());
+        .allMatch(it -> it.matches("s_\\d\\d: the routes of older services take all .*"))
+        .hasSize(60 - (int) text.lines().filter(it -> it.startsWith("backend s_")).count());
+  }
+
+  @Test
+  void hasAsManyRulesForManyRoutesAsForFewAndAMapThatGrowsWithThem() {
+    List<Long> rules = new ArrayList<>();
+    for (int i = 1; i <= 100; i++) {
+      service("host_" + i, "apiarist.port=80", "apiarist.serviceDomain=%d.test".formatted(i));
+      service("any_" + i, "apiarist.port=80", "apiarist.serviceDomain=*.%d.test".formatted(i));
+      service("path_" + i, "apiarist.port=80", "apiarist.servicePath=/" + i);
+      if (i == 1 || i == 100) {
+        rules.add(haproxy().lines().filter(it -> it.matches("  (http-|use_backend).*")).count());
+      }
+    }
+
+    assertThat(rules.getLast()).isEqualTo(rules.getFirst());
+    assertThat(rules()).hasSize(300);
   }
 
   @Test
@@ -102,16 +127,12 @@ class HaproxyConfigurationTest {
     service("hello1", "com.df.port=8080", "com.df.servicePath=/hello/v1");
     service("hello10", "apiarist.port=8080", "apiarist.servicePath=/hello/v10/");
 
-    assertThat(rules())
-        .containsExactly(
-            "hello10 if { path /hello/v10 } || { path_beg /hello/v10/ }",
-            "hello1 if { path /hello/v1 } || { path_beg /hello/v1/ }",
-            "all if { path_beg / }");
+    assertThat(rules()).containsExactly("hello10 @:/hello/v10/", "hello1 @:/hello/v1/", "all @:/");
     assertThat(haproxy())
         .contains(
             """
             backend hello1
-              server-template t 20 tasks.hello1:8080 resolvers docker init-addr libc,none check inter 1s fall 1 rise 1
+              server-template t 20 tasks.hello1:8080 resolvers docker init-addr none check inter 1s fall 1 rise 1
             """);
     assertThat(refused).isEmpty();
   }
@@ -168,23 +189,6 @@ class HaproxyConfigurationTest {
   }
 
   @Test
-  void keepsTheTimeoutOfAStreamFromOtherRoutes() {
-    service(
-        "rpc",
-        "apiarist.port=80",
-        "apiarist.serviceDomain=*.a.test",
-        "apiarist.protocol=h2",
-        "apiarist.timeoutServer=2s");
-    service("near", "apiarist.port=80", "apiarist.serviceDomain=near.a.test");
-    service("far", "apiarist.port=80", "apiarist.serviceDomain=far.b.test");
-
-    assertThat(haproxy().lines().filter(it -> it.contains("set-timeout client")))
-        .satisfiesExactly(
-            it -> assertThat(it).contains("client 2s", "-m end .a.test"),
-            it -> assertThat(it).contains("TIMEOUT_CLIENT", "near.a.test"));
-  }
-
-  @Test
   void reportsLabelsThatOthersLeaveWithoutEffect() {
     service(
         "rpc",
@@ -223,7 +227,7 @@ class HaproxyConfigurationTest {
   void matchesAnyTextAfterAPathOfTypePathBeg() {
     service("web", "com.df.port=80", "com.df.servicePath=/v1", "com.df.pathType=path_beg");
 
-    assertThat(rules()).containsExactly("web if { path /v1 } || { path_beg /v1 }");
+    assertThat(rules()).containsExactly("web @:/v1");
   }
 
   @Test
@@ -234,11 +238,10 @@ class HaproxyConfigurationTest {
 
     assertThat(rules())
         .containsExactly(
-            "api if { req.hdr(host),host_only -i a.de } { path /a }"
-                + " || { req.hdr(host),host_only -i a.de } { path_beg /a/ }",
-            "shop if { req.hdr(host),host_only -i shop.example.com } { path_beg / }",
-            "any if { req.hdr(host),host_only -i -m end .example.com } { path_beg / }",
-            "shop if { req.hdr(host),host_only -i example.com } { path_beg / }");
+            "api @:a.de/a/",
+            "shop @:shop.example.com/",
+            "any @:*.example.com/",
+            "shop @:example.com/");
   }
 
   @Test
@@ -251,9 +254,7 @@ class HaproxyConfigurationTest {
         "com.df.servicePath.2=/c",
         "com.df.port.2=90");
 
-    assertThat(rules())
-        .extracting(rule -> rule.replaceFirst(" \\|\\|.*", ""))
-        .containsExactly("web.1 if { path /a }", "web.1 if { path /b }", "web.2 if { path /c }");
+    assertThat(rules()).containsExactly("web.1 @:/a/", "web.1 @:/b/", "web.2 @:/c/");
     assertThat(haproxy()).contains("tasks.web.proxy:80 ", "tasks.web.proxy:90 ");
   }
 
@@ -283,12 +284,8 @@ class HaproxyConfigurationTest {
     service("web", "com.df.port=80", "com.df.servicePath=/a//%0A%24", "com.df." + label);
 
     assertThat(rules())
-        .extracting(rule -> rule.replaceFirst(" \\|\\|.*", ""))
         .containsExactly(
-            "web if { path /a//%0A%24 }",
-            "ambiguous.path if { var(txn.path) -i -m beg /a/\\x0a\\x24/ }",
-            "all if { path /%61 }",
-            "all if { path_beg / }");
+            "web @:/a//%0A%24/", "ambiguous.path !:/2F612F0A242F", "all @:/%61/", "all @:/");
   }
 
   @Test
@@ -296,6 +293,7 @@ class HaproxyConfigurationTest {
     assertThat(withReplicas(20)).isEqualTo(withReplicas(1)).contains(" t 20 ");
     assertThat(withReplicas(21)).isEqualTo(withReplicas(40)).contains(" t 40 ");
     assertThat(withReplicas(41)).isEqualTo(withReplicas(80)).contains(" t 80 ");
+    assertThat(withReplicas(1_000_000)).contains(" t 640 ");
   }
 
   private static String withReplicas(int replicas) {
@@ -312,9 +310,7 @@ class HaproxyConfigurationTest {
     service("old", "com.df.port=80", "com.df.servicePath=/a");
     service("new", "com.df.port=80", "com.df.servicePath=/a/,/b");
 
-    assertThat(rules())
-        .extracting(rule -> rule.replaceFirst(" if.*", ""))
-        .containsExactly("old", "new");
+    assertThat(rules()).containsExactly("old @:/a/", "new @:/b/");
     assertThat(refused)
         .containsExactly("new: /a/ belongs to the older service old: choose another host or path");
   }
@@ -372,9 +368,7 @@ class HaproxyConfigurationTest {
         "com.df.port.2=8081",
         "com.df.srcPort.2=443");
 
-    assertThat(rules())
-        .containsExactly(
-            "web.1 if { dst_port 80 } { path_beg / }", "web.2 if { dst_port 443 } { path_beg / }");
+    assertThat(rules()).containsExactly("web.1 @80:/", "web.2 @443:/");
     assertThat(refused).isEmpty();
   }
 

@@ -165,9 +165,9 @@ final class GateChecks {
     }
   }
 
-  /** Call it before its tasks have stopped. */
+  /** Sleep ignores windows. */
   void fellAsleep(Workload workload) {
-    check("sleep", workload, pools(workload));
+    check("sleep", workload, Stream.empty());
   }
 
   private Stream<Pool> pools(Workload workload) {

@@ -1,4 +1,4 @@
-# It wakes during a pause, but falls asleep only after the pause and the closed window.
+# It wakes during a pause, but falls asleep only after the pause. A closed window does not keep it awake.
 cluster seed=1 managers=1 closedAt=840 closedFor=900
 group name=edge min=1
 group name=web min=1
@@ -7,5 +7,5 @@ service name=shop_app sleepAfter=300 group=web
 pause at=0 for=900
 call at=60 service=shop_app
 expect at=80 service=shop_app running=1
-expect at=1700 service=shop_app running=1
-expect at=1900 service=shop_app running=0
+expect at=890 service=shop_app running=1
+expect at=1050 service=shop_app running=0

@@ -15,6 +15,7 @@ import dev.apiarist.program.ProgramException;
 import dev.apiarist.program.Wait;
 import dev.apiarist.request.RequestFingerprint;
 import dev.apiarist.routing.ActivityReport;
+import dev.apiarist.routing.RecentRequests;
 import dev.apiarist.routing.RequestCounters;
 import dev.apiarist.routing.ResponseCounters;
 import dev.apiarist.routing.RouterConfiguration;
@@ -63,7 +64,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs the entry point of {@code stacks/ingress} with this machine's HAProxy. */
+/**
+ * Runs the entry point of {@code stacks/ingress} with this machine's HAProxy, and with the tools of
+ * BusyBox, as in the default image.
+ */
 @Tag("integration")
 @Order(5)
 @Timeout(900)
@@ -77,6 +81,8 @@ class HaproxyTest {
   private static final String SHORT_PAUSES = "short-pauses";
   private static final String NO_MAXCONN = "no-maxconn";
   private static final String PASSWORD = "ä:' \"$HOME\" #\\";
+  private static final List<String> TOOLS =
+      List.of("awk", "cut", "grep", "sed", "sh", "sha256sum", "timeout", "tr", "wget");
   private static final String CHECK = ServiceRoutes.CHECK_HEADER + ": 1";
   private static final List<String> FORGED =
       List.of("X-Forwarded-For: 192.0.2.1", "x_forwarded_for: 192.0.2.1", "Forwarded: for=a");
@@ -85,11 +91,16 @@ class HaproxyTest {
   private static final String HELD_LEAVE =
       "while [ $1 = $LEAVE_SECONDS ] && [ -e $TMPDIR/hold ]; do /bin/sleep 0.1; done; exec /bin/sleep $1";
 
+  /** A HAProxy whose check of new routes lasts while the file "slow" exists. */
+  private static final String HELD_CHECK =
+      "while [ -e slow ]; do touch checking; /bin/sleep 0.1; done; PATH=${PATH#*:} exec haproxy \"$@\"";
+
   @TempDir private Path folder;
   private final HttpClient client = HttpClient.newHttpClient();
   private final int port = EngineFixture.freePort();
   private final int tlsPort = EngineFixture.freePort();
   private final int countersPort = EngineFixture.freePort();
+  private final int handoverPort = EngineFixture.freePort();
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final List<RequestCounters> requests = new CopyOnWriteArrayList<>();
   private final List<ResponseCounters> responses = new CopyOnWriteArrayList<>();
@@ -101,6 +112,7 @@ class HaproxyTest {
   private final AtomicInteger pulls = new AtomicInteger();
   private final AtomicBoolean stopping = new AtomicBoolean();
   private volatile String routes = "";
+  private volatile boolean refusesReports;
   private volatile String forwarded = "";
   private volatile String authorization = "";
   private volatile String protocol = "";
@@ -112,7 +124,7 @@ class HaproxyTest {
   void startTheRouter(TestInfo test) throws IOException {
     service("hello1", Map.of("com.df.servicePath", "/hello/v1"));
     service("hello2", Map.of("com.df.servicePath", "/hello/v2"));
-    ProcessBuilder program = new ProcessBuilder("sh", ENTRYPOINT.toString());
+    ProcessBuilder program = new ProcessBuilder("busybox", "sh", ENTRYPOINT.toString());
     Map<String, String> environment = program.environment();
     environment.put("WEBHOOK_URL", "http://127.0.0.1:" + serve(this::sendRoutes));
     environment.put("ROUTES_TOKEN_FILE", "token");
@@ -123,6 +135,10 @@ class HaproxyTest {
     environment.put("MAXCONN", test.getTags().contains(NO_MAXCONN) ? "" : "100");
     environment.put("BALANCE", "leastconn");
     environment.put("TIMEOUT_SERVER", "");
+    for (String tool : TOOLS) {
+      replaceProgram(tool, "exec busybox " + tool + " \"$@\"");
+    }
+    replaceProgram("haproxy", HELD_CHECK);
     Files.writeString(folder.resolve("token"), "secret");
     Files.writeString(folder.resolve("dfp_users_statistics"), "eve:x");
     Files.writeString(folder.resolve("dfp_users_staff"), "ann:$1, bob : " + PASSWORD + " \n");
@@ -519,6 +535,7 @@ class HaproxyTest {
     service("shop", Map.of("com.df.servicePath", "/shop", "com.df.requests", "9/s"));
     Wait.QUICK.until(() -> reported("shop").seconds() > 0);
     Wait.QUICK.until(() -> reaches("shop") > 0 && reaches("gone") == 0);
+    awaitEndOfFirstSeconds();
 
     assertThat(curl(port, "/shop")).endsWith("200");
     assertThat(curl(port, "/other")).endsWith("404");
@@ -747,6 +764,58 @@ class HaproxyTest {
     assertThat(lines("hello1")).isBetween(10L, 10 * seconds);
   }
 
+  /** Whether a row of the newest process begins with this pattern. */
+  private boolean hasStatistics(String row) {
+    return request(countersPort, "", "/;csv").matches("(?s).*\n" + row + ".*");
+  }
+
+  private void awaitEndOfFirstSeconds() {
+    Wait.QUICK.until(() -> hasStatistics("first.seconds,starting,[^\n]*,DOWN,"));
+  }
+
+  @Test
+  @Tag(SHORT_PAUSES)
+  void sendsNoReportOfIncompleteStatistics() throws IOException {
+    service("shop", Map.of("com.df.servicePath", "/shop", "com.df.requests", "9/s"));
+    Wait.QUICK.until(() -> !recent.isEmpty());
+
+    replaceProgram("wget", "busybox wget \"$@\" && case $* in *csv*) exit 1 ;; esac");
+    awaitPulls(2);
+    recent.clear();
+    awaitPulls(7);
+
+    assertThat(recent).isEmpty();
+  }
+
+  @Test
+  @Tag(SHORT_PAUSES)
+  void asksForRoutesWithTheRequestOfItsReports() throws IOException {
+    service("shop", Map.of("com.df.servicePath", "/shop", "com.df.requests", "9/s"));
+    Wait.QUICK.until(() -> !recent.isEmpty());
+    int withoutReports = pulls.get() - recent.size();
+
+    awaitPulls(8);
+
+    assertThat(pulls.get() - recent.size()).isLessThanOrEqualTo(withoutReports + 1);
+  }
+
+  @Test
+  @Tag(SHORT_PAUSES)
+  void getsRoutesFromAWebhookThatRefusesItsReports() throws IOException {
+    refusesReports = true;
+    service("shop", Map.of("com.df.servicePath", "/shop", "com.df.requests", "9/s"));
+    Wait.QUICK.until(() -> !recent.isEmpty());
+
+    service("late", Map.of("com.df.servicePath", "/late"));
+
+    await("/late", "late /late");
+  }
+
+  private void awaitPulls(int count) {
+    int wanted = pulls.get() + count;
+    Wait.QUICK.until(() -> pulls.get() >= wanted);
+  }
+
   private long lines(String service) {
     return log.stream().filter(line -> line.contains("500 " + service)).count();
   }
@@ -770,6 +839,8 @@ class HaproxyTest {
       labels.putAll(Map.of("apiarist.servicePath", "/wiki", "apiarist.sleepAfter", "5m"));
       route("my_wiki", labels, taskPort);
       Wait.QUICK.until(() -> !activity.isEmpty());
+      // Before HAProxy 3.1, a task counts as up until its first check.
+      Wait.QUICK.until(() -> !hasStatistics("my_wiki[^\\n]*INI"));
     }
 
     private void startTask(HttpHandler handler) throws IOException {
@@ -843,19 +914,57 @@ class HaproxyTest {
     }
 
     @Test
-    void reloadsOnlyAfterTheWake() throws IOException {
-      addSleeper(Map.of());
-      var answer = ask("/wiki");
+    @Tag(SHORT_PAUSES)
+    void deliversAWaitingRequestAfterReloadsAndAppliesItsRulesOnce() throws IOException {
+      addSleeper(Map.of("apiarist.users", "ann:x", "apiarist.reqPathSearch", "^/wiki"));
+      var answer =
+          CompletableFuture.supplyAsync(() -> curl(port, "/wiki/wiki", "-u", "ann:x", "-d", "a"));
       awaitReportedRequest();
 
-      service("hello3", Map.of("com.df.servicePath", "/hello/v3"));
-      int before = pulls.get();
-      Wait.QUICK.until(() -> pulls.get() > before + 2);
-      assertThat(get("/hello/v3")).isEqualTo("404");
+      for (String name : List.of("one", "two", "three")) {
+        service(name, Map.of("com.df.servicePath", "/" + name));
+        Wait.QUICK.until(() -> curl(port, "/" + name).endsWith("200"));
+        awaitWaitingRequest();
+      }
       startTask(exchange -> answer(exchange, "wiki"));
 
-      assertThat(answer.join().statusCode()).isEqualTo(200);
-      await("/hello/v3", "hello3 /hello/v3");
+      assertThat(answer.join()).isEqualTo("wiki /wiki200");
+      assertThat(forwarded).startsWith("[127.0.0.1] ");
+    }
+
+    @Test
+    void deliversAWaitingRequestBeforeItLeaves() throws IOException, InterruptedException {
+      addSleeper(Map.of());
+      var answer = CompletableFuture.supplyAsync(() -> curl(port, "/wiki", "-d", "a"));
+      awaitReportedRequest();
+      client.close();
+
+      router.destroy();
+      Wait.QUICK.until(() -> curl(port, "/.apiarist/health").endsWith("503"));
+      assertThat(router.waitFor(Duration.ofSeconds(6))).as("after LEAVE_SECONDS").isFalse();
+      startTask(exchange -> answer(exchange, "wiki"));
+
+      assertThat(answer.join()).isEqualTo("wiki /wiki200");
+      assertThat(router.waitFor(LIMIT)).isTrue();
+    }
+
+    @Test
+    @Tag(SHORT_PAUSES)
+    void reportsAWaitingRequestWhileItChecksNewRoutes() throws IOException {
+      addSleeper(Map.of());
+      Files.createFile(folder.resolve("slow"));
+      service("late", Map.of("com.df.servicePath", "/late"));
+      Wait.QUICK.until(() -> Files.exists(folder.resolve("checking")));
+
+      var _ = ask("/wiki");
+
+      awaitReportedRequest();
+      assertThat(get("/late")).isEqualTo("404");
+    }
+
+    /** Waits until the newest process has it. */
+    private void awaitWaitingRequest() {
+      Wait.QUICK.until(() -> hasStatistics("my_wiki.waiting,BACKEND,\\d*,\\d*,1,"));
     }
 
     @Test
@@ -879,6 +988,7 @@ class HaproxyTest {
     @Tag(NO_MAXCONN)
     void holdsAtMost250Requests() throws IOException {
       addSleeper(Map.of());
+      awaitEndOfFirstSeconds();
       var answers = Stream.generate(() -> ask("/wiki")).limit(300).toList();
       Wait.QUICK.until(() -> answers.stream().filter(CompletableFuture::isDone).count() >= 50);
 
@@ -947,7 +1057,8 @@ class HaproxyTest {
     routes =
         text.replace("bind :80\n", "bind 127.0.0.1:" + port + "\n")
             .replace("bind :443\n", "bind 127.0.0.1:" + tlsPort + "\n")
-            .replace(":8404\n", ":" + countersPort + "\n")
+            .replace(":8404", ":" + countersPort)
+            .replace(":8405", ":" + handoverPort)
             .replace("dst_port 443", "dst_port " + tlsPort);
   }
 
@@ -985,19 +1096,22 @@ class HaproxyTest {
   /** Answers like {@code GET /v1/routes}. */
   private void sendRoutes(HttpExchange exchange) throws IOException {
     pulls.incrementAndGet();
-    report(exchange, RequestCounters.HEADER)
+    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    report(body, RequestCounters.HEADER)
         .flatMap(header -> RequestCounters.read(header, routes))
         .ifPresent(requests::add);
-    report(exchange, ResponseCounters.HEADER)
+    report(body, ResponseCounters.HEADER)
         .flatMap(header -> ResponseCounters.read(header, routes))
         .ifPresent(responses::add);
-    report(exchange, ActivityReport.HEADER)
+    report(body, ActivityReport.HEADER)
         .flatMap(header -> ActivityReport.read(header, routes, Instant.now()))
         .ifPresent(activity::add);
-    report(exchange, "X-Apiarist-Recent").ifPresent(recent::add);
+    report(body, RecentRequests.HEADER).ifPresent(recent::add);
     String tag = "\"" + RequestFingerprint.of(routes) + "\"";
     if (!"Bearer secret".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       send(exchange, 401, "");
+    } else if (refusesReports && !body.isEmpty()) {
+      send(exchange, 405, "");
     } else if (tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"))) {
       exchange.sendResponseHeaders(304, -1);
       exchange.close();
@@ -1007,9 +1121,11 @@ class HaproxyTest {
   }
 
   /** Only in a container is the host name the ID that a report needs. */
-  private static Optional<String> report(HttpExchange exchange, String header) {
-    return Optional.ofNullable(exchange.getRequestHeaders().getFirst(header))
-        .map(it -> it.replaceFirst("^\\S+", "0123456789ab"));
+  private static Optional<String> report(String body, String name) {
+    return body.lines()
+        .filter(it -> it.toLowerCase(Locale.ROOT).startsWith(name + ": "))
+        .map(it -> it.replaceFirst("^\\S+ \\S+", "0123456789ab"))
+        .findFirst();
   }
 
   private static void send(HttpExchange exchange, int status, String text) throws IOException {

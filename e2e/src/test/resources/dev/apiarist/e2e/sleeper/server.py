@@ -1,5 +1,6 @@
 """Notes each request with the size of its body. /seen lists them, and /stream never ends."""
 
+import os
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -23,5 +24,6 @@ class Handler(BaseHTTPRequestHandler):
     do_POST = do_GET
 
 
+time.sleep(int(os.environ.get("START_SECONDS", "0")))
 ThreadingHTTPServer.request_queue_size = 256
 ThreadingHTTPServer(("", 8080), Handler).serve_forever()

@@ -1,6 +1,5 @@
 package dev.apiarist.controller.load;
 
-import dev.apiarist.cluster.LabelKeys;
 import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.TaskFailures;
 import dev.apiarist.cluster.change.Gate;
@@ -275,7 +274,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
     }
     return state
         .gate()
-        .whyWait(pools(state, service), Duration.ZERO)
+        .whyPaused()
         .map(Gate.Wait::why)
         .or(() -> state.writes().whyWait(service, Write.SLEEP).map(ServiceWrites.Wait::why))
         .or(() -> whyNot(state, service, 0).map(Refusal::why));
@@ -284,14 +283,6 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
   private boolean hadGapWithin(Duration time, ControllerMemory memory) {
     Instant last = memory.get(ACTIVITY_GAP, ControllerMemory.CLUSTER).orElse(Instant.EPOCH);
     return last.isAfter(clients.now().minus(time));
-  }
-
-  /** Returns the groups whose windows count: those of its tasks' nodes. */
-  private static List<String> pools(ClusterState state, Service service) {
-    return state.tasksOf(service).stream()
-        .flatMap(it -> it.node().flatMap(state::node).stream())
-        .map(it -> it.nodeLabels().getOrDefault(LabelKeys.GROUP, ""))
-        .toList();
   }
 
   /** Returns what its schedules, queues and metrics ask for. */

@@ -29,8 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the labels that people write do, or what their owner reads about them. */
 class ServiceLabelsTest {
-  private static final Pattern ROUTE =
-      Pattern.compile("use_backend (?!ambiguous|newest)(\\S+) if (.*)\n");
+  private static final Pattern ROUTE = Pattern.compile("(?m)^@\\d*:(\\S*[^?]) \\d+\\|([^|]+)");
 
   static Stream<String> cases() throws IOException {
     try (InputStream in = ServiceLabelsTest.class.getResourceAsStream("labels.jsonl")) {
@@ -76,14 +75,6 @@ class ServiceLabelsTest {
             "its label apiarist.evacuate has no effect: a task in another slot would not have its data");
   }
 
-  /** Returns the host and the longer paths in a rule of HAProxy. */
-  private static String target(String rule) {
-    return rule.replaceFirst(".* \\|\\| ", "")
-        .replace("-m end ", "*")
-        .replaceAll("\\{ (req.hdr\\S+ -i|path_beg) | }", "")
-        .replace(" ", "");
-  }
-
   private static List<String> effects(Service service) {
     List<String> effects = new ArrayList<>();
     List<Service> services = List.of(service);
@@ -94,8 +85,7 @@ class ServiceLabelsTest {
     ROUTE
         .matcher(haproxy)
         .results()
-        .forEach(
-            route -> effects.add("routes " + target(route.group(2)) + " to " + route.group(1)));
+        .forEach(route -> effects.add("routes " + route.group(1) + " to " + route.group(2)));
     var traefik =
         RouterConfiguration.traefik(services, new TraefikFilter(true, ""), _ -> List.of());
     traefik.describeProblems((name, why) -> effects.add(why));

@@ -201,12 +201,12 @@ class ServiceSleeperTest {
     }
 
     @Test
-    void staysAwakeWhileTheWindowIsClosed() {
+    void sleepsWhileTheWindowIsClosed() {
       DayOfWeek later = bench.clock.instant().atZone(ZoneOffset.UTC).getDayOfWeek().plus(3);
       String window = later.name().substring(0, 3).toLowerCase(Locale.ROOT) + " 02:00-04:00 UTC";
       settings = bench.policy("{\"windows\": [\"" + window + "\"]}").snapshot().capacity();
 
-      assertThat(minutes(20)).isEqualTo(3);
+      assertThat(minutes(20)).isZero();
     }
 
     @Test

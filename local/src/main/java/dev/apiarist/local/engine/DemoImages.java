@@ -36,7 +36,7 @@ public record DemoImages(Docker docker, ImageRegistry.Address registry) {
   /** Publishes HAProxy for {@code stacks/ingress/ingress.yml}. */
   public String publishRouter() {
     return publishProgram(
-        "haproxy cat cp cut dirname getent grep mv printenv sed sh sha256sum sleep timeout tr wget"
+        "haproxy awk cat cut dirname getent grep mv printenv sed sh sha256sum sleep timeout tr wget"
             .split(" ", -1));
   }
 
