@@ -59,6 +59,9 @@
   <build>
     <resources>
       <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
         <!-- The functions' artifact, for CDK apps that use this module as a library. -->
         <directory>../functions/target</directory>
         <includes>

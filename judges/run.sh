@@ -7,12 +7,14 @@ cd "$(dirname "$0")"
 readonly PYTHON=target/python/bin/python
 export PYTHONDONTWRITEBYTECODE=1
 
-rm -rf target/decoded target/stacks
+rm -rf target/decoded target/stacks target/small
 for config in "$PWD"/../compat/0.7/{apiarist,existing-vpc}.yaml; do
   # The tests of infra-cdk let the CDK check the templates.
   CDK_VALIDATION=false ../apiarist synth --config "$config" --out "$PWD/target/stacks/$(basename "$config" .yaml)"
 done
 CDK_VALIDATION=false ../apiarist synth --config "$PWD/../examples/shop/apiarist.yaml" --out "$PWD/target/stacks/shop"
+../apiarist init "$PWD/target/small" --sample --size small --mail ops@example.com >/dev/null
+CDK_VALIDATION=false ../apiarist synth --config "$PWD/target/small/apiarist.yaml" --out "$PWD/target/stacks/small"
 
 status=0
 "$PYTHON" template.py target/stacks/*/*.template.json || status=1

@@ -35,6 +35,7 @@ OPERATIONS = {
     "DynamoDB::GlobalTable": "CreateTable",
     "EC2::EIP": "AllocateAddress",
     "EC2::FlowLog": "CreateFlowLogs",
+    "EC2::Instance": "RunInstances",
     "EC2::SecurityGroupEgress": "AuthorizeSecurityGroupEgress",
     "EC2::SecurityGroupIngress": "AuthorizeSecurityGroupIngress",
     "EC2::SubnetRouteTableAssociation": "AssociateRouteTable",
@@ -126,7 +127,8 @@ def api_rules(template: dict[str, Any]) -> set[str]:
     for conditions_hold in (True, False):
         resolver = Resolver(defaults | PSEUDO_PARAMETERS, conditions_hold)
         for name, resource in template["Resources"].items():
-            if resource["Type"].startswith("AWS::"):
+            # CloudFormation's own types, such as a wait condition, call no API.
+            if resource["Type"].startswith("AWS::") and not resource["Type"].startswith("AWS::CloudFormation::Wait"):
                 kind, properties = (
                     resource["Type"].removeprefix("AWS::"),
                     resolver.resolve(resource.get("Properties", {})),

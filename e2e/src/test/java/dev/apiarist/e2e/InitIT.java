@@ -31,7 +31,7 @@ class InitIT {
     OperatorShell shell = apiarist.newProject("shop");
     assertThat(
             shell.succeed(
-                "apiarist init --worker --region eu-central-1 --domain shop.example.com --zone Z1 --mail ops@example.com"))
+                "apiarist init --size production --worker --region eu-central-1 --domain shop.example.com --zone Z1 --mail ops@example.com"))
         .contains("  apiarist up\n  apiarist release local\n");
     apiarist.up(shell);
     OperatorShell cloud = apiarist.withCloud(shell);

@@ -145,8 +145,11 @@ public record ControllerFunction(
   }
 
   private static EmbeddedMetrics metrics(EnvironmentVariables environment) {
+    boolean isForAll = environment.settings().section("metrics", EmbeddedMetrics::readAllGroups);
+    List<String> withAlarms = environment.texts("APIARIST_MEASURED_GROUPS");
     return new EmbeddedMetrics(
         "Apiarist/" + environment.cluster(),
+        group -> isForAll || withAlarms.contains(group),
         environment.settings().section("metrics", EmbeddedMetrics::readMaxServices),
         System.out::println);
   }

@@ -73,6 +73,7 @@ public abstract class ControllerTestCluster extends EnrollTestCluster {
     EmbeddedMetrics emf =
         new EmbeddedMetrics(
             "Apiarist/demo",
+            _ -> true,
             MAX_SERVICES,
             line -> (line.contains("ControllerPasses") ? passes : metrics).add(line));
     return new Reconciler(

@@ -62,7 +62,7 @@ class ControllerFunctionTest {
                   NodeLifecyclePolicy.read(Section.of("", Map.of())),
                   CapacitySettings.DEFAULT,
                   Optional.empty(),
-                  new EmbeddedMetrics("Apiarist/demo", 20, this::write),
+                  new EmbeddedMetrics("Apiarist/demo", _ -> true, 20, this::write),
                   new GroupAutoscaler(
                       clients,
                       new ClusterObserver(clients, CapacitySettings.DEFAULT, TestCluster.LABELS)),

@@ -82,7 +82,7 @@ public final class LargeCluster {
             Section.lenient(
                 "", Json.object("groups", groups, "capacity", Json.object("relieve", "on"))),
             Optional.empty(),
-            new EmbeddedMetrics("Apiarist/demo", 0, _ -> {}),
+            new EmbeddedMetrics("Apiarist/demo", _ -> true, 0, _ -> {}),
             (_, _) -> {},
             () -> new RegistryLogin("registry", "user", "password"));
   }

@@ -37,7 +37,7 @@ final class DeploymentErrors {
           new Known(
               "instance type is not eligible for Free Tier",
               "The account is on the Free plan, which refuses most instance types. Upgrade it to a"
-                  + " paid plan, or use t4g.small."),
+                  + " paid plan, or use m7i-flex.large with amd64 images, as ./apiarist init --new-account does."),
           new Known(
               "account is currently being verified|this region is being validated",
               "AWS is still verifying the account for this region, which can take four hours."
@@ -47,8 +47,14 @@ final class DeploymentErrors {
               "AWS has blocked the account. Ask AWS Support to verify it."),
           new Known(
               "does not support creating load balancers",
-              "AWS does not allow this account to create load balancers yet. Ask AWS Support to"
-                  + " allow them, or deploy without ingress."),
+              "AWS does not allow this account to create load balancers yet, and a site needs one."
+                  + " Only AWS Support can allow them: open a case under Account and billing, which is free."),
+          new Known(
+              "MemorySize.* less than or equal to 512",
+              "AWS gives this account's functions at most 512 MB. Add this line: functions: {memory: 512MiB}"),
+          new Known(
+              "the NAT instance cannot|WaitCondition timed out",
+              "The NAT instance did not forward traffic. To pay for a NAT gateway instead, set network.nat: gateway."),
           new Known(
               "do not have sufficient \\S+ capacity|no Spot capacity|Insufficient(Instance)?Capacity"
                   + "|UnfulfillableCapacity",

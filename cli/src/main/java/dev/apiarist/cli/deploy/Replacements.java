@@ -49,6 +49,12 @@ record Replacements(
               "Nodes cannot move to another subnet, nor block volumes to another zone. Keep the section network as it was."),
           GROUP,
           new Kind(
+              "AWS::EC2::Instance",
+              "NAT instance",
+              "",
+              List.of(),
+              "Its successor starts first. Connections from nodes to the internet then break once, and new ones can fail for about a minute."),
+          new Kind(
               "AWS::DynamoDB::Table",
               "table",
               "TableName",

@@ -37,8 +37,7 @@ record Defaults(ProjectFolder folder, Map<String, String> shell) {
       case NAME -> ifValid(question, Optional.of(folderName()));
       case SAMPLE -> sample();
       case REGION -> Optional.of(region());
-      case ARCHITECTURE ->
-          Optional.of(System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64");
+      case ARCHITECTURE -> Optional.of(soFar.has(Question.NEW_ACCOUNT) ? "amd64" : architecture());
       case PORT ->
           Optional.of(
               ifValid(question, folder.dockerfile().exposedPort())
@@ -53,7 +52,16 @@ record Defaults(ProjectFolder folder, Map<String, String> shell) {
       case GITHUB -> Optional.of(ifValid(question, origin()).orElse("none"));
       case BRANCH -> Optional.of(branch());
       case MAIL -> Optional.empty();
-      case CLUSTER, SIZE, DOMAIN, ZONE, MIGRATE, WORKER, WORKER_COMMAND, SECRETS, CHECK ->
+      case CLUSTER,
+          SIZE,
+          NEW_ACCOUNT,
+          DOMAIN,
+          ZONE,
+          MIGRATE,
+          WORKER,
+          WORKER_COMMAND,
+          SECRETS,
+          CHECK ->
           Optional.of(question.byDefault);
     };
   }
@@ -71,6 +79,10 @@ record Defaults(ProjectFolder folder, Map<String, String> shell) {
     } catch (IOException missing) {
       return false;
     }
+  }
+
+  private static String architecture() {
+    return System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
   }
 
   private String region() {

@@ -66,7 +66,7 @@ final class Interview {
     return switch (question) {
       case SAMPLE -> suggest(question).isEmpty();
       case ZONE -> has(Question.DOMAIN) && !has(Question.CLUSTER);
-      case MAIL -> !has(Question.CLUSTER);
+      case MAIL, NEW_ACCOUNT -> !has(Question.CLUSTER);
       case BRANCH -> has(Question.GITHUB);
       case PORT, UPLOADS, SECRETS, CHECK, HEALTH -> hasOwnImage;
       case MARIADB -> !has(Question.POSTGRES);
@@ -155,7 +155,22 @@ final class Interview {
     if (has(Question.WORKER_COMMAND) && isDeclined(Question.WORKER)) {
       return Optional.of("--worker-command needs --worker");
     }
-    return databaseConflict();
+    return accountConflict().or(this::databaseConflict);
+  }
+
+  private Optional<String> accountConflict() {
+    if (!has(Question.NEW_ACCOUNT)) {
+      return Optional.empty();
+    }
+    if ("production".equals(answers.get(Question.SIZE))) {
+      return Optional.of(
+          "A new account may run 5 vCPUs, which is too few for the size production.\n  Begin with --size small, or ask AWS for more vCPUs first");
+    }
+    if ("arm64".equals(answers.get(Question.ARCHITECTURE))) {
+      return Optional.of(
+          "The Free plan has no arm64 instance that is large enough, so choose amd64");
+    }
+    return Optional.empty();
   }
 
   private Optional<String> databaseConflict() {

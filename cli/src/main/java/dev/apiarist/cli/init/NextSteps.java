@@ -3,6 +3,7 @@ package dev.apiarist.cli.init;
 import dev.apiarist.cli.preflight.MonthlyCost;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
+import dev.apiarist.infra.config.NetworkConfig.NatInstanceConfig;
 import dev.apiarist.program.ShellWord;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,12 @@ record NextSteps(
   /** Each instance type in the template has so many. */
   static final int CPUS = 2;
 
+  private static final String MORE_CPUS =
+      """
+      Until AWS raises that quota, the cluster cannot add or replace a node, so automatic upgrades are off.
+      `apiarist preflight` prints the command that asks AWS for more. Then set autoUpgrade: on in apiarist.yaml.
+      """;
+
   String text() {
     return "Wrote the project %s:\n%s\n%s\n%s%s"
         .formatted(
@@ -40,16 +47,19 @@ record NextSteps(
         cluster.managers().count() + cluster.groups().stream().mapToInt(GroupConfig::min).sum();
     int most =
         cluster.managers().count() + cluster.groups().stream().mapToInt(GroupConfig::max).sum();
-    return """
+    int nat = cluster.network().natInstance().isPresent() ? NatInstanceConfig.CPUS : 0;
+    String text =
+        """
         On AWS, the cluster costs about $%d a month, and $%d with all its nodes, plus traffic, logs and volumes.
         These are the prices of us-east-1. `deploy` shows those of your region before it creates anything.
         It starts with %d vCPUs, and a new account's quota is 5. Growth and upgrades need a quota of %d.
         """
-        .formatted(
-            Math.round(cost.minimum()),
-            Math.round(cost.maximum()),
-            CPUS * least,
-            CPUS * (most + 1));
+            .formatted(
+                Math.round(cost.minimum()),
+                Math.round(cost.maximum()),
+                nat + CPUS * least,
+                nat + CPUS * (most + 1));
+    return project.has(Question.NEW_ACCOUNT) ? text + MORE_CPUS : text;
   }
 
   private String sharedCluster() {

@@ -160,6 +160,14 @@ record Project(Map<Question, String> answers, Application application) {
         "mostWebTasks", (int) (forWeb / (isForProduction() ? PRODUCTION_WEB_CPUS : TASK_CPUS)));
   }
 
+  /** The Free plan's other types have too little memory for a database. */
+  private String instanceType() {
+    if (has(Question.NEW_ACCOUNT)) {
+      return "m7i-flex.large";
+    }
+    return get(Question.ARCHITECTURE).equals("arm64") ? "t4g.medium" : "t3.medium";
+  }
+
   private boolean hasDatabaseInWeb() {
     return hasDatabase() && !isForProduction();
   }
@@ -220,7 +228,8 @@ record Project(Map<Question, String> answers, Application application) {
     values.put("production", isForProduction());
     values.put("nodes", isForProduction() ? 2 : 1);
     values.put("arm", isArm);
-    values.put("family", isArm ? "t4g" : "t3");
+    values.put("instanceType", instanceType());
+    values.put("mostDollars", isForProduction() || has(Question.NEW_ACCOUNT) ? 250 : 120);
     values.put("certificateKey", hasOwnCertificate() ? "certificate" : "zone");
     values.put("hasDatabase", hasDatabase());
     values.put("hasVolumes", hasDatabase() || has(Question.UPLOADS));

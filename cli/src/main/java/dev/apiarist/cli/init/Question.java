@@ -21,9 +21,12 @@ enum Question {
       "yes in an empty folder"),
   NAME("The name of the stack, and of a new cluster", "the folder's name"),
   CLUSTER("The name of an existing cluster to share, in place of a new one", "none"),
-  SIZE("The cluster's size: small, to try it, or production", "production"),
+  SIZE("The cluster's size: small, or production, which outlasts the loss of a zone", "small"),
+  NEW_ACCOUNT("Whether the AWS account is new, or on the Free plan: yes or no", "no"),
   REGION("The AWS region", "AWS_REGION, or that of your AWS profile, or else us-east-1"),
-  ARCHITECTURE("The image's architecture: amd64 or arm64", "that of this machine"),
+  ARCHITECTURE(
+      "The image's architecture: amd64 or arm64",
+      "that of this machine, or amd64 for a new account"),
   PORT(
       "The port on which the image listens", "EXPOSE in the Dockerfile's last stage, or else 8080"),
   DOMAIN("The domain, for HTTPS", "none"),
@@ -87,7 +90,7 @@ enum Question {
   /** Returns the word for the flag's value in the help. */
   String label() {
     return switch (this) {
-      case SAMPLE, POSTGRES, MARIADB, WORKER -> "ANSWER";
+      case SAMPLE, NEW_ACCOUNT, POSTGRES, MARIADB, WORKER -> "ANSWER";
       case MIGRATE, WORKER_COMMAND -> "COMMAND";
       case SECRETS -> "NAMES";
       case UPLOADS, CHECK, HEALTH -> "PATH";
@@ -114,7 +117,7 @@ enum Question {
   }
 
   boolean isSwitch() {
-    return this == SAMPLE || this == POSTGRES || this == MARIADB || this == WORKER;
+    return label().equals("ANSWER");
   }
 
   /**
@@ -161,7 +164,7 @@ enum Question {
               answer.replaceFirst("^(refs/heads/|(refs/)?(remotes/)?origin/)", ""),
               Addresses.BRANCH,
               "one branch, with only letters, digits and . _ / -");
-      case SAMPLE, POSTGRES, MARIADB, WORKER ->
+      case SAMPLE, NEW_ACCOUNT, POSTGRES, MARIADB, WORKER ->
           require(lower, YES_OR_NO, "yes or no").matches("y|yes|true") ? "yes" : "";
       case MIGRATE, WORKER_COMMAND -> new ContainerCommand(answer).typed();
       case SECRETS -> readVariables(answer);

@@ -2,6 +2,7 @@ package dev.apiarist.cli.preflight;
 
 import dev.apiarist.aws.XmlElement;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
+import dev.apiarist.infra.config.NetworkConfig.NatInstanceConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,14 @@ record CpuQuotas(Target target, NodeTypes types) {
     return new Demand((long) min * smallest, largestOwn, (long) (min + warm) * largestOwn + growth);
   }
 
+  private Demand demandOfNat(Families families, boolean isSpot) {
+    boolean counts =
+        target.config.network().natInstance().isPresent()
+            && families.include(NatInstanceConfig.TYPE)
+            && !isSpot;
+    return counts ? new Demand(NatInstanceConfig.CPUS, 0, NatInstanceConfig.CPUS) : Demand.NONE;
+  }
+
   private IntStream cpus(List<String> names, Families families) {
     return names.stream().filter(families::include).mapToInt(types::cpus);
   }
@@ -108,10 +117,11 @@ record CpuQuotas(Target target, NodeTypes types) {
 
   private Optional<Finding> judge(
       Families families, boolean isSpot, Answer<List<XmlElement>> others) {
+    Demand nat = demandOfNat(families, isSpot);
     Demand demand =
         target.groups().stream()
             .map(group -> demand(group, families, isSpot))
-            .reduce(Demand.NONE, Demand::plus);
+            .reduce(nat, Demand::plus);
     if (demand.most() == 0) {
       return Optional.empty();
     }
@@ -136,6 +146,12 @@ record CpuQuotas(Target target, NodeTypes types) {
     String raise = quota.raise(target, used + wanted);
     if (free < demand.least()) {
       Finding problem = Finding.problem(quota.shortage(demand.least(), value, used)).fix(raise);
+      if (free >= demand.least() - nat.least()) {
+        return Optional.of(
+            problem.fix(
+                "pay for a NAT gateway, which takes no vCPUs",
+                Finding.set("network.nat", "gateway")));
+      }
       Demand managers = demand(target.config.managers(), families, isSpot);
       long saved = managers.least() - managers.least() / target.config.managers().count();
       return Optional.of(
@@ -161,12 +177,14 @@ record CpuQuotas(Target target, NodeTypes types) {
   /** Instances on Dedicated Hosts do not count. The cluster's own are part of its demand. */
   private List<XmlElement> otherInstances() {
     List<String> own = target.own("AWS::AutoScaling::AutoScalingGroup");
+    List<String> nat = target.own("AWS::EC2::Instance");
     return target
         .aws
         .describe("DescribeInstances", "reservationSet", "instance-state-name=running")
         .stream()
         .flatMap(reservation -> reservation.child("instancesSet").children().stream())
         .filter(it -> !it.child("placement").text("tenancy").equals("host"))
+        .filter(it -> !nat.contains(it.text("instanceId")))
         .filter(
             it ->
                 it.child("tagSet").children().stream()

@@ -5,6 +5,7 @@ import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ClusterConfig.GroupConfig;
 import dev.apiarist.infra.config.InstanceType;
 import dev.apiarist.infra.config.NetworkConfig;
+import dev.apiarist.infra.config.NetworkConfig.NatInstanceConfig;
 import dev.apiarist.local.ec2.InstanceTypes;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +28,12 @@ public record MonthlyCost(double minimum, double maximum, double flowLogs, List<
 
   private static final double GIBIBYTE = 0.08;
   private static final double NAT_GATEWAY = 0.05 * HOURS;
-  private static final double LOAD_BALANCER = 31;
+  private static final double ADDRESS = 0.005 * HOURS;
+  private static final double ALARM = 0.10;
+
+  /** With a little traffic, and without its address in each zone. */
+  private static final double LOAD_BALANCER = 20.05;
+
   private static final double KEYS_AND_FUNCTIONS = 6;
   private static final double METRICS_OF_A_GROUP = 3;
 
@@ -62,8 +68,9 @@ public record MonthlyCost(double minimum, double maximum, double flowLogs, List<
       Map<String, Double> monthly) {
     double minimum =
         KEYS_AND_FUNCTIONS
-            + NAT_GATEWAY * NetworkChecks.natGateways(config.network())
-            + (config.ingress().isPresent() ? LOAD_BALANCER : 0);
+            + nat(config.network())
+            + loadBalancer(config)
+            + METRICS_OF_A_GROUP * config.measuredGroups().size();
     double growth = 0;
     for (GroupConfig group : Target.groups(config)) {
       double disk = GIBIBYTE * group.diskGibibytes();
@@ -75,7 +82,7 @@ public record MonthlyCost(double minimum, double maximum, double flowLogs, List<
               .orElse(0);
       int more = group.max() - group.min();
       double ceiling = NodeTypes.budget(config, group, own).orElse(Double.POSITIVE_INFINITY);
-      minimum += METRICS_OF_A_GROUP + group.min() * (own + disk) + group.warm() * disk;
+      minimum += group.min() * (own + disk) + group.warm() * disk;
       growth += Math.min(more * highest, ceiling) + more * disk;
     }
     double flowLogs = flowLogsAtRest(config, GroupConfig::max);
@@ -84,6 +91,22 @@ public record MonthlyCost(double minimum, double maximum, double flowLogs, List<
         minimum + growth + flowLogs,
         flowLogs,
         all(config, types).stream().filter(it -> !monthly.containsKey(it)).sorted().toList());
+  }
+
+  private static double nat(NetworkConfig network) {
+    if (network.natInstance().isEmpty()) {
+      return NAT_GATEWAY * NetworkChecks.natGateways(network);
+    }
+    double instance = InstanceTypes.price(NatInstanceConfig.TYPE).orElseThrow() * HOURS;
+    return instance + GIBIBYTE * NatInstanceConfig.DISK_GIBIBYTES + ADDRESS + ALARM;
+  }
+
+  private static double loadBalancer(ClusterConfig config) {
+    int all = config.network().zoneCount();
+    return config
+        .ingress()
+        .map(it -> LOAD_BALANCER + ADDRESS * Math.min(all, it.zones().orElse(all)))
+        .orElse(0.0);
   }
 
   /** Each engine probes another one every second, and a flow is logged once a minute. */

@@ -61,7 +61,7 @@ record NetworkChecks(Target target) {
   List<Finding> addresses() {
     return require(
         ADDRESSES,
-        wantedNatGateways(),
+        target.config.network().natInstance().isPresent() ? 1 : wantedNatGateways(),
         "AWS::EC2::EIP",
         () ->
             target.aws.describe("DescribeAddresses", "addressesSet").stream()

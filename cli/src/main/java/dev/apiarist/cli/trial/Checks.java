@@ -95,11 +95,12 @@ final class Checks {
             WEB_KEYS);
   }
 
-  /** Like the size {@code small} of {@code init}, with the Free plan's types and shorter waits. */
+  /** Like the cluster that {@code init} writes for a new account, with shorter waits. */
   static String smallConfiguration(String cluster, List<Check> checks) {
     return """
     cluster: %1$s
     managers: {count: 1, instanceType: t4g.small}
+    functions: {memory: 512MiB}
     groups:
       web: {%2$s, instanceType: m7i-flex.large}
     %3$s

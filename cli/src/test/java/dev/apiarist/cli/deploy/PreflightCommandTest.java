@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.apiarist.cli.access.AwsAccess;
+import dev.apiarist.cli.init.InitCommand;
 import dev.apiarist.infra.ApiaristApp;
 import dev.apiarist.infra.config.ClusterConfig;
 import dev.apiarist.infra.config.ConfigReader;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Deploys to imitated accounts, before and after the fixes that {@code preflight} prints. */
 @Tag("integration") // It needs the packaged functions.
@@ -156,6 +158,39 @@ class PreflightCommandTest {
 
     assertThat(assertFixes(0, "cdk-bootstrap", "vCPU limit"))
         .contains("Problems: 2.", "needs 8, but your quota is 5.", "The webhook reserves no");
+  }
+
+  private String smallClusterOfInit(String isNew) throws IOException {
+    Path project = folder.resolve("demo");
+    CommandLine init = new CommandLine(InitCommand.withFlags());
+    init.setOut(new PrintWriter(new StringWriter()));
+    String flags = "--region=us-east-1 --architecture=amd64 --mail=none --new-account=" + isNew;
+    new CommandLine(CommandSpec.create()).addSubcommand(init);
+    assertThat(init.execute((project + " " + flags).split(" ", -1))).isZero();
+    return Files.readString(project.resolve("apiarist.yaml"));
+  }
+
+  @Test
+  void anOlderAccountRunsTheSmallClusterOfInit() throws IOException {
+    given(smallClusterOfInit("no"));
+
+    assertThat(preflight(0)).contains("Problems: 0.", "about $85 a month");
+    deploy();
+  }
+
+  @Test
+  void choosesTheGatewayWhereTheNatInstanceExceedsTheQuota() throws IOException {
+    given(smallClusterOfInit("no"), Trait.NEW);
+
+    assertThat(preflight(1)).contains("needs 6, but your quota is 5", "network: {nat: gateway}");
+    assertThat(account.refusals(assembly())).anyMatch(it -> it.contains("vCPU limit"));
+  }
+
+  @Test
+  void aNewAccountRunsTheVariantOfInitAfterItsBootstrap() throws IOException {
+    given(smallClusterOfInit("yes"), Trait.NEW, Trait.FREE_PLAN, Trait.SMALL_FUNCTIONS);
+
+    assertThat(assertFixes(0, "cdk-bootstrap")).contains("Problems: 1.");
   }
 
   @Test

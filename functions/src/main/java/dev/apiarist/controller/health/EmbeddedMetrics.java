@@ -7,19 +7,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Writes metrics to the log, where CloudWatch finds them. Each group and each service has its own
  * line, because a line has one value per dimension. The first services by name have metrics, and
  * each adds to the bill.
+ *
+ * @param isMeasured whether the group of this name has metrics
  */
-public record EmbeddedMetrics(String namespace, int maxServices, Consumer<String> log) {
+public record EmbeddedMetrics(
+    String namespace, Predicate<String> isMeasured, int maxServices, Consumer<String> log) {
   /** Reads the maximum number of services with metrics, from the section {@code metrics}. */
   public static int readMaxServices(Section section) {
     return section.integer("services", 20, 0, 500);
   }
 
-  /** Returns how many services were left out. */
+  /** Reads from the section {@code metrics} whether groups without an alarm have metrics too. */
+  public static boolean readAllGroups(Section section) {
+    return section.isTrue("groups", true);
+  }
+
+  /** Returns how many services were left out, unless none is meant to have metrics. */
   public int publish(ClusterMetrics clusterMetrics, Instant at) {
     for (GroupMetrics group : clusterMetrics.groups()) {
       Map<String, Number> values = new LinkedHashMap<>();
@@ -33,7 +42,9 @@ public record EmbeddedMetrics(String namespace, int maxServices, Consumer<String
       values.put("ReservedMemory", group.reservedMemory());
       group.freeCpu().ifPresent(percent -> values.put("FreeCpu", percent));
       group.freeMemory().ifPresent(percent -> values.put("FreeMemory", percent));
-      write("Group", group.name(), values, at);
+      if (isMeasured.test(group.name())) {
+        write("Group", group.name(), values, at);
+      }
     }
     List<ClusterMetrics.ServiceMetrics> services = clusterMetrics.services();
     List<ClusterMetrics.ServiceMetrics> published =
@@ -44,7 +55,7 @@ public record EmbeddedMetrics(String namespace, int maxServices, Consumer<String
       values.put("RunningTasks", service.running());
       write("Service", service.name(), values, at);
     }
-    return services.size() - published.size();
+    return maxServices == 0 ? 0 : services.size() - published.size();
   }
 
   /** Counts a completed pass of the controller. An alarm is raised when passes are missing. */

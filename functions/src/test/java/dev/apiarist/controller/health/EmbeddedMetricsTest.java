@@ -44,6 +44,14 @@ class EmbeddedMetricsTest {
   }
 
   @Test
+  void leavesOutWhatItsUserDoesNotWantWithoutComplaint() {
+    EmbeddedMetrics few = new EmbeddedMetrics("Apiarist/demo", "gpu"::equals, 0, log::add);
+
+    assertThat(few.publish(new ClusterMetrics(List.of(WEB, EMPTY), services(3)), AT)).isZero();
+    assertThat(log).singleElement().asString().contains("\"Group\":\"gpu\"");
+  }
+
+  @Test
   void writesOneLinePerService() {
     publish(
         new ClusterMetrics(
@@ -107,7 +115,8 @@ class EmbeddedMetricsTest {
   }
 
   private int publish(ClusterMetrics metrics, int maxServices) {
-    return new EmbeddedMetrics("Apiarist/demo", maxServices, log::add).publish(metrics, AT);
+    return new EmbeddedMetrics("Apiarist/demo", _ -> true, maxServices, log::add)
+        .publish(metrics, AT);
   }
 
   private static List<ClusterMetrics.ServiceMetrics> services(int count) {

@@ -103,6 +103,7 @@ public record ClusterConfig(
     }
     requireOtherTopic(cluster, webhook, notifications);
     groups.forEach(group -> requireZone(group, network));
+    ingress.ifPresent(it -> groups.forEach(group -> requireBalancedZone(it, group, network)));
     requireOneArchitecture(image, managers, groups);
     requireDisk(image, "managers", managers);
     groups.forEach(group -> requireDisk(image, "groups." + group.name(), group));
@@ -214,8 +215,21 @@ public record ClusterConfig(
     }
   }
 
+  /** Whether CloudWatch gets the metrics of every group, and not only those that alarms read. */
+  public boolean measuresAllGroups() {
+    return EmbeddedMetrics.readAllGroups(Section.lenient("", settings).section("metrics"));
+  }
+
+  /** Returns the groups, with that of the managers, whose metrics CloudWatch gets. */
+  public List<GroupConfig> measuredGroups() {
+    return Stream.concat(Stream.of(managers), groups.stream())
+        .filter(it -> measuresAllGroups() || !it.scaling().equals(ScalingConfig.NONE))
+        .toList();
+  }
+
   private static boolean readMetrics(Section section) {
     int _ = EmbeddedMetrics.readMaxServices(section);
+    boolean _ = EmbeddedMetrics.readAllGroups(section);
     boolean _ = EnrollSettings.readMeasuresUsage(section);
     return EnrollSettings.readEngineMetrics(section);
   }
@@ -247,6 +261,18 @@ public record ClusterConfig(
           List.of("groups." + ingress.group() + ".min"),
           "ingress.group: %s: may have no nodes, so nothing would answer: set its min to 1, or to 2 to survive the loss of a node"
               .formatted(ingress.group()));
+    }
+  }
+
+  /** A load balancer sends nothing to a node outside its zones. */
+  private static void requireBalancedZone(
+      IngressConfig ingress, GroupConfig group, NetworkConfig network) {
+    int lastZone = group.zone().map(network::numberOf).orElse(network.zoneCount());
+    if (group.name().equals(ingress.group()) && lastZone > ingress.zones().orElse(lastZone)) {
+      throw new Conflict(
+          List.of("groups." + group.name() + ".zone", "network.zones"),
+          "ingress.zones: %d: the load balancer would not reach the nodes of %s in zone %d: remove this key, or give that group zone: 1"
+              .formatted(ingress.zones().orElseThrow(), group.name(), lastZone));
     }
   }
 

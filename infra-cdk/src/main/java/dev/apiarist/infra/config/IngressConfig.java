@@ -6,6 +6,7 @@ import static dev.apiarist.settings.Addresses.ZONE;
 
 import dev.apiarist.cluster.PortRange;
 import dev.apiarist.settings.Conflict;
+import dev.apiarist.settings.Quantities;
 import dev.apiarist.settings.Section;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param group the worker group behind the load balancer
  * @param publish the ports that services open when they publish them
  * @param from the addresses that may connect
+ * @param zones in how many of the network's first zones it is; empty for all
  * @param domain the name of the cluster's services; requires a zone or a certificate
  * @param zone the Route 53 zone for the domain's records and, unless there is a certificate, for a
  *     new one
@@ -31,6 +33,7 @@ public record IngressConfig(
     List<Port> ports,
     Optional<PortRange> publish,
     List<Ipv4Block> from,
+    Optional<Integer> zones,
     Optional<String> domain,
     Optional<String> zone,
     Optional<String> certificate) {
@@ -96,6 +99,7 @@ public record IngressConfig(
             section.values("ports", List.of("80", "443"), Port::parse),
             section.value("publish", PortRange::parse),
             section.values("from", List.of("0.0.0.0/0"), Ipv4Block::parse),
+            section.optional(Quantities.INTEGER, "zones", 1, 6),
             section.text("domain"),
             section.text("zone"),
             section.text("certificate"));

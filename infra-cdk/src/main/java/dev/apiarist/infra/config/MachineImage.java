@@ -81,6 +81,11 @@ public record MachineImage(String from, String rootDevice, String docker, Pipeli
     return Distribution.named(from).isEmpty();
   }
 
+  /** Returns the SSM parameter with the AMI ID of Amazon Linux. */
+  public static String amazonLinux(Architecture architecture) {
+    return Distribution.AMAZON_LINUX_2023.parameter(architecture);
+  }
+
   /** Returns the SSM parameter with the AMI ID; empty if {@link #from} is an AMI ID. */
   public Optional<String> parameter(Architecture architecture) {
     return Distribution.named(from)

@@ -17,10 +17,20 @@ public sealed interface NetworkConfig {
     };
   }
 
+  /**
+   * Returns the position of a zone, from 1. It takes a name from {@link #zoneNames}, or a number.
+   */
+  default int numberOf(String zone) {
+    return zoneNames().contains(zone) ? zoneNames().indexOf(zone) + 1 : Integer.parseInt(zone);
+  }
+
   /** Reads the section {@code network}. */
   static NetworkConfig read(Section section) {
     Ipv4Block cidr = section.value("cidr", "172.30.0.0/16", Ipv4Block::parse);
     int natGateways = section.integer("natGateways", 1, 1, 3);
+    boolean hasInstance =
+        section.choice("nat", "gateway", List.of("gateway", "instance")).equals("instance");
+    int natRevision = section.integer("natRevision", 1, 1, 1_000_000);
     String flowLogs = section.choice("flowLogs", "rejected", List.of("true", "false", "rejected"));
     boolean _ = readZonalShift(section);
     Optional<String> vpcId = section.text("vpcId");
@@ -28,15 +38,20 @@ public sealed interface NetworkConfig {
     List<String> publicSubnets = section.texts("publicSubnets", List.of());
     Optional<Ipv4Block> newSubnets = section.value("newSubnets", Ipv4Block::parse);
     if (vpcId.isEmpty() && !section.has("subnets") && !section.has("publicSubnets")) {
+      if (hasInstance && section.has("natGateways")) {
+        throw section.refusal(
+            "natGateways", "cannot be combined with nat: instance: remove one of the keys");
+      }
       return new NewVpc(
           cidr,
           Zones.read(section),
-          natGateways,
+          hasInstance ? 0 : natGateways,
+          hasInstance ? Optional.of(new NatInstanceConfig(natRevision, cidr)) : Optional.empty(),
           !flowLogs.equals("false"),
           flowLogs.equals("true"));
     }
     boolean namesZones = newSubnets.isPresent() || section.has("subnets");
-    for (String key : List.of("cidr", "zones", "natGateways", "flowLogs")) {
+    for (String key : List.of("cidr", "zones", "natGateways", "nat", "natRevision", "flowLogs")) {
       if (section.has(key) && !(namesZones && key.equals("zones"))) {
         throw new Conflict(
             key.equals("zones") ? List.of("network.subnets", "network.newSubnets") : List.of(),
@@ -63,6 +78,25 @@ public sealed interface NetworkConfig {
     return section.isTrue("zonalShift", false);
   }
 
+  /** Returns the instance that takes the place of NAT gateways. */
+  default Optional<NatInstanceConfig> natInstance() {
+    return Optional.empty();
+  }
+
+  /**
+   * An instance that forwards the traffic of the private subnets.
+   *
+   * @param revision a higher one replaces it, with the newest image
+   * @param clients the addresses that may use it
+   */
+  record NatInstanceConfig(int revision, Ipv4Block clients) {
+    /** With less memory, dnf is killed. */
+    public static final String TYPE = "t4g.micro";
+
+    public static final int CPUS = 2;
+    public static final int DISK_GIBIBYTES = 8;
+  }
+
   /** The number of private subnets, each in a zone of its own. */
   default int zoneCount() {
     return switch (this) {
@@ -80,13 +114,13 @@ public sealed interface NetworkConfig {
    * @param logsAcceptedFlows whether they have accepted traffic too, and not only rejected traffic
    */
   record NewVpc(
-      Ipv4Block cidr, Zones zones, int natGateways, boolean flowLogs, boolean logsAcceptedFlows)
+      Ipv4Block cidr,
+      Zones zones,
+      int natGateways,
+      Optional<NatInstanceConfig> natInstance,
+      boolean flowLogs,
+      boolean logsAcceptedFlows)
       implements NetworkConfig {
-    /** Logs all traffic or none. */
-    public NewVpc(Ipv4Block cidr, Zones zones, int natGateways, boolean flowLogs) {
-      this(cidr, zones, natGateways, flowLogs, false);
-    }
-
     public NewVpc {
       if (cidr.prefix() < 16 || cidr.prefix() > 22 || !cidr.isPrivate()) {
         throw new IllegalArgumentException(

@@ -38,11 +38,18 @@ import software.constructs.IDependable;
 
 /** The new or existing VPC. Nodes and functions use its private subnets. */
 final class ClusterNetwork extends Construct {
+  private final ResourceNames resourceNames;
   private final IVpc vpc;
   private final List<ISubnet> addedSubnets = new ArrayList<>();
 
-  ClusterNetwork(Construct scope, NetworkConfig config, Optional<IVpc> given, LogGroups logGroups) {
+  ClusterNetwork(
+      Construct scope,
+      NetworkConfig config,
+      Optional<IVpc> given,
+      LogGroups logGroups,
+      ResourceNames resourceNames) {
     super(scope, "Network");
+    this.resourceNames = resourceNames;
     this.vpc = given.orElseGet(() -> vpc(config, logGroups));
     if (privateSubnets().isEmpty()) {
       throw new IllegalArgumentException(
@@ -92,6 +99,7 @@ final class ClusterNetwork extends Construct {
             // Restricting the unused default group would require an additional CDK function.
             .restrictDefaultSecurityGroup(false)
             .build();
+    config.natInstance().ifPresent(it -> new NatInstance(this, created, it, resourceNames));
     if (!config.zones().names().isEmpty()) {
       NagExemptions.namedZones(created);
     }

@@ -30,7 +30,7 @@ final class ControllerAlarms extends Construct {
     Alarm.Builder.create(this, "Passes")
         .alarmName(resourceNames.prefixed("controller-not-running"))
         .alarmDescription(
-            "The controller has not completed a pass for 3 minutes, so nothing is repaired, scaled or reported. DynamoDB, Auto Scaling or the NAT gateway may be down: see its log.")
+            "The controller has not completed a pass for 3 minutes, so nothing is repaired, scaled or reported. DynamoDB, Auto Scaling or the NAT gateway or instance may be down: see its log.")
         .metric(
             Metric.Builder.create()
                 .namespace(resourceNames.metrics())

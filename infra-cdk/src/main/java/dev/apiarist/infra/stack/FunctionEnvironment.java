@@ -92,6 +92,11 @@ record FunctionEnvironment(
     }
     if (kind == FunctionKind.CONTROLLER) {
       variables.put("APIARIST_ALARM_ACTIONS", Json.write(alarmActions));
+      if (!config.measuresAllGroups()) {
+        variables.put(
+            "APIARIST_MEASURED_GROUPS",
+            Json.write(config.measuredGroups().stream().map(it -> it.name().value()).toList()));
+      }
     }
     if (UsageTable.isReadBy(kind, config)) {
       variables.put("APIARIST_USAGE_TABLE", resourceNames.usageTable());

@@ -17,6 +17,7 @@ import software.amazon.awscdk.services.ec2.IVpc;
 import software.amazon.awscdk.services.ec2.Peer;
 import software.amazon.awscdk.services.ec2.Port;
 import software.amazon.awscdk.services.ec2.SecurityGroup;
+import software.amazon.awscdk.services.ec2.SubnetSelection;
 import software.amazon.awscdk.services.elasticloadbalancingv2.AlpnPolicy;
 import software.amazon.awscdk.services.elasticloadbalancingv2.BaseNetworkListenerProps;
 import software.amazon.awscdk.services.elasticloadbalancingv2.HealthCheck;
@@ -51,8 +52,10 @@ final class IngressLoadBalancer extends Construct {
     super(scope, "Ingress");
     this.config = config;
     this.vpc = vpc;
+    NetworkLoadBalancer.Builder builder = NetworkLoadBalancer.Builder.create(this, "LoadBalancer");
+    config.zones().ifPresent(count -> builder.vpcSubnets(firstPublicSubnets(count)));
     loadBalancer =
-        NetworkLoadBalancer.Builder.create(this, "LoadBalancer")
+        builder
             .loadBalancerName(resourceNames.loadBalancer())
             .vpc(vpc)
             .internetFacing(true)
@@ -64,6 +67,12 @@ final class IngressLoadBalancer extends Construct {
     // The permission to register targets depends on this tag.
     Tags.of(this).add("apiarist:cluster", resourceNames.cluster().value());
     config.zone().ifPresent(this::addRecords);
+  }
+
+  private SubnetSelection firstPublicSubnets(int count) {
+    return SubnetSelection.builder()
+        .subnets(vpc.getPublicSubnets().stream().limit(count).toList())
+        .build();
   }
 
   /** The short name of the worker group behind the load balancer. */

@@ -47,7 +47,7 @@ record LaunchTemplates(
                         group.access().securityGroups().stream())
                     .toList())
             .metadataOptions(metadata(group))
-            .blockDeviceMappings(List.of(disk(group)))
+            .blockDeviceMappings(List.of(disk(image.rootDevice(), group.diskGibibytes())))
             .tagSpecifications(List.of(volumeTags(group)))
             .userData(Fn.base64(machine.addTo(userData) + programs(group)))
             .build();
@@ -70,11 +70,13 @@ record LaunchTemplates(
     return (image.pipeline() == Pipeline.USE
             ? Optional.of(resourceNames.builtImage(image, architecture))
             : image.parameter(architecture))
-        .map(
-            name ->
-                StringParameter.valueForTypedStringParameterV2(
-                    scope, name, ParameterValueType.AWS_EC2_IMAGE_ID))
+        .map(name -> latestImage(scope, name))
         .orElse(image.from());
+  }
+
+  static String latestImage(Construct scope, String parameter) {
+    return StringParameter.valueForTypedStringParameterV2(
+        scope, parameter, ParameterValueType.AWS_EC2_IMAGE_ID);
   }
 
   private static MetadataOptionsProperty metadata(GroupConfig group) {
@@ -86,13 +88,13 @@ record LaunchTemplates(
         .build();
   }
 
-  private BlockDeviceMappingProperty disk(GroupConfig group) {
+  static BlockDeviceMappingProperty disk(String device, int gibibytes) {
     return BlockDeviceMappingProperty.builder()
-        .deviceName(image.rootDevice())
+        .deviceName(device)
         .ebs(
             EbsProperty.builder()
                 .volumeType("gp3")
-                .volumeSize(group.diskGibibytes())
+                .volumeSize(gibibytes)
                 .encrypted(true)
                 .deleteOnTermination(true)
                 .build())

@@ -217,6 +217,17 @@ final class NagExemptions {
             "The configuration opens these ports of the load balancer to the internet."));
   }
 
+  static void natInstance(Construct instance) {
+    suppress(
+        instance,
+        rule("AwsSolutions-EC26", "The launch template encrypts the disk."),
+        rule(
+            "AwsSolutions-EC28",
+            "The status check that the alarm reads comes every minute anyway."),
+        rule(
+            "AwsSolutions-EC29", "It has no data, and CloudFormation must be able to replace it."));
+  }
+
   /** For a VPC without flow logs. */
   static void noFlowLogs(Construct vpc) {
     suppress(

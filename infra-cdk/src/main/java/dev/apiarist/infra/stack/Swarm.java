@@ -62,7 +62,9 @@ public final class Swarm extends Construct {
   Swarm(Construct scope, String id, ClusterConfig config, Optional<IVpc> vpc, Code code) {
     super(scope, id);
     resourceNames = new ResourceNames(config.cluster());
-    network = new ClusterNetwork(this, config.network(), vpc, new LogGroups(config.logRetention()));
+    network =
+        new ClusterNetwork(
+            this, config.network(), vpc, new LogGroups(config.logRetention()), resourceNames);
     securityGroups =
         new SecurityGroups(
             this, network.vpc(), config.notifications(), config.existingSwarm(), config.dataPort());

@@ -77,7 +77,9 @@ class ConfigReaderTest {
                   Ipv4Block.parse("172.30.0.0/16"),
                   new NetworkConfig.Zones(3, List.of()),
                   1,
-                  true));
+                  Optional.empty(),
+                  true,
+                  false));
       assertThat(config.ingress()).isEmpty();
       assertThat(config.managers())
           .isEqualTo(
@@ -315,6 +317,7 @@ class ConfigReaderTest {
                       new IngressConfig.Port(443, IngressConfig.Protocol.TCP)),
                   Optional.empty(),
                   List.of(Ipv4Block.parse("0.0.0.0/0")),
+                  Optional.empty(),
                   Optional.empty(),
                   Optional.empty(),
                   Optional.empty()));

@@ -27,6 +27,8 @@ public final class ImitatedAccount implements AutoCloseable {
     /** EC2 has not verified the account yet. */
     UNVERIFIED,
     FREE_PLAN,
+    /** Lambda allows 512 MB for a function. No API shows that limit. */
+    SMALL_FUNCTIONS,
     TWO_ZONES,
     /** The region has no {@code t3} types, and its third zone no {@code c7g}. */
     MISSING_TYPE,

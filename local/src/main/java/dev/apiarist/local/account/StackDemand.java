@@ -47,6 +47,9 @@ record StackDemand(Map<String, @Nullable Object> template, AccountState state) {
       refuse.accept(
           reserved > 0 && state.unreservedRuns() - reserved < 100,
           "ReservedConcurrentExecutions decreases account's UnreservedConcurrentExecution below its minimum value");
+      refuse.accept(
+          state.is(Trait.SMALL_FUNCTIONS) && Json.longAt(function, 0, "MemorySize") > 512,
+          "'MemorySize' value failed to satisfy constraint: Member must have value less than or equal to 512");
       for (String subnet : subnets(Json.listAt(function, "VpcConfig", "SubnetIds"))) {
         refuse.accept(
             subnet.startsWith("subnet-")
@@ -67,6 +70,9 @@ record StackDemand(Map<String, @Nullable Object> template, AccountState state) {
         state.list("instancesSet").stream()
             .mapToLong(it -> Json.longAt(it, 0, "cpuOptions", "coreCount"))
             .sum();
+    for (Object instance : all("AWS::EC2::Instance")) {
+      cpus += AccountState.size(Json.textAt(instance, "", "InstanceType")).cpus();
+    }
     for (Object group : all(GROUP)) {
       List<String> types = types(group);
       refuse.accept(

@@ -31,6 +31,10 @@ record ComputeTypes(
   }
 
   private CreatedResource launchTemplate(Resource resource, Properties properties) {
+    // Only the NAT instance has a template without a name, and local nodes need no NAT.
+    if (properties.text("LaunchTemplateName").isEmpty()) {
+      return CreatedResource.of(RecordedTypes.record(resource, properties));
+    }
     String name = properties.requiredText("LaunchTemplateName");
     Properties data = properties.required("LaunchTemplateData");
     data.accept("SecurityGroupIds");

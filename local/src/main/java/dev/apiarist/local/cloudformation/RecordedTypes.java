@@ -22,8 +22,11 @@ final class RecordedTypes {
     for (String type :
         List.of(
             "AWS::CertificateManager::Certificate",
+            "AWS::CloudFormation::WaitCondition",
+            "AWS::CloudFormation::WaitConditionHandle",
             "AWS::DLM::LifecyclePolicy",
             "AWS::EC2::FlowLog",
+            "AWS::EC2::Instance",
             "AWS::EC2::InternetGateway",
             "AWS::EC2::NatGateway",
             "AWS::EC2::Route",
@@ -84,7 +87,7 @@ final class RecordedTypes {
     return CreatedResource.of(id, attribute, id);
   }
 
-  private static String record(Resource resource, Properties properties) {
+  static String record(Resource resource, Properties properties) {
     properties.all();
     return resource.generatedName();
   }
