@@ -65,14 +65,18 @@ prepare_reload
 haproxy -W -db -f "$scratch/users.cfg" -f haproxy.cfg &
 proxy=$!
 watch_sleepers &
-trap leave TERM USR1 # HAProxy's images set USR1 as their stop signal
+# HAProxy's images set USR1 as their stop signal. The router does not leave in the middle of a reload.
+is_leaving=''
+trap 'is_leaving=yes' TERM USR1
 while kill -0 "$proxy"; do
-  pause 5
+  [ -n "$is_leaving" ] || pause 5
+  [ -z "$is_leaving" ] || leave
   watch_routers
   turn_reports >"$scratch/reports"
   if pull; then
     prepare_reload
     kill -USR2 "$proxy"
+    sleep 1 # until HAProxy has opened the file
   fi
 done
 wait "$proxy"

@@ -11,7 +11,7 @@ count() { echo "$1" | grep -c .; }
 is_healthy() { timeout 5 wget -q -O /dev/null "http://$1:$(sed -n '/^  bind/{s/.*://p;q;}' haproxy.cfg)/.apiarist/health"; }
 
 # Notes all routers. One that has gone stays in the list until it should be back.
-restart_seconds=150 # stop_grace_period in ingress.yml must cover this and the waits in leave()
+restart_seconds=150 # stop_grace_period in ingress.yml must cover this and the waits in leave(), but may cut the last
 routers='' working='' back_by=0
 watch_routers() {
   before=$(count "$working")

@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A router's report about the services that may sleep (stacks/ingress/reports.sh). After its name
- * and the seconds without a gap, it lists servers, each with its backend, its open requests and the
- * seconds since its last one: {@code 0123456789ab 600 web=0/12,web.waiting=0/-1,}. A request that a
- * rule refuses reaches no server.
+ * and the seconds without a gap, it lists backends and their servers, each with the backend's name,
+ * its open requests and the seconds since its last one: {@code 0123456789ab 600
+ * web=0/12,web.waiting=0/-1,}. A request that a rule refuses reaches no server.
  *
  * @param router the short ID of its container
  * @param since the last time at which it had an old process, or began to count anew
@@ -50,7 +51,7 @@ public record ActivityReport(String router, Instant since, Map<String, Instant> 
             CounterSamples.backends(configuration, "backend ").stream()
                 .filter(WaitingBackend::isOne)
                 .map(ServiceRoutes::serviceOfBackend)
-                .toList());
+                .collect(Collectors.toSet()));
     Instant since = now.minus(Duration.ofSeconds(Long.parseLong(report.group(2))));
     return Optional.of(new ActivityReport(report.group(1), since, lastRequests))
         .filter(it -> !it.lastRequests.isEmpty());

@@ -21,9 +21,10 @@ final class FirstSeconds {
       backend first.seconds
         option tcp-check
         tcp-check expect string answer
-        server starting 127.0.0.1:8404 check inter 5s downinter 24d
+        server starting %s check inter 5s downinter 24d
         server no.alert 127.0.0.1:1
-      """;
+      """
+          .formatted(HaproxyConfiguration.STATISTICS_ADDRESS);
 
   /** Later, a request for a service without tasks gets 503 at once. */
   static final String BACKUP = "  server starting 127.0.0.1:1 backup track " + SERVER + "\n";

@@ -72,14 +72,19 @@ record HaproxyBackend(
     replacePaths(labels, lines);
     boolean holdsRequests = SleepLabel.read(labels.service()).isPresent();
     String address = setup.tasksOf(labels.service()) + ":" + port;
-    int slots = ProcessSize.slots(mostTasks(labels.service()), setup.leastSlots());
+    int tasks = mostTasks(labels.service());
+    // A session would move to another task if its request came before the addresses.
+    boolean looksUpFirst = isSticky(labels) && tasks > 0 && !holdsRequests;
+    int slots =
+        ProcessSize.slots(tasks, looksUpFirst ? ProcessSize.USUAL_SLOTS : setup.leastSlots());
     String text = users.map(UserList::text).orElse("") + section(name, lines);
     if (holdsRequests) {
       text += sleepingServers(labels, address, slots);
       String server = sleepingServers(labels, address, WaitingBackend.SERVERS);
       text += WaitingBackend.text(name, lines, server, plainProtocol(labels));
     } else {
-      text += servers(labels, address, slots, "docker") + FirstSeconds.BACKUP;
+      String resolvers = "docker init-addr " + (looksUpFirst ? "libc,none" : "none");
+      text += servers(labels, address, slots, resolvers) + FirstSeconds.BACKUP;
     }
     // The request of a two-way stream never ends.
     Optional<Duration> clientTimeout =
@@ -103,7 +108,7 @@ record HaproxyBackend(
 
   /** After a wake, DNS has the tasks before they may listen. */
   private static String sleepingServers(RouteLabels labels, String address, int slots) {
-    return DOWN_UNTIL_CHECKED + servers(labels, address, slots, "sleepers");
+    return DOWN_UNTIL_CHECKED + servers(labels, address, slots, "sleepers init-addr none");
   }
 
   private static List<String> options(RouteLabels labels, String name) {
@@ -111,7 +116,7 @@ record HaproxyBackend(
     labels.option("balance", Format.BALANCE).ifPresent(it -> lines.add("balance " + it));
     labels.timeout("timeoutServer").ifPresent(it -> lines.add("timeout server " + seconds(it)));
     labels.timeout("timeoutTunnel").ifPresent(it -> lines.add("timeout tunnel " + seconds(it)));
-    if (labels.option("sessionType", Format.SESSION_TYPE).isPresent()) {
+    if (isSticky(labels)) {
       // All routers make the same cookies from the addresses of the tasks.
       lines.add("cookie " + name + " insert indirect nocache httponly dynamic");
       lines.add("dynamic-cookie-key " + name);
@@ -150,12 +155,13 @@ record HaproxyBackend(
   }
 
   /**
-   * Returns the line for the tasks. HAProxy starts without their addresses: see {@link
-   * FirstSeconds}.
+   * Returns the line for the tasks.
+   *
+   * @param resolvers how HAProxy finds them, also while it starts: see {@link FirstSeconds}
    */
   private static String servers(RouteLabels labels, String address, int slots, String resolvers) {
     String line =
-        "  server-template t %s %s resolvers %s init-addr none check inter 1s fall 1 rise 1"
+        "  server-template t %s %s resolvers %s check inter 1s fall 1 rise 1"
                 .formatted(slots, address, resolvers)
             + labels
                 .option("maxConnections", Format.CONNECTIONS)
@@ -170,6 +176,10 @@ record HaproxyBackend(
   /** Few servers accept WebSockets over HTTP/2: https://github.com/haproxy/haproxy/issues/1364 */
   private static String plainProtocol(RouteLabels labels) {
     return speaksHttp2(labels) ? " proto h2 ws h1" : "";
+  }
+
+  private static boolean isSticky(RouteLabels labels) {
+    return labels.option("sessionType", Format.SESSION_TYPE).isPresent();
   }
 
   private static boolean speaksHttp2(RouteLabels labels) {

@@ -17,6 +17,8 @@ import java.util.TreeSet;
 
 /** Collects the routes of services as the configuration of HAProxy. */
 final class HaproxyConfiguration {
+  static final String STATISTICS_ADDRESS = "127.0.0.1:8404";
+
   /** The longest path comes first, then the most specific host. */
   private static final Comparator<HttpRoute> ORDER =
       comparingInt((HttpRoute route) -> PathSpellings.normalize(route.path()).length())
@@ -135,9 +137,10 @@ final class HaproxyConfiguration {
   private static final String COUNTERS =
       """
       frontend request.counters
-        bind 127.0.0.1:8404
+        bind %s
         stats uri /
-      """;
+      """
+          .formatted(STATISTICS_ADDRESS);
 
   private final Map<String, HttpRoute> routes = new LinkedHashMap<>();
   private final Set<String> counted = new TreeSet<>();
@@ -154,7 +157,7 @@ final class HaproxyConfiguration {
     try {
       List<HttpRoute> wanted = HttpRoute.of(service, setup, ignored);
       RouterConfiguration.requireRoom(sections(wanted, new RouteMap(wanted)).length());
-      size.add(backends(wanted));
+      size.add(backends(wanted.stream().filter(it -> !routes.containsKey(target(it))).toList()));
       return new RouteProblems(addRoutes(service, wanted), ignored);
     } catch (IllegalArgumentException refused) {
       return RouteProblems.refused(refused.getMessage());
@@ -165,8 +168,7 @@ final class HaproxyConfiguration {
   private Optional<String> addRoutes(Service service, List<HttpRoute> wanted) {
     List<String> taken = new ArrayList<>();
     for (HttpRoute route : wanted) {
-      String port = route.port().isEmpty() ? "" : " on port " + route.port();
-      String target = route.host() + route.path() + "/" + port;
+      String target = target(route);
       HttpRoute present = routes.putIfAbsent(target, route);
       if (present == null && service.label("requests").isPresent()) {
         counted.add(route.backend().name());
@@ -185,6 +187,11 @@ final class HaproxyConfiguration {
       return Optional.empty();
     }
     return Optional.of(String.join(", ", taken) + ": choose another host or path");
+  }
+
+  private static String target(HttpRoute route) {
+    String port = route.port().isEmpty() ? "" : " on port " + route.port();
+    return route.host() + route.path() + "/" + port;
   }
 
   /** Returns the service that the rules of {@link #text} choose for a request. */

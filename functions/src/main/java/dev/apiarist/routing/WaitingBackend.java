@@ -83,9 +83,9 @@ final class WaitingBackend {
         retries %d
         retry-on conn-failure
         http-error status 503 content-type text/html string "%s" hdr Retry-After 5 hdr Cache-Control no-store
-        http-request deny deny_status 503 if { be_conn gt %d } !%s
+        http-request deny deny_status 503 if { be_conn gt %d } !%4$s
         .if "${MAXCONN-0}"
-        http-request deny deny_status 503 if { be_conn gt 1 } { fe_conn(web),mul(2) gt "${MAXCONN-0}" }
+        http-request deny deny_status 503 if { be_conn gt 1 } { fe_conn(web),mul(2) gt "${MAXCONN-0}" } !%4$s
         .endif
         http-request set-header Apiarist-Held %%b
         server asleep "${OWN_ADDRESS-127.0.0.2}:8405" backup\

@@ -288,6 +288,20 @@ class HaproxyConfigurationTest {
             "web @:/a//%0A%24/", "ambiguous.path !:/2F612F0A242F", "all @:/%61/", "all @:/");
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, sticky-server, true", "0, sticky-server, false", "2, '', false"})
+  void looksUpOnlyTheTasksOfStickySessionsBeforeItStarts(int replicas, String type, boolean does) {
+    Service web =
+        new ServiceDraft(new ServiceId("web"), "web")
+            .replicas(replicas)
+            .labels(
+                Map.of("com.df.port", "80", "com.df.servicePath", "/", "com.df.sessionType", type))
+            .service();
+
+    assertThat(RouterConfiguration.haproxy(List.of(web), (_, _) -> {}).contains("libc"))
+        .isEqualTo(does);
+  }
+
   @Test
   void staysTheSameUntilTheReplicasDouble() {
     assertThat(withReplicas(20)).isEqualTo(withReplicas(1)).contains(" t 20 ");

@@ -113,7 +113,10 @@ class LargeRouterTest {
             + sample(30, () -> random.nextInt(9) + "/" + random.nextInt(99_999) + "/2");
     return Stream.of(
             "Requests: %s " + requests,
-            "Recent: %s " + requests + " " + requests,
+            "Recent: %s "
+                + Stream.of(0, 5, 10, 15)
+                    .map(it -> sample(it, () -> it + "00000000"))
+                    .collect(joining(" ")),
             "Responses: %s " + responses,
             "Activity: %s " + sample(600, () -> "0/" + random.nextInt(99_999)))
         .map(it -> "X-Apiarist-" + it.formatted(ROUTER) + "\n")

@@ -62,7 +62,9 @@ class RouteMapTest {
       HaproxyConfiguration configuration = overlappingRoutes(1 + seed);
       List<String> requests = Stream.generate(this::request).limit(200).toList();
 
-      List<String> expected = answers(withOrderedRules(configuration), requests);
+      String ordered = withOrderedRules(configuration);
+      assertThat(ordered).doesNotContain("txn.route");
+      List<String> expected = answers(ordered, requests);
 
       assertThat(answers(configuration.text(), requests)).as("seed %d", seed).isEqualTo(expected);
       expected.forEach(it -> answers.add(it.replaceFirst("(?s).*\n", "")));

@@ -95,7 +95,9 @@ enum Invariant {
   NOT_WOKEN,
   /** No request wakes a service that its user has stopped. */
   STOP_UNDONE,
-  /** Sleep and wake leave the routes as they are: a reload would strand the waiting requests. */
+  /**
+   * Sleep and wake leave the routes as they are: each reload brings the end of old streams nearer.
+   */
   SLEEP_RELOADS,
 
   /** Relief comes to rest, and restarts a single replica at most once an hour. */

@@ -14,7 +14,7 @@ final class Router {
   private static final int TURN = 5;
   private static final int HOLDS_FOR = 25;
 
-  /** A request that waits for a task, or a stream. It stays with the process that took it. */
+  /** A request that waits for a task, or a stream, which stays with the process that took it. */
   private record Open(Workload service, int process, long waitsUntil, long streamsUntil) {}
 
   /** Until this second, it is of a version that sends no activity. */
@@ -48,9 +48,14 @@ final class Router {
     open.add(new Open(service, process, world.now + HOLDS_FOR, streamsUntil));
   }
 
-  /** The new process counts anew, and knows nothing of the old one's connections. */
+  /**
+   * The new process counts anew. It takes the waiting requests over, but knows nothing of streams.
+   */
   void reload() {
     process++;
+    open.replaceAll(
+        it ->
+            waits(it) ? new Open(it.service, process, world.now + HOLDS_FOR, it.streamsUntil) : it);
     countsSince = world.now;
     lastRequests.clear();
     toldAt.clear();

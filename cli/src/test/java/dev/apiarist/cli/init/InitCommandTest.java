@@ -112,9 +112,17 @@ class InitCommandTest {
 
   @Test
   void startsASmallClusterWithinTheQuotaOfANewAccount() {
-    assertThat(init(folder, "--size=small", "--github=none"))
+    assertThat(init(folder, "--size=small", "--new-account", "--github=none"))
         .contains("starts with 4 vCPUs", "upgrades need a quota of 10", "Without a GitHub")
+        .contains("about $151 a month", "asks AWS for more")
         .doesNotContain("apiarist github");
+  }
+
+  @Test
+  void refusesWhatANewAccountCannotRun() {
+    assertThatThrownBy(() -> init(folder, "--new-account")).hasMessageContaining("--size small");
+    assertThatThrownBy(() -> init(folder, "--new-account", "--size=small", "--architecture=arm64"))
+        .hasMessageContaining("choose amd64");
   }
 
   @Test

@@ -45,6 +45,7 @@ class ProjectTest {
               Map.entry(Question.SECRETS, List.of("", "A,B_2")),
               Map.entry(Question.CHECK, List.of("/a?b=c&d", "")),
               Map.entry(Question.SIZE, List.of("production", "small")),
+              Map.entry(Question.NEW_ACCOUNT, List.of("", "yes")),
               Map.entry(Question.REGION, List.of("eu-central-1", "us-east-1")),
               Map.entry(Question.ARCHITECTURE, List.of("amd64", "arm64")),
               Map.entry(Question.PORT, List.of("8080", "80")),

@@ -27,15 +27,22 @@ public record ServiceLoads(Map<LoadSource, LoadReading> readings) {
   /** Reads each source once. It does not fail for a source, and makes no call without one. */
   public static ServiceLoads read(
       LoadSources reader, ClusterState state, Collection<Service> services, Instant now) {
+    Map<LoadSource, LoadReading> readings =
+        new HashMap<>(readWithoutRequests(reader, services, now).readings);
+    readings.putAll(readRequests(state, services).readings);
+    return new ServiceLoads(readings);
+  }
+
+  /** Reads only queues and metrics. */
+  static ServiceLoads readWithoutRequests(
+      LoadSources reader, Collection<Service> services, Instant now) {
     Set<LoadSource> sources = new HashSet<>();
     for (Service service : services) {
       for (String label : LoadTarget.labelsOf(service)) {
         target(service, label, target -> sources.add(target.source()), problem -> {});
       }
     }
-    Map<LoadSource, LoadReading> readings = new HashMap<>(reader.read(sources, now));
-    readings.putAll(readRequests(state, services).readings);
-    return new ServiceLoads(readings);
+    return new ServiceLoads(reader.read(sources, now));
   }
 
   /** Reads only what the routers have reported. Queues and metrics count as missing. */

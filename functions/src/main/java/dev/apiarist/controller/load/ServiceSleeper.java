@@ -30,6 +30,7 @@ import dev.apiarist.store.DecisionKind;
 import dev.apiarist.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,9 +138,10 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
 
   /** A deployment or a request for replicas ends a sleep without this class. */
   private void recordOtherWakes(ClusterState state) {
+    Map<String, Service> byName = new HashMap<>();
+    state.services().forEach(it -> byName.put(it.name(), it));
     for (String name : state.memory().subjects(RouterActivity.ASLEEP)) {
-      Optional<Service> service =
-          state.services().stream().filter(it -> it.name().equals(name)).findFirst();
+      Optional<Service> service = Optional.ofNullable(byName.get(name));
       if (service.flatMap(Sleep::of).isEmpty()) {
         service.ifPresent(
             it ->
@@ -292,7 +294,7 @@ public record ServiceSleeper(ClusterClients clients, ScalingPolicy.ServiceDefaul
       return List.of();
     }
     ServiceLoads loads =
-        ServiceLoads.read(clients.loadSources(), state, List.of(service), clients.now());
+        ServiceLoads.readWithoutRequests(clients.loadSources(), List.of(service), clients.now());
     return new ServiceDemands(clients, state, loads).withoutTraffic(service, labels);
   }
 
