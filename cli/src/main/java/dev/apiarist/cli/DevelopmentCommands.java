@@ -58,7 +58,7 @@ final class DevelopmentCommands {
                 "`bench warm` measures requests to a running webhook, first in memory and then"
                     + " over HTTP with fake AWS and Docker APIs. It takes two minutes.",
                 "`bench plan` measures plans for up to 5,000 nodes in 512 MB. It takes seven"
-                    + " minutes. See docs/benchmarks.md#the-speed-of-plans.",
+                    + " minutes.",
                 "`bench busy` checks that the CPU time of removals, reliefs, repairs and `status` grows linearly up to 5,000 nodes.",
                 "`bench commands [--offline] ARCHIVE LAST` compares the commands and the webhook's routes in two release archives. With `--offline`, it needs no Docker.",
                 "`bench router` compares the router's CPU time with plain HAProxy and Traefik. It needs `wrk` and `traefik`.",
