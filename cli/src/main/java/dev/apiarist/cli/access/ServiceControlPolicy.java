@@ -16,8 +16,8 @@ public final class ServiceControlPolicy {
   public static final String ADVICE =
       """
       A service control policy forbids this, even for the account's administrators.
-        An account from AWS's new sign-up has one region: us-east-2, eu-north-1 or ap-southeast-2. AWS Settings shows yours.
-        It denies the other regions, some services and iam:*Provider* until you activate its advanced features.
+        An account from AWS's new sign-up has one region: us-east-2, eu-north-1 or ap-southeast-2. AWS Settings shows yours, so use that one.
+        It also denies some services and iam:*Provider* until you activate its advanced features.
         In a company, ask the owner of the organization.\
       """;
 

@@ -47,6 +47,11 @@ record GitHubRepository(
           "cannot ask GitHub about %s: %s\n  %s in as an administrator of that repository: gh auth login"
               .formatted(deployer.repository(), prefix.error(), fix));
     }
+    if (read("oidc/customization/sub", ".use_default").output().equals("false")) {
+      throw new CommandException(
+          "%1$s has its own template for the subjects of its tokens, so AWS would refuse its workflows\n  To use GitHub's default: gh api --method PUT repos/%1$s/actions/oidc/customization/sub -F use_default=true\n  That also changes the tokens for the repository's other roles"
+              .formatted(deployer.repository()));
+    }
     return prefix.output().isEmpty() ? "repo:" + deployer.repository() : prefix.output();
   }
 

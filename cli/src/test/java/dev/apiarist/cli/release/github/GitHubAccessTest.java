@@ -44,6 +44,7 @@ class GitHubAccessTest {
           new Terminal(new PrintStream(printed, true, UTF_8), InstantSource.system()),
           this::confirm);
   private boolean declines;
+  private boolean hasOwnSubjects;
   private String prefix = "";
   private String variable = "";
 
@@ -78,6 +79,8 @@ class GitHubAccessTest {
     return switch (String.join(" ", command)) {
       case "gh api repos/acme/shop/actions/oidc/customization/sub --jq .sub_claim_prefix" ->
           new Command.Result(0, prefix, "");
+      case "gh api repos/acme/shop/actions/oidc/customization/sub --jq .use_default" ->
+          new Command.Result(0, "" + !hasOwnSubjects, "");
       case "gh api repos/acme/shop/actions/variables/APIARIST_ROLE_EU_LIVE --jq .value" ->
           variable.isEmpty()
               ? new Command.Result(1, "{}", "gh: Not Found (HTTP 404)")
@@ -273,6 +276,12 @@ class GitHubAccessTest {
     void refusesAPrefixWithAWildcard() {
       prefix = "repo:acme/*";
       assertRefused(() -> grant(), "does not name one repository");
+    }
+
+    @Test
+    void refusesARepositoryWithItsOwnSubjects() {
+      hasOwnSubjects = true;
+      assertRefused(() -> grant(), "use_default=true");
     }
 
     @Test
