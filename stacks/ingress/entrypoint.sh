@@ -47,10 +47,24 @@ pull() {
   [ -s new.cfg ] && haproxy -c -q -f new.cfg && mv new.cfg routes.cfg
 }
 
+proxy=none former_workers=''
+workers() { grep -l "^PPid:[[:space:]]*$proxy\$" /proc/[0-9]*/status 2>/dev/null; }
+
+# Whether a process has started since prepare_reload. HAProxy can ignore the signal, or fail to start one.
+has_reloaded() {
+  for worker in $(workers); do
+    case $former_workers in *"$worker"*) ;; *) return 0 ;; esac
+  done
+  return 1
+}
+
 # prepare_reload [SED_SCRIPT] writes haproxy.cfg. Each process takes the next of three addresses: see WaitingBackend.java.
 previous_address=127.0.0.2 own_address=127.0.0.3 free_address=127.0.0.4
 prepare_reload() {
-  freed=$previous_address previous_address=$own_address own_address=$free_address free_address=$freed
+  if has_reloaded; then
+    freed=$previous_address previous_address=$own_address own_address=$free_address free_address=$freed
+    former_workers=$(workers)
+  fi
   {
     printf 'global\n  setenv PREVIOUS_ADDRESS %s\n  setenv OWN_ADDRESS %s\n' "$previous_address" "$own_address"
     sed "${1:-}" routes.cfg
@@ -73,8 +87,8 @@ while kill -0 "$proxy"; do
   [ -z "$is_leaving" ] || leave
   watch_routers
   turn_reports >"$scratch/reports"
-  if pull; then
-    prepare_reload
+  if pull; then prepare_reload; fi
+  if ! has_reloaded; then
     kill -USR2 "$proxy"
     sleep 1 # until HAProxy has opened the file
   fi

@@ -33,7 +33,7 @@ report() {
 }
 
 # After a reload, an old process keeps its streams, and the statistics lack them.
-has_old_process() { [ "$(grep -l "^PPid:[[:space:]]*$proxy\$" /proc/[0-9]*/status 2>/dev/null | grep -c .)" -gt 1 ]; }
+has_old_process() { [ "$(workers | grep -c .)" -gt 1 ]; }
 
 # activity STATISTICS prints the report about the services that may sleep. The columns are scur and lastsess. A backend's own open
 # requests do not count, because a rule may be about to refuse them.

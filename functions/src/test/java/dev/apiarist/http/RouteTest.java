@@ -48,7 +48,7 @@ class RouteTest {
     "GET,/v1/promote",
     "POST,/v1/status",
     "POST,/v1/decisions",
-    "POST,/v1/routes",
+    "PUT,/v1/routes",
   })
   void answersAWrongMethodWith405(String method, String target) {
     assertThat(bench.send(method, target, "")).isEqualTo(new Answer(405, Map.of(), ""));

@@ -97,6 +97,7 @@ class RouteMapTest {
   private String request() {
     String path =
         Stream.generate(() -> any(SEGMENTS)).limit(random.nextInt(4)).collect(joining(""));
+    path += random.nextInt(20) == 0 ? "/" + "a".repeat(random.nextInt(14_000)) : "";
     String host = random.nextInt(20) == 0 ? "" : "Host: " + any(HOSTS) + "\r\n";
     return "PROXY TCP4 127.0.0.1 127.0.0.1 1 %s\r\nGET %s HTTP/1.0\r\n%s%s: 1\r\n\r\n"
         .formatted(

@@ -203,6 +203,21 @@ class HaproxyTest {
     await("/hello/v3", "hello3 /hello/v3");
   }
 
+  @Test
+  @Tag(SHORT_PAUSES)
+  void repeatsAReloadThatHasFailed() throws IOException {
+    Path users = folder.resolve("users.cfg");
+    String valid = Files.readString(users);
+    Files.writeString(users, "broken\n");
+    service("late", Map.of("com.df.servicePath", "/late"));
+    awaitPulls(3);
+    assertThat(curl(port, "/late")).endsWith("404");
+
+    Files.writeString(users, valid);
+
+    Wait.QUICK.until(() -> curl(port, "/late").endsWith("200"));
+  }
+
   @ParameterizedTest
   @EnumSource
   void selectsTheHostReplacesPathsAndRedirectsToHttps(HttpClient.Version version)

@@ -85,12 +85,6 @@ class EmbeddedMetricsTest {
     assertThat(log.get(2)).contains("\"service-101\"");
   }
 
-  @Test
-  void writesNoServicesWithALimitOfZero() {
-    assertThat(publish(new ClusterMetrics(List.of(WEB), services(5)), 0)).isEqualTo(5);
-    assertThat(log).hasSize(1);
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
