@@ -103,7 +103,7 @@ public record UseDemand(Optional<UsageReports> usage, InstantSource clock, Clust
     if (mean < 0) {
       return ReplicaDemand.missing(
           running.isEmpty()
-              ? "none of its tasks runs"
+              ? "none of its tasks ran at the last check"
               : running.stream().allMatch(task -> isStarting(service, task, target))
                   ? "its tasks are starting, and their CPU adds no replicas until they have warmed up"
                   : "the use of its tasks is unknown");
