@@ -98,7 +98,7 @@ public final class Stacks {
         pathPrefix: /scaler
         snsTopics: ["arn:aws:sns:eu-west-1:123456789012:alarms"]
       rotate: {webhookToken: 3, keepPreviousToken: false, clientCertificate: 2}
-      metrics: {services: 50}
+      metrics: {services: 50, groups: false}
       notify:
         alertmanager: https://alerts.example.com/alertmanager
         alertDuration: 1m
