@@ -26,18 +26,6 @@ public final class RouterCost {
   private static final double SHARE_OF_TRAEFIK = 0.5;
   private static final int ROUNDS = 7;
 
-  private static final String PLAIN =
-      """
-      global
-      listen plain
-        mode http
-        timeout connect 5s
-        timeout client 75s
-        timeout server 75s
-        bind %s
-        %s
-      """;
-
   private final MeasuredProxy task;
   private final MeasuredProxy plain;
   private boolean hasMissed;
@@ -83,7 +71,18 @@ public final class RouterCost {
   }
 
   private static MeasuredProxy plain(String line) throws IOException {
-    return MeasuredProxy.haproxy(PLAIN.formatted(MeasuredProxy.ADDRESS, line));
+    return MeasuredProxy.haproxy(
+        """
+      global
+      listen plain
+        mode http
+        timeout connect 5s
+        timeout client 75s
+        timeout server 75s
+        bind %s
+        %s
+      """
+            .formatted(MeasuredProxy.ADDRESS, line));
   }
 
   private void compare(int routes, Kind kind) throws IOException {

@@ -41,8 +41,9 @@ final class HaproxyConfiguration {
 
   /**
    * Docker's DNS server has the addresses of a service's tasks. It drops some of the queries with
-   * which a large router begins, so these are repeated soon. Idle connections stay open for longer
-   * than an Application Load Balancer keeps them, because it may use them until then
+   * which a large router begins, so these are repeated soon, for three seconds. Idle connections
+   * stay open for longer than an Application Load Balancer keeps them, because it may use them
+   * until then
    * (https://docs.aws.amazon.com/elasticloadbalancing/latest/application/load-balancer-troubleshooting.html).
    * A Network Load Balancer ends a connection after 350 seconds without a packet, so HAProxy sends
    * some while a service works or a WebSocket is silent
@@ -73,7 +74,8 @@ final class HaproxyConfiguration {
       resolvers docker
         nameserver dns 127.0.0.11:53
         accepted_payload_size 8192
-        timeout retry 300ms
+        timeout retry 500ms
+        resolve_retries 6
         hold valid 1s
       defaults common
         mode http
@@ -96,7 +98,7 @@ final class HaproxyConfiguration {
           + WaitingBackend.BEFORE_FRONTEND
           + """
       userlist dfp_users_statistics
-      frontend web
+      frontend the.router
         bind :80
         bind :443
         monitor-uri /.apiarist/health

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -37,10 +38,6 @@ final class RouteMap {
   private static final String BACKEND = "var(txn.route),field(2,|)";
   private static final String HOLDS = "var(txn.route),field(3,|)";
   private static final String TIMEOUT = "var(txn.route),field(4,|)";
-
-  /** Stores the end of the host that a wildcard with this number of labels would match. */
-  private static final String LAST_LABELS =
-      "set-var(txn.last%1$s) \"var(txn.host),regsub('^.*(([.][^.]*){%1$s})\\$',\\\\1)\"";
 
   private final List<HttpRoute> routes;
   private final Map<String, String> entriesByBackend;
@@ -93,7 +90,7 @@ final class RouteMap {
   }
 
   /** A shorter key can have the lower rank, as {@code /a%4} has beside {@code /a%41}. */
-  private static void passOnLowerRanks(TreeMap<String, Choice> choices) {
+  private static void passOnLowerRanks(SortedMap<String, Choice> choices) {
     Deque<Map.Entry<String, Choice>> shorter = new ArrayDeque<>();
     for (Map.Entry<String, Choice> entry : choices.entrySet()) {
       while (!shorter.isEmpty() && !entry.getKey().startsWith(shorter.getFirst().getKey())) {
@@ -121,7 +118,7 @@ final class RouteMap {
       String host = route.host().isEmpty() ? "" : ",concat(,txn.host)";
       if (route.host().startsWith("*")) {
         long labels = route.host().chars().filter(it -> it == '.').count();
-        rules.add(LAST_LABELS.formatted(labels));
+        rules.add(storeLastLabels(labels));
         host = ",concat(*,txn.last" + labels + ")";
       }
       lookups.add(new Lookup(ROUTE, route.port(), host + ",concat(,txn.sent_path,?)"));
@@ -139,6 +136,14 @@ final class RouteMap {
     return (routes.stream().anyMatch(HttpRoute::guardsPath) ? PathSpellings.READ : "")
         + rules.stream().map(it -> "  http-request " + it + "\n").collect(joining())
         + timeoutRule();
+  }
+
+  /**
+   * Returns the rule that stores the end of the host that a wildcard with so many labels matches.
+   */
+  private static String storeLastLabels(long count) {
+    return "set-var(txn.last%1$s) \"var(txn.host),regsub('^.*(([.][^.]*){%1$s})\\$',\\\\1)\""
+        .formatted(count);
   }
 
   /** The lookup of one kind of key. */

@@ -61,7 +61,7 @@ public final class ServiceRoutes {
 
   /**
    * Returns the service of a backend. The router's own names stay as they are: {@code not.found},
-   * {@code ambiguous.path}, and {@code web} for a request that it refuses before any route.
+   * {@code ambiguous.path}, and {@code the.router} for a request that it refuses before any route.
    */
   public static String serviceOfBackend(String backend) {
     return backend.replaceFirst("(\\.\\d+)?(\\" + WaitingBackend.SUFFIX + ")?$", "");

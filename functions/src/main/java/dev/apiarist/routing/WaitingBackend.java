@@ -21,7 +21,8 @@ final class WaitingBackend {
 
   /**
    * Gives a task up as soon as DNS has lost the service, without asking again. Docker stops the
-   * task two seconds after that, so requests already wait by then.
+   * task two seconds after that, so requests already wait by then. Docker gives no answer for such
+   * a name while public DNS is silent.
    */
   static final String RESOLVERS =
       """
@@ -32,6 +33,7 @@ final class WaitingBackend {
         hold valid 1s
         hold nx 1s
         hold other 1s
+        hold timeout 1s
       """;
 
   /**
@@ -85,7 +87,7 @@ final class WaitingBackend {
         http-error status 503 content-type text/html string "%s" hdr Retry-After 5 hdr Cache-Control no-store
         http-request deny deny_status 503 if { be_conn gt %d } !%4$s
         .if "${MAXCONN-0}"
-        http-request deny deny_status 503 if { be_conn gt 1 } { fe_conn(web),mul(2) gt "${MAXCONN-0}" } !%4$s
+        http-request deny deny_status 503 if { be_conn gt 1 } { fe_conn(the.router),mul(2) gt "${MAXCONN-0}" } !%4$s
         .endif
         http-request set-header Apiarist-Held %%b
         server asleep "${OWN_ADDRESS-127.0.0.2}:8405" backup\

@@ -670,7 +670,7 @@ class HaproxyTest {
 
     assertThat(List.of("/hello/v1", "/shop", "/gone", "/forger", "/other", "/shop/.."))
         .map(path -> backends(curl(port, path, "--include", "-H", CHECK)))
-        .containsExactly("hello1", "shop.1", "gone", "forger", "not.found", "web");
+        .containsExactly("hello1", "shop.1", "gone", "forger", "not.found", "the.router");
     assertThat(backends(curl(port, "/hello/v1", "--include"))).isEmpty();
   }
 

@@ -1,14 +1,13 @@
 #!/usr/bin/env bash
 # nat-machine.sh first|again|blocked: the first process of a user-mode Linux machine that is the NAT instance. Like on EC2, a private
-# node and the internet are behind its one interface, and the internet has no route to the node. /etc/systemd and the rules are
+# node and the internet are behind its one interface, and the internet has no route to the node. /etc/systemd is
 # kept in /disk, so that `again` is the boot after `first`. In `blocked`, a firewall drops all that is forwarded.
 # shellcheck source=user-mode-linux.sh
 . /test/user-mode-linux.sh
-for module in veth bridge nf_tables nft_chain_nat nft_masq; do busybox modprobe "$module"; done
+for module in veth bridge iptable_{filter,nat} xt_MASQUERADE; do busybox modprobe "$module"; done
 mount -t tmpfs tmpfs /var/log
 mkdir -p /etc/systemd /disk/systemd/system
 mount --bind /disk/systemd /etc/systemd
-ln -sf /disk/rules /etc/apiarist-nat.nft
 
 ip link add ens5 type bridge
 ip address add 172.30.0.1/24 dev ens5
@@ -38,7 +37,7 @@ await ip netns exec internet bash -c ': </dev/tcp/172.31.0.2/80'
 cat >/tmp/bin/systemctl <<'SH'
 #!/usr/bin/sh
 sed -n 's/^ExecStart=//p' "/etc/systemd/system/$3" | sh -e || exit
-[ "$BOOT" != blocked ] || nft 'add table ip wall; add chain ip wall all { type filter hook forward priority 0; policy drop; }'
+[ "$BOOT" != blocked ] || iptables -P FORWARD DROP
 SH
 chmod +x /tmp/bin/systemctl
 export BOOT=$1

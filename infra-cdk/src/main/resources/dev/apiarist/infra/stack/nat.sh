@@ -17,26 +17,16 @@ fail() {
 trap fail ERR
 
 # Another dnf can delete the downloads during the first boot: https://github.com/aws/aws-cdk/issues/36717
-step='install nftables'
+step='install iptables'
 for _ in 1 2 3 4 5 6; do
-  if command -v nft >/dev/null || timeout 90 dnf install --assumeyes --quiet nftables; then break; fi
+  if command -v iptables >/dev/null || timeout 90 dnf install --assumeyes --quiet iptables-nft; then break; fi
   sleep 5
 done
-command -v nft >/dev/null
+command -v iptables >/dev/null
 
 # The rule names no interface, because their names differ: https://github.com/aws/aws-cdk/issues/29720
-# The security group admits only the VPC.
+# The security group admits only the VPC. With 1 GiB of memory, Linux would track only about 8,000 connections.
 step='start its service'
-cat >/etc/apiarist-nat.nft <<'RULES'
-flush ruleset
-table ip apiarist {
-  chain leaving {
-    type nat hook postrouting priority srcnat
-    oifname != "lo" masquerade
-  }
-}
-RULES
-# With 1 GiB of memory, Linux would track only about 8,000 connections.
 cat >/etc/systemd/system/apiarist-nat.service <<'UNIT'
 [Unit]
 Description=Forward the traffic of the private subnets
@@ -45,7 +35,7 @@ After=network.target
 [Service]
 Type=oneshot
 RemainAfterExit=yes
-ExecStart=nft --file /etc/apiarist-nat.nft
+ExecStart=iptables -t nat -A POSTROUTING ! -o lo -j MASQUERADE
 ExecStart=sysctl net.ipv4.ip_forward=1 net.netfilter.nf_conntrack_max=131072
 
 [Install]

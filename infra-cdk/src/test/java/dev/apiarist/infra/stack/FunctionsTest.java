@@ -318,7 +318,7 @@ class FunctionsTest {
                   + CAPACITY
                   + """
                   ,"timeouts":{"join":"20m","drain":"1h30m","downGrace":"90s"},"managers":{\
-                  "availability":"active"},"metrics":{"services":"50"}}\
+                  "availability":"active"},"metrics":{"services":"50","groups":"false"}}\
                   """);
       assertThat(environment(stack.function("apiarist-demo-controller")))
           .hasSize(11)
