@@ -30,8 +30,8 @@ class Handler(BaseHTTPRequestHandler):
         print("from", self.client_address[0], self.rfile.read(int(self.headers["Content-Length"])).decode())
         self.send_response(200)
         self.end_headers()
-TCPServer(("", 80), Handler).serve_forever()' 2>/dev/null &
-await ip netns exec internet bash -c ': </dev/tcp/172.31.0.2/80'
+TCPServer(("", 80), Handler).serve_forever()' 2>/tmp/internet.log &
+await bash -c ': </dev/tcp/172.31.0.2/80'
 
 # This machine has no systemd. The stand-in runs the commands of a unit.
 cat >/tmp/bin/systemctl <<'SH'
