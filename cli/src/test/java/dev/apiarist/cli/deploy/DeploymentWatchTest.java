@@ -364,7 +364,7 @@ class DeploymentWatchTest {
           Your account is currently being verified. Verification normally takes less than 2 hours. | verifying
           Your request for accessing resources in this region is being validated, and you will not be able to launch | verifying
           This account is currently blocked and not recognized as a valid account. | blocked
-          This AWS account currently does not support creating load balancers. | without ingress
+          This AWS account currently does not support creating load balancers. | AWS Support
           We currently do not have sufficient t3.medium capacity in the Availability Zone you requested | no instances
           Could not launch Spot Instances. UnfulfillableCapacity - Unable to fulfill capacity | no instances
           Your requested instance type (t3a.medium) is not supported in your requested Availability Zone | network.zones

@@ -54,7 +54,7 @@ class ApplicationsTest {
       assertThat(Json.textsAt(stack(), "x-app", "secrets")).containsExactly("db_app");
       assertThat(variables()).contains("DATABASE_URL=mysql://login:secret@db:3306/my_shop");
       assertThat(project().files().toString()).doesNotContain("postgres", "init.sql");
-      assertThat(project().cluster().groups()).anyMatch(it -> it.name().value().equals("data"));
+      assertThat(project().cluster().groups()).anyMatch(it -> it.zone().isPresent());
     }
 
     @ParameterizedTest
