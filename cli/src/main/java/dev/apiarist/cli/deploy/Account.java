@@ -12,14 +12,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What the commands read in the user's account and region. A user may have no permissions but those
- * for the CDK's roles and the stack's resources, so the other answers can be empty: unknown.
+ * What the commands read and prepare in the user's account and region. A user may have no
+ * permissions but those for the CDK's roles and the stack's resources, so the other answers can be
+ * empty: unknown.
  *
  * @param warnings receives the reason for each unknown answer
  */
@@ -124,6 +126,20 @@ record Account(AwsAccess aws, Consumer<Finding> warnings) {
         .flatMap(
             it -> read("the roles that may deploy", () -> new Iam(aws).rolesWith(it.physicalId())))
         .orElse(List.of());
+  }
+
+  /**
+   * Creates Auto Scaling's role, minutes before the first group needs it. An account's first group
+   * would create it too, but can fail because IAM has not spread it yet:
+   * https://github.com/RaJiska/terraform-aws-fck-nat/issues/85
+   */
+  void createAutoScalingRole() {
+    Map<String, String> request = Map.of("AWSServiceName", "autoscaling.amazonaws.com");
+    String exists = "InvalidInput";
+    var _ =
+        read(
+            "whether Auto Scaling has its service-linked role",
+            () -> new Iam(aws).callUnless(exists, "CreateServiceLinkedRole", request));
   }
 
   /** Returns how many concurrent Lambda runs no function has reserved. */

@@ -224,7 +224,7 @@ public final class CdkCommand implements Callable<Integer> {
     IntSupplier command = () -> cdk.run(name, out.toString(), passed);
     CdkRun run = new CdkRun(file, account, deployed, assembly, arguments, command);
     return switch (name) {
-      case "deploy" -> StackUpdate.hasCluster(deployed) ? update(run) : deploy(run, reader(run));
+      case "deploy" -> StackUpdate.hasCluster(deployed) ? update(run) : create(run);
       case "destroy" -> destroy(run);
       default -> diff(run);
     };
@@ -309,6 +309,11 @@ public final class CdkCommand implements Callable<Integer> {
     } catch (IOException unwritable) {
       say("%s was not written: %s".formatted(file, unwritable));
     }
+  }
+
+  private int create(CdkRun run) {
+    run.account().createAutoScalingRole();
+    return deploy(run, reader(run));
   }
 
   /** Deploys over an existing cluster. Names the harm before, and the remaining steps after. */

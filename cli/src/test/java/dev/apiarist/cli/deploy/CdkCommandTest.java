@@ -176,6 +176,23 @@ class CdkCommandTest {
     assertThat(started.getLast()).contains("destroy").doesNotContain("--aws");
   }
 
+  @ParameterizedTest
+  @CsvSource({"InvalidInput, false", "AccessDenied, true"})
+  void asksForAutoScalingsRoleBeforeItCreatesACluster(String answer, boolean warns)
+      throws Exception {
+    account.server.fail("CreateServiceLinkedRole", answer, "no");
+    cdkCommand =
+        () -> {
+          assertThat(account.server.calls())
+              .anyMatch(it -> it.text().contains("AWSServiceName=autoscaling.amazonaws.com"));
+          return 0;
+        };
+
+    assertThat(run("eu-west-1", "deploy", "--config", config, "--skip-preflight")).isZero();
+
+    assertThat(errors.toString().contains("service-linked role")).isEqualTo(warns);
+  }
+
   @Test
   void removesNothingWhileARoleHasTheDeployPolicy() throws Exception {
     account.add("AWS::IAM::ManagedPolicy", "DeployPolicy1", "arn:deploy", "CREATE_COMPLETE");
@@ -295,7 +312,7 @@ class CdkCommandTest {
 
     assertThat(account.server.signers())
         .contains("mine/eu-north-1/cloudformation", "mine/us-east-1/freetier")
-        .allMatch(call -> call.matches("mine/(eu-north-1/.*|.*/(pricing|freetier))"));
+        .allMatch(call -> call.matches("mine/(eu-north-1/.*|.*/(pricing|freetier|iam))"));
   }
 
   @Test

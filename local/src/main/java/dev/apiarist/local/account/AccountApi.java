@@ -91,6 +91,8 @@ record AccountApi(String signingName, AccountState state) implements AwsService 
               AwsRequest.list(form, "ActionNames").stream()
                   .map(action -> Map.of("EvalActionName", action, "EvalDecision", decision(form)))
                   .toList());
+      case "CreateServiceLinkedRole" ->
+          throw new AwsException(400, "InvalidInput", "The role's name has been taken");
       case "GetRole" -> {
         String name = existing(form.getOrDefault("RoleName", ""), "NoSuchEntity");
         String arn = "arn:aws:iam::%s:role/%s".formatted(LocalCloud.ACCOUNT, name);
