@@ -3,6 +3,8 @@ package dev.apiarist.cli.report;
 import dev.apiarist.aws.XmlElement;
 import dev.apiarist.cli.access.Cluster;
 import dev.apiarist.cluster.DependencyException;
+import dev.apiarist.infra.config.Name;
+import dev.apiarist.infra.stack.ResourceNames;
 import dev.apiarist.store.Remedies;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,14 +13,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Finds the nodes whose machine image is old, and so lacks security updates. It asks EC2 with the
- * user's credentials.
+ * Finds the nodes and the NAT instance whose machine image is old, and so lacks security updates.
+ * It asks EC2 with the user's credentials.
  */
 record OldImages(Ec2 ec2) {
   private static final long MAX_DAYS = 90;
+  private static final String FOR_NODES =
+      "run ./apiarist deploy and ./apiarist upgrade: see docs/upgrade.md";
+  private static final String FOR_NAT =
+      "raise network.natRevision and run ./apiarist deploy: see docs/costs.md#a-nat-instance";
 
   /** Returns the items of a list in EC2's answer. */
   interface Ec2 {
@@ -38,48 +46,67 @@ record OldImages(Ec2 ec2) {
    */
   String notes(String cluster, Map<String, String> hostnames, Instant now) {
     try {
-      Map<String, List<XmlElement>> byImage =
-          ec2
-              .list(
-                  "DescribeInstances",
-                  Map.of("Filter.1.Name", "tag:apiarist:cluster", "Filter.1.Value.1", cluster),
-                  "reservationSet")
-              .stream()
-              .flatMap(reservation -> reservation.child("instancesSet").children().stream())
-              .filter(instance -> hostnames.containsKey(instance.text("instanceId")))
-              .collect(
-                  Collectors.groupingBy(
-                      it -> it.text("imageId"), TreeMap::new, Collectors.toList()));
-      Map<String, String> created = creationDates(List.copyOf(byImage.keySet()));
-      StringBuilder notes = new StringBuilder();
-      byImage.forEach(
-          (image, instances) -> {
-            // An image that its owner has removed is older than each of its instances.
-            List<String> times =
-                new ArrayList<>(instances.stream().map(it -> it.text("launchTime")).toList());
-            times.add(created.getOrDefault(image, times.getFirst()));
-            long days =
-                Duration.between(
-                        times.stream().map(Instant::parse).min(Instant::compareTo).orElseThrow(),
-                        now)
-                    .toDays();
-            if (days > MAX_DAYS) {
-              notes.append(
-                  "Note: the image %s of %s is %s%d days old. To get a newer one, run ./apiarist deploy and ./apiarist upgrade: see docs/upgrade.md\n\n"
-                      .formatted(
-                          image,
-                          instances.stream()
-                              .map(it -> hostnames.get(it.text("instanceId")))
-                              .sorted()
-                              .collect(Collectors.joining(", ")),
-                          created.containsKey(image) ? "" : "at least ",
-                          days));
-            }
-          });
-      return Remedies.forCluster(cluster, notes.toString());
+      Stream<XmlElement> nodes =
+          instances(Map.of("Filter.1.Name", "tag:apiarist:cluster", "Filter.1.Value.1", cluster))
+              .filter(it -> hostnames.containsKey(it.text("instanceId")));
+      return Remedies.forCluster(
+          cluster,
+          notes(nodes, hostnames::get, FOR_NODES, now)
+              + notes(natInstances(cluster), _ -> "the NAT instance", FOR_NAT, now));
     } catch (DependencyException failed) {
       return "Note: the age of the nodes' images is unknown: " + failed.reason() + "\n\n";
     }
+  }
+
+  private String notes(
+      Stream<XmlElement> all, UnaryOperator<String> nameOfId, String remedy, Instant now) {
+    Map<String, List<XmlElement>> byImage =
+        all.collect(
+            Collectors.groupingBy(it -> it.text("imageId"), TreeMap::new, Collectors.toList()));
+    Map<String, String> created = creationDates(List.copyOf(byImage.keySet()));
+    StringBuilder notes = new StringBuilder();
+    byImage.forEach(
+        (image, instances) -> {
+          // An image that its owner has removed is older than each of its instances.
+          List<String> times =
+              new ArrayList<>(instances.stream().map(it -> it.text("launchTime")).toList());
+          times.add(created.getOrDefault(image, times.getFirst()));
+          long days =
+              Duration.between(
+                      times.stream().map(Instant::parse).min(Instant::compareTo).orElseThrow(), now)
+                  .toDays();
+          if (days > MAX_DAYS) {
+            notes.append(
+                "Note: the image %s of %s is %s%d days old. To get a newer one, %s\n\n"
+                    .formatted(
+                        image,
+                        instances.stream()
+                            .map(it -> nameOfId.apply(it.text("instanceId")))
+                            .sorted()
+                            .collect(Collectors.joining(", ")),
+                        created.containsKey(image) ? "" : "at least ",
+                        days,
+                        remedy));
+          }
+        });
+    return notes.toString();
+  }
+
+  /** The nodes of a group that is called nat have its name too, but do not forward. */
+  private Stream<XmlElement> natInstances(String cluster) {
+    return instances(
+        Map.of(
+            "Filter.1.Name", "tag:Name",
+            "Filter.1.Value.1", new ResourceNames(new Name(cluster)).natInstance(),
+            "Filter.2.Name", "source-dest-check",
+            "Filter.2.Value.1", "false",
+            "Filter.3.Name", "instance-state-name",
+            "Filter.3.Value.1", "running"));
+  }
+
+  private Stream<XmlElement> instances(Map<String, String> filters) {
+    return ec2.list("DescribeInstances", filters, "reservationSet").stream()
+        .flatMap(reservation -> reservation.child("instancesSet").children().stream());
   }
 
   /** A filter, unlike a list of IDs, does not fail for an image that is gone. */

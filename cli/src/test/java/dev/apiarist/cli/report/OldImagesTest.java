@@ -45,7 +45,7 @@ class OldImagesTest {
   }
 
   @Test
-  void namesTheNodesOfImagesOverNinetyDaysOldAlsoIfTheImageIsGone() {
+  void namesTheInstancesOfImagesOverNinetyDaysOldAlsoIfTheImageIsGone() {
     Map<String, List<XmlElement>> ec2 =
         Map.of(
             "DescribeInstances",
@@ -59,13 +59,19 @@ class OldImagesTest {
             List.of(image("ami-a", 91), image("ami-new", 90)));
 
     String notes =
-        new OldImages((action, _, _) -> ec2.getOrDefault(action, List.of()))
+        new OldImages(
+                (action, filters, _) ->
+                    filters.containsValue("apiarist-demo-nat")
+                        ? List.of(instance("i-nat", "ami-a", 80))
+                        : ec2.getOrDefault(action, List.of()))
             .notes("demo", NODES, NOW);
 
     assertThat(notes.lines().filter(it -> !it.isEmpty()).map(it -> it.split("\\. ", 2)[0]))
         .containsExactly(
             "Note: the image ami-a of web1, web2 is 91 days old",
-            "Note: the image ami-gone of db is at least 200 days old");
+            "Note: the image ami-gone of db is at least 200 days old",
+            "Note: the image ami-a of the NAT instance is 91 days old");
+    assertThat(notes).containsSubsequence("NAT instance", "raise network.natRevision");
   }
 
   @Test

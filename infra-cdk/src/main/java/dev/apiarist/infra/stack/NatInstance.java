@@ -53,7 +53,7 @@ final class NatInstance extends Construct {
     CfnWaitConditionHandle signal = new CfnWaitConditionHandle(machine, "Signal");
     CfnInstance instance =
         instance(machine, template(machine, signal), vpc.getPublicSubnets().getFirst(), group);
-    Tags.of(instance).add("Name", resourceNames.prefixed("nat"));
+    Tags.of(instance).add("Name", resourceNames.natInstance());
     CfnWaitCondition.Builder.create(machine, "Forwards")
         .handle(signal.getRef())
         .timeout(String.valueOf(TIME_TO_FORWARD.toSeconds().intValue()))

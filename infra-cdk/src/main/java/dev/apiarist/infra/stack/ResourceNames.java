@@ -142,4 +142,9 @@ public record ResourceNames(Name cluster) {
   public String prefixed(String suffix) {
     return suffix.isEmpty() ? "apiarist-" + cluster : "apiarist-" + cluster + "-" + suffix;
   }
+
+  /** The tag {@code Name} of the NAT instance. */
+  public String natInstance() {
+    return prefixed("nat");
+  }
 }
