@@ -4,7 +4,7 @@ import dev.apiarist.cluster.Service;
 import dev.apiarist.cluster.Task;
 import dev.apiarist.cluster.load.SleepLabel;
 import dev.apiarist.json.Json;
-import dev.apiarist.store.NoteText;
+import dev.apiarist.json.NoteText;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
 package dev.apiarist.store;
 
 import dev.apiarist.json.Json;
+import dev.apiarist.json.NoteText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.apiarist.cluster.Surge;
 import dev.apiarist.cluster.change.EvacuationConstraints;
 import dev.apiarist.fake.ServiceDraft;
 import dev.apiarist.json.Json;
-import dev.apiarist.store.NoteText;
+import dev.apiarist.json.NoteText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package dev.apiarist.store;
+package dev.apiarist.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,11 +21,11 @@ public final class NoteText {
     return isShort(pack(json));
   }
 
-  static String pack(String json) {
+  public static String pack(String json) {
     return isShort(json) ? json : deflate(json);
   }
 
-  static String unpack(String note) {
+  public static String unpack(String note) {
     return note.startsWith("{") ? note : inflate(note);
   }
 
