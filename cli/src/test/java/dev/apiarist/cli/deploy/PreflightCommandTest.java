@@ -162,11 +162,13 @@ class PreflightCommandTest {
 
   private String smallClusterOfInit(String isNew) throws IOException {
     Path project = folder.resolve("demo");
-    CommandLine init = new CommandLine(InitCommand.withFlags());
-    init.setOut(new PrintWriter(new StringWriter()));
-    String flags = "--region=us-east-1 --architecture=amd64 --mail=none --new-account=" + isNew;
-    new CommandLine(CommandSpec.create()).addSubcommand(init);
-    assertThat(init.execute((project + " " + flags).split(" ", -1))).isZero();
+    CommandLine apiarist =
+        new CommandLine(CommandSpec.create()).addSubcommand(InitCommand.withFlags());
+    apiarist.setOut(new PrintWriter(new StringWriter()));
+    String line =
+        "init %s --sample --region=us-east-1 --architecture=amd64 --mail=none --new-account=%s"
+            .formatted(project, isNew);
+    assertThat(apiarist.execute(line.split(" ", -1))).isZero();
     return Files.readString(project.resolve("apiarist.yaml"));
   }
 
