@@ -38,6 +38,7 @@ class ApplicationsTest {
   class Databases {
     @Test
     void mariaDbGetsItsPasswordsAsFilesAndKeepsItsDataOnABlockVolume() {
+      flags.put(Question.SIZE, "production");
       flags.put(Question.MARIADB, "yes");
 
       Map<String, ?> db = Json.objectAt(stack(), "services", "db");
@@ -54,7 +55,7 @@ class ApplicationsTest {
       assertThat(Json.textsAt(stack(), "x-app", "secrets")).containsExactly("db_app");
       assertThat(variables()).contains("DATABASE_URL=mysql://login:secret@db:3306/my_shop");
       assertThat(project().files().toString()).doesNotContain("postgres", "init.sql");
-      assertThat(project().cluster().groups()).anyMatch(it -> it.zone().isPresent());
+      assertThat(project().cluster().groups()).anyMatch(it -> it.name().value().equals("data"));
     }
 
     @ParameterizedTest
