@@ -118,7 +118,7 @@ final class ConfigurationEndpoint {
     return cached;
   }
 
-  /** Each line of the body has the form of a header. Routers of 0.7 send real headers. */
+  /** Finds a report in a body, whose lines look like headers. Routers of 0.7 send real ones. */
   private static Optional<String> report(String name, String body) {
     String start = name + ": ";
     return body.lines()

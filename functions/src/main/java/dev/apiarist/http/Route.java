@@ -62,7 +62,7 @@ enum Route {
         || (this == ROUTES && sent.equals("POST"));
   }
 
-  /** A router's reports name all its services. */
+  /** Returns the limit of a request's body. A router's reports name all its services. */
   int maxBodyBytes() {
     return this == ROUTES ? 3 * 1024 * 1024 : 64 * 1024;
   }

@@ -106,7 +106,7 @@ record HaproxyBackend(
     return "backend " + name + "\n" + lines.stream().map(it -> "  " + it + "\n").collect(joining());
   }
 
-  /** After a wake, DNS has the tasks before they may listen. */
+  /** Returns servers that are down until checked, because DNS has a task before it listens. */
   private static String sleepingServers(RouteLabels labels, String address, int slots) {
     return DOWN_UNTIL_CHECKED + servers(labels, address, slots, "sleepers init-addr none");
   }
@@ -173,7 +173,10 @@ record HaproxyBackend(
     return line + plainProtocol(labels) + "\n";
   }
 
-  /** Few servers accept WebSockets over HTTP/2: https://github.com/haproxy/haproxy/issues/1364 */
+  /**
+   * Returns how the line of a server without TLS ends. Few accept WebSockets over HTTP/2:
+   * https://github.com/haproxy/haproxy/issues/1364
+   */
   private static String plainProtocol(RouteLabels labels) {
     return speaksHttp2(labels) ? " proto h2 ws h1" : "";
   }

@@ -89,7 +89,10 @@ final class RouteMap {
     return choices;
   }
 
-  /** A shorter key can have the lower rank, as {@code /a%4} has beside {@code /a%41}. */
+  /**
+   * Gives each key the best choice of the keys that it begins with. A shorter key can have the
+   * lower rank, as {@code /a%4} has beside {@code /a%41}.
+   */
   private static void passOnLowerRanks(SortedMap<String, Choice> choices) {
     Deque<Map.Entry<String, Choice>> shorter = new ArrayDeque<>();
     for (Map.Entry<String, Choice> entry : choices.entrySet()) {

@@ -135,6 +135,7 @@ record Account(AwsAccess aws, Consumer<Finding> warnings) {
    */
   void createAutoScalingRole() {
     Map<String, String> request = Map.of("AWSServiceName", "autoscaling.amazonaws.com");
+    // IAM's answer if the role exists: https://github.com/DataDog/pathfinding-labs/issues/23
     String exists = "InvalidInput";
     var _ =
         read(

@@ -160,7 +160,7 @@ record Project(Map<Question, String> answers, Application application) {
         "mostWebTasks", (int) (forWeb / (isForProduction() ? PRODUCTION_WEB_CPUS : TASK_CPUS)));
   }
 
-  /** The Free plan's other types have too little memory for a database. */
+  /** Returns the workers' type. The Free plan's others have too little memory for a database. */
   private String instanceType() {
     if (has(Question.NEW_ACCOUNT)) {
       return "m7i-flex.large";

@@ -92,7 +92,7 @@ record OldImages(Ec2 ec2) {
     return notes.toString();
   }
 
-  /** The nodes of a group that is called nat have its name too, but do not forward. */
+  /** Finds it by name. The nodes of a group called nat have that name too, but do not forward. */
   private Stream<XmlElement> natInstances(String cluster) {
     return instances(
         Map.of(

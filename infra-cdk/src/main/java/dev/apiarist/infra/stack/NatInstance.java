@@ -86,8 +86,9 @@ final class NatInstance extends Construct {
   }
 
   /**
-   * A newer image or script only adds a version to the template, and the instance keeps the first.
-   * It boots with a public address of its own, because the Elastic IP comes after its signal.
+   * Creates the instance. A newer image or script only adds a version to the template, and the
+   * instance keeps the first. It boots with a public address of its own, because the Elastic IP
+   * comes after its signal.
    */
   private static CfnInstance instance(
       Construct scope, CfnLaunchTemplate template, ISubnet subnet, SecurityGroup group) {
@@ -115,7 +116,8 @@ final class NatInstance extends Construct {
   }
 
   /**
-   * The route has the ID of a gateway's, so that a change of {@code network.nat} only updates it.
+   * Routes a subnet through the instance. The route has the ID of a gateway's, so that a change of
+   * {@code network.nat} only updates it.
    */
   private static void route(Subnet subnet, CfnInstance instance, CfnEIP address) {
     subnet.addRoute(
@@ -129,8 +131,8 @@ final class NatInstance extends Construct {
   }
 
   /**
-   * EC2 itself moves an instance whose host fails. AWS advises three periods for a reboot, so that
-   * it does not disturb that:
+   * Adds the alarm that reboots the instance. EC2 itself moves an instance whose host fails. AWS
+   * advises three periods for a reboot, so that it does not disturb that:
    * https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/UsingAlarmActions.html#AddingRebootActions
    */
   private void rebootWhenItHangs(CfnInstance instance, ResourceNames resourceNames) {
