@@ -40,9 +40,8 @@ final class PinnedJobs {
   }
 
   private Resources reserved(Node node, Service job) {
-    return context.swarm.tasks().stream()
-        .filter(it -> it.holdsResources() && it.node().equals(Optional.of(node.id())))
-        .filter(it -> !it.service().equals(job.id()))
+    return context.swarm.tasksOn(node.id()).stream()
+        .filter(it -> it.holdsResources() && !it.service().equals(job.id()))
         .map(Task::reservation)
         .reduce(reservation(job), Resources::plus);
   }
